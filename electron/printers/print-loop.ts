@@ -215,6 +215,7 @@ export class PrintLoop {
       hasRestarted:
         this.#restarts.count > this.#recordedRestarts ||
         hasRestartedSinceRecognised(connection, uptime, now, this.#ports.shopTime()),
+      isHistoryBehind: this.#driver?.listRuns !== undefined && this.#usage.mayHaveNewRun(printer),
       hasFault: journal.hasFault(printer.id),
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,

@@ -135,6 +135,8 @@ export type Facts = Readonly<{
   isOverdue: boolean;
   /** The printer has restarted, and that is not committed yet. */
   hasRestarted: boolean;
+  /** The printer's history may have a run that is not recorded yet. */
+  isHistoryBehind: boolean;
   /** Whether the journal holds a fault of the printer. */
   hasFault: boolean;
   /** The keys of released faults that the printer has stopped reporting. */
@@ -302,7 +304,8 @@ function cleanUp(facts: Facts): Action | null {
 }
 
 /** Nothing can have been started in `uploading`, so the attempt can be released at any time. */
-function prepare({ now, printerControl, revocation, isOverdue, report, memory }: Facts): Action | null {
+function prepare(facts: Facts): Action | null {
+  const { now, printerControl, revocation, isOverdue, isHistoryBehind, report, memory } = facts;
   if (!printerControl) return { type: 'release', reason: because('controlOff') };
   if (revocation !== null) return { type: 'release', reason: because(revocation) };
   if (memory.failure !== null) return { type: 'release', reason: memory.failure };
@@ -312,7 +315,9 @@ function prepare({ now, printerControl, revocation, isOverdue, report, memory }:
     return mayPass && now - memory.enteredAt < TIMING.ready ? null : { type: 'release', reason: problem };
   }
   if (isOverdue) return null;
-  if (memory.uploaded) return { type: 'start' };
+  // Without a result on show, only the history can tell of a part from a gap. One that stays unreadable must not stop all starts.
+  const mayHidePart = isHistoryBehind && isBlank(report) && now - memory.enteredAt < TIMING.ready;
+  if (memory.uploaded) return mayHidePart ? null : { type: 'start' };
   const reason = memory.uploadProblem ?? because('unreachable');
   return memory.uploads < MAX_UPLOADS && TRANSIENT.includes(reason.code)
     ? { type: 'upload' }

@@ -24,7 +24,7 @@ import { Task, type TaskPorts } from './task.ts';
 import { NEW_TRACK } from './track.ts';
 import { reportedMachine } from '../../../shared/domain/printers/machine.ts';
 import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { isInProgress } from '../runs.ts';
+import { isBlank, isInProgress } from '../runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;
@@ -51,6 +51,7 @@ export class HistoryReader {
   readonly #task: Task;
   /** Monotonic ms. */
   #readAt = Infinity;
+  #isReading = false;
   /** Oldest first. */
   #unrecorded: DatedEntry[] = [];
   /** The loads that came before the last reading. */
@@ -71,6 +72,13 @@ export class HistoryReader {
     return this.#unrecorded.find((entry) => entry.file === file);
   }
 
+  /** Whether the history is due to be read, or has a run that is no print yet. */
+  mayHaveNewRun({ id, connection }: ConnectedPrinter): boolean {
+    const isUnread = this.#isReading || this.#ports.now() >= this.#readAt;
+    const isNew = (entry: DatedEntry) => this.#printOf(entry, id) === undefined;
+    return !connection.identityInDoubt && (isUnread || this.#unrecorded.some(isNew));
+  }
+
   /** Call it about once a second, on the owner. */
   wake(context: HistoryContext): void {
     const { printer, mayRecord } = context;
@@ -79,6 +87,9 @@ export class HistoryReader {
       this.#unrecorded = [];
       return this.readAfter(0);
     }
+    // A start may be waiting for it.
+    const attempt = this.#ports.shop().prints.get(printer.print ?? '')?.attempt;
+    if (mayRecord && attempt?.state === 'uploading' && isBlank(context.report)) this.#task.hurry();
     if (!this.#task.isReady) return;
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
@@ -117,6 +128,7 @@ export class HistoryReader {
   async #read({ printer, driver }: HistoryContext): Promise<void> {
     const { loadedAt, unorderedLoads = [] } = printer.connection;
     this.#readAt = Infinity;
+    this.#isReading = true;
     try {
       if (unorderedLoads.length > 0) await this.#ports.refresh();
       if (driver.listRuns !== undefined) await this.#readEntries(printer.id, driver);
@@ -124,6 +136,8 @@ export class HistoryReader {
     } catch (cause) {
       this.readAfter(0);
       throw cause;
+    } finally {
+      this.#isReading = false;
     }
   }
 

@@ -183,6 +183,10 @@ export class UsageRecorder {
     if (driver !== null) this.#history.wake({ printer, driver, report, mayRecord });
   }
 
+  mayHaveNewRun(printer: ConnectedPrinter): boolean {
+    return this.#history.mayHaveNewRun(printer);
+  }
+
   stop(): void {
     this.#plans.interrupt();
   }

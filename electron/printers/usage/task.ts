@@ -10,6 +10,7 @@ export class Task {
   readonly #pauseMs: number;
   #isBusy = false;
   #resumeAt = -Infinity;
+  #lackedMajority = false;
 
   constructor(ports: TaskPorts, pauseMs: number) {
     this.#ports = ports;
@@ -20,11 +21,17 @@ export class Task {
     return !this.#isBusy && this.#ports.now() >= this.#resumeAt;
   }
 
+  /** Ends a pause that the printer did not cause. */
+  hurry(): void {
+    if (this.#lackedMajority) this.#resumeAt = -Infinity;
+  }
+
   run(work: () => Promise<void>): void {
     this.#isBusy = true;
     void work()
       .catch((cause: unknown) => {
         this.#resumeAt = this.#ports.now() + this.#pauseMs;
+        this.#lackedMajority = cause instanceof NotCommitted;
         if (!(cause instanceof DriverError || cause instanceof NotCommitted)) this.#ports.onError(cause);
       })
       .then(() => (this.#isBusy = false));

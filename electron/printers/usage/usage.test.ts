@@ -598,6 +598,32 @@ describe.each(['bambu', 'octoprint'] as const)('a print that is settled while %s
   });
 });
 
+describe('a start on a printer that shows no result', () => {
+  it.each(['at once', 'at the second try'])(
+    'is called off by a run in a history that is read %s',
+    async (when) => {
+      const farm = new UsageFixture('elegoo-mqtt');
+      await farm.wait(3);
+      farm.shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S', anyway: true });
+      await farm.outage(() => {
+        farm.startAtPanel();
+        farm.machine.advance(200_000);
+        if (when !== 'at once') farm.intercept('listRuns', () => Promise.reject(new DriverError('timeout')));
+      });
+      await farm.wait(30);
+      expect(farm.summary).toMatchObject({ starts: 0, printer: 'plate', reason: 'plateOccupied' });
+    },
+  );
+
+  it('goes ahead if the history stays unreadable', async () => {
+    const farm = new UsageFixture('elegoo-mqtt');
+    farm.driver = { listRuns: () => Promise.reject(new DriverError('badResponse')) };
+    await farm.start();
+    await farm.wait(35);
+    expect(farm.summary).toMatchObject({ starts: 1, attempt: 'printing' });
+  });
+});
+
 describe('a run is booked once', () => {
   it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
     const farm = new UsageFixture('bambu');
