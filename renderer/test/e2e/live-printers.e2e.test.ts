@@ -151,7 +151,7 @@ it('reports each failure of a bulk action, and never cancels a later print', asy
   expect([first.run?.state, second.run?.state]).toEqual(['cancelled', 'printing']);
 
   await submit(await openByButton(page, 'Mark as clear (1)', 'Is the plate clear?'), 'Mark as clear');
-  await expectText(page.getByRole('row', { name: 'Printer E' }), 'Idle');
+  await expectText(page.getByRole('row', { name: 'Printer E' }), 'Ready to start');
   await button(page, 'Tiles').click();
 });
 

@@ -12,6 +12,10 @@ export type PagePolicy = Readonly<{
   mayCrash?: (page: Page) => boolean;
 }>;
 
+/** Only the printer knows whether an outside print has a picture, so the page asks, and shows an icon if not. */
+const isMissingPicture = (url: string, isNotFound: boolean) =>
+  isNotFound && /\/api\/v2\/prints\/[^/]+\/thumbnail$/.test(url);
+
 /** Reports the faults of all current and future pages. */
 export function watchPages(
   context: BrowserContext,
@@ -20,14 +24,17 @@ export function watchPages(
 ): void {
   /** Chromium reports CSP violations as console errors. */
   const isUnexpected = (message: ConsoleMessage) =>
-    ['error', 'warning'].includes(message.type()) && ignoredMessages?.test(message.text()) !== true;
+    ['error', 'warning'].includes(message.type()) &&
+    ignoredMessages?.test(message.text()) !== true &&
+    !isMissingPicture(message.location().url, message.text().includes('404'));
 
   context.on('request', (request) => {
     const url = new URL(request.url());
     if (url.protocol !== 'data:' && !allowsUrl(url)) report(`requested ${request.url()}`);
   });
   context.on('response', (response) => {
-    if (response.status() >= 400) report(`${response.status()} for ${response.url()}`);
+    const [status, url] = [response.status(), response.url()];
+    if (status >= 400 && !isMissingPicture(url, status === 404)) report(`${status} for ${url}`);
   });
   context.on('weberror', (error) => report(`threw ${error.error().stack ?? error.error().message}`));
   context.on('console', (message) => {
