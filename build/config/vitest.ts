@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { UI_TIMEOUT_MS } from '../../renderer/test/support/ui-driver.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
@@ -27,6 +28,16 @@ const ISOLATED = [
   'electron/cluster/storage/*.test.ts',
 ];
 
+/** Small files that run for long. Until Vitest has timed them, it would start them last and leave cores idle. */
+const SLOW = /\/test\/simulation\/|\/storage\/(crash|fault-injection)\.test/;
+
+class SlowFilesFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const isSlow = ({ moduleId }: TestSpecification) => Number(SLOW.test(moduleId));
+    return (await super.sort(files)).sort((one, other) => isSlow(other) - isSlow(one));
+  }
+}
+
 /** Keeps test workstations away from the developer's own workstations and browser. */
 const env = {
   PRINTRAFT_RUNTIME_DIR: join(tmpdir(), `printraft-test-runtime-${process.getuid?.() ?? 0}`),
@@ -38,13 +49,23 @@ const env = {
 const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'], retry: process.env['CI'] ? 1 : 0 };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };
 
+/** The unit suites run as one group, so that neither waits for the other's last file. */
+const unit = {
+  sequence: { groupOrder: 0 },
+  // Left to the root, where `--maxWorkers` can override it.
+  maxWorkers: undefined,
+  // Most objects in these tests die young, and a larger young generation is collected far less often.
+  execArgv: ['--min-semi-space-size=64'],
+  setupFiles: ['build/tools/test/seed-setup.ts'],
+};
+
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   unit: {
+    ...unit,
     include: ['{electron,renderer,shared,build}/**/*.test.{ts,tsx}'],
     exclude: [...NOT_UNIT, ...ISOLATED],
-    setupFiles: ['build/tools/test/seed-setup.ts'],
   },
-  'unit-isolated': { include: ISOLATED, exclude: NOT_UNIT, isolate: true },
+  'unit-isolated': { ...unit, include: ISOLATED, exclude: NOT_UNIT, isolate: true },
   mutants: { include: [MUTANTS], maxConcurrency: availableParallelism(), testTimeout: 900_000 },
   // Real processes, disks and sockets. One file at a time, because they depend on real timeouts.
   system: { ...needsBuild, include: ['{electron,build}/**/*.system.test.ts'], maxWorkers: 1, isolate: true },
@@ -92,6 +113,9 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
 export default defineConfig({
   root,
   test: {
+    // Unit tests spend about a third of their time waiting for sockets and timers.
+    maxWorkers: availableParallelism() + 2,
+    sequence: { sequencer: SlowFilesFirst },
     projects: Object.entries(suites).map(([name, suite], groupOrder) => ({
       root,
       define: { __BUILD__: JSON.stringify('test'), __VERSION__: JSON.stringify('0.0.0-test') },

@@ -367,6 +367,7 @@ describe('determinism', () => {
         expect(canonical(second.answers)).toBe(canonical(first.answers));
         expect(serialise(second.shop)).toBe(serialise(first.shop));
       }),
+      { numRuns: fuzzRuns(100, 20) },
     );
   });
 
@@ -391,6 +392,7 @@ describe('determinism', () => {
         });
         expect(serialise(reversed)).toBe(serialise(forward.shop));
       }),
+      { numRuns: fuzzRuns(100, 20) },
     );
   });
 
@@ -404,6 +406,7 @@ describe('determinism', () => {
           expect(serialise(mirror)).toBe(serialise(shop));
         });
       }),
+      { numRuns: fuzzRuns(100, 20) },
     );
   });
 });
@@ -501,7 +504,7 @@ describe('undo', () => {
         });
       }),
       // The fixed examples cover every command, however few random runs there are.
-      { examples, numRuns: examples.length + 600 },
+      { examples, numRuns: examples.length + fuzzRuns(600) },
     );
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.

@@ -2,7 +2,8 @@
 export const isFullDepth = process.env.PRINTRAFT_TEST_DEPTH === 'full';
 
 /**
- * Returns the number of random cases to run: `full` at full depth, otherwise a tenth of it and at least 5.
- * A test that asserts how much its cases covered needs a fixed number instead.
+ * Returns the number of random cases to run: `full` at full depth, otherwise a tenth of it and at least `least`.
+ * A test that asserts how much its cases covered sets `least` to the number that this takes.
  */
-export const fuzzRuns = (full: number): number => (isFullDepth ? full : Math.max(5, Math.ceil(full / 10)));
+export const fuzzRuns = (full: number, least = 5): number =>
+  isFullDepth ? full : Math.max(least, Math.ceil(full / 10));

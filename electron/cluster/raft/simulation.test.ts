@@ -8,7 +8,7 @@ import { errorMessage } from '../../../shared/contract/error-message.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
-const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? (isFullDepth ? 1_000 : 200));
+const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? (isFullDepth ? 1_000 : 100));
 const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
 const GROUPS = Math.min(SEEDS, 8);
 

@@ -70,7 +70,7 @@ describe('/api/v1 fuzzing', () => {
         expect(String(error).length).toBeLessThan(2000);
         expect(dumpRecords(served)).toBe(before);
       }),
-      { numRuns: 1500 },
+      { numRuns: fuzzRuns(1_500, 500) },
     );
     // Guards against a generator that produces only invalid requests.
     expect(accepted).toBeGreaterThan(0);

@@ -139,7 +139,7 @@ describe('/api/v2 fuzzing', () => {
         expect(problem.detail.length).toBeLessThan(3_000);
         expect(stateSnapshot()).toBe(before);
       }),
-      { numRuns: 2_000 },
+      { numRuns: fuzzRuns(2_000, 700) },
     );
     // Guards against a generator that produces only invalid requests.
     expect(succeeded.size).toBeGreaterThan(10);

@@ -1,5 +1,5 @@
 /** Checks the `/api/v2` OpenAPI document and runs all of its examples. */
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { RECORDS } from '../../../shared/contract/v2.ts';
 import { Commands } from '../../../shared/domain/commands.ts';
 import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
@@ -20,10 +20,15 @@ type Document = {
 
 let served: TestServer;
 let document: Document;
+// Each server takes over a second to build the document.
+beforeAll(async () => {
+  const server = await serveSolo();
+  document = (await call(server, 'GET', '/api/v2/openapi.json')).body as Document;
+  await server.http.close();
+});
 beforeEach(async () => {
   served = await serveSolo();
   onTestFinished(() => served.http.close());
-  document = (await call(served, 'GET', '/api/v2/openapi.json')).body as Document;
 });
 
 const toOpenApiPath = (path: string) => path.replace(/:(\w+)/g, '{$1}');

@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import type { Upload } from './driver.ts';
 import { HttpClient } from './http.ts';
@@ -140,6 +140,8 @@ describe('a download', () => {
     buffer((await http.download('/a', { signal })).stream);
 
   it('waits for a slow reader, without a time limit and without buffering the file', async () => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
     let sent = () => Infinity;
     const http = await serve(({ socket }, response) => {
       sent = () => socket.bytesWritten;
@@ -147,6 +149,8 @@ describe('a download', () => {
     }, 400);
     const { stream, sizeBytes } = await http.download('/a', {});
     await once(stream, 'readable');
+    while (stream.readableLength < stream.readableHighWaterMark) await sleep(5);
+    vi.advanceTimersByTime(600);
     await sleep(600);
     expect([sizeBytes, sent() < 50e6]).toEqual([null, true]);
     let received = 0;

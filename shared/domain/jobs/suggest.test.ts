@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { fuzzRuns } from '../../testing/depth.ts';
 import { apply } from '../apply.ts';
 import { CommandSchema } from '../commands.ts';
 import { type JobSuggestions, waitingJob, waitingJobs } from './suggest.ts';
@@ -162,6 +163,7 @@ describe('suggestions for a job', () => {
 });
 
 it('a suggested placement can start if and only if it has no obstacles', () => {
+  const runs = fuzzRuns(600, 150);
   let started = 0;
   fc.assert(
     fc.property(commandLogs, (log) => {
@@ -178,8 +180,8 @@ it('a suggested placement can start if and only if it has no obstacles', () => {
         }
       }
     }),
-    { numRuns: 600 },
+    { numRuns: runs },
   );
-  // Typically 260 ± 20. The bound guards against a vacuous test and is loose enough not to flake.
-  expect(started).toBeGreaterThan(100);
+  // Typically 260 ± 20 in 600 runs. The bound guards against a vacuous test and is loose enough not to flake.
+  expect(started).toBeGreaterThan(runs / 6);
 });

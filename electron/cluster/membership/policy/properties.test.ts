@@ -89,7 +89,7 @@ function forEveryChange(check: (change: ProposedChange) => void): void {
         input.members.some(({ id, pinned, online }) => pinned && online && voters.includes(id));
       check({ input, voters, learners, incoming, outgoing, removal, toAlwaysOn });
     }),
-    { numRuns: 3_000 },
+    { numRuns: fuzzRuns(3_000, 1_000) },
   );
 }
 
