@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { startStopwatch } from '../../shared/testing/stopwatch.ts';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
 import { fileRecord } from '../../shared/domain/testing/files.ts';
@@ -85,8 +86,8 @@ it('searches a large shop within a frame per keystroke', () => {
   const kinds = ['printer', 'job', 'spool', 'filament'] as const;
   const search = (text: string) => kinds.map((kind) => findRecords(large, kind, text, 5));
   search('warm');
-  const start = performance.now();
+  const spentMs = startStopwatch();
   for (const text of ['r', 'r-', 'r-4', 'r-49', 'r-499', 'nothing at all']) search(text);
-  // Six keystrokes at 16 ms each, which leaves room for a busy machine.
-  expect(performance.now() - start).toBeLessThan(6 * 16);
+  // Six keystrokes at 16 ms each.
+  expect(spentMs()).toBeLessThan(6 * 16);
 });

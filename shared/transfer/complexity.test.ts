@@ -1,5 +1,6 @@
 /** Import planning must take linear time and yield often. */
 import { expect, it, vi } from 'vitest';
+import { startStopwatch } from '../testing/stopwatch.ts';
 import type { SheetName } from '../contract/files.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { parseCsv } from './csv.ts';
@@ -78,9 +79,9 @@ it.each(files)('%s: lookups grow linearly with the row count', (_name, steps) =>
 function timesOf(steps: Generator): readonly number[] {
   const times: number[] = [];
   for (;;) {
-    const start = performance.now();
+    const spentMs = startStopwatch();
     const { done } = steps.next();
-    times.push(performance.now() - start);
+    times.push(spentMs());
     if (done === true) return times;
   }
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { startStopwatch } from '../testing/stopwatch.ts';
 import {
   type CsvSyntaxError,
   type CsvRow,
@@ -157,11 +158,11 @@ it('round-trips any table with any delimiter', () => {
 
 it('streams 100,000 rows and can stop early', () => {
   const csv = `a,b,c\n${'S-0001,"a ""quoted"" cell",12.5\n'.repeat(100_000)}`;
-  const started = performance.now();
+  const spentMs = startStopwatch();
   let rows = 0;
   for (const row of parseCsv(csv)) rows += row.kind === 'row' ? 1 : 0;
   expect(rows).toBe(100_001);
-  expect(performance.now() - started).toBeLessThan(5_000);
+  expect(spentMs()).toBeLessThan(5_000);
   const stream = parseCsv(csv);
   expect(stream.next().value).toMatchObject({ line: 1 });
   stream.return(undefined);

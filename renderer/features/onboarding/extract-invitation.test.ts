@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { startStopwatch } from '../../../shared/testing/stopwatch.ts';
 import {
   formatInvitation,
   parseInvitation,
@@ -117,8 +118,8 @@ describe('finds no invitation', () => {
         extractInvitation(text);
       }),
     );
-    const start = performance.now();
+    const spentMs = startStopwatch();
     extractInvitation('pr1-'.repeat(25_000));
-    expect(performance.now() - start).toBeLessThan(1_000);
+    expect(spentMs()).toBeLessThan(1_000);
   });
 });
