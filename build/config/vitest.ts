@@ -54,8 +54,8 @@ const unit = {
   sequence: { groupOrder: 0 },
   // Left to the root, where `--maxWorkers` can override it.
   maxWorkers: undefined,
-  // Most objects in these tests die young, and a larger young generation is collected far less often.
-  execArgv: ['--min-semi-space-size=64'],
+  // Node 20 limits the young generation to 16 MB, which these tests fill very often.
+  execArgv: ['--max-semi-space-size=64'],
   setupFiles: ['build/tools/test/seed-setup.ts'],
 };
 

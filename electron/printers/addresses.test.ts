@@ -92,7 +92,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
   return { service, dials, record, shows, simulate, add, move, announce };
 }
 
-describe.concurrent('addresses', { timeout: 60_000 }, () => {
+describe.concurrent('addresses', () => {
   it.for(['moonraker', 'octoprint'] as const)(
     'refuses %s clones that have swapped addresses, and offers each its own',
     async (kind, context) => {

@@ -92,11 +92,9 @@ function longestStep(steps: () => Generator): number {
   return Math.max(...first.map((time, index) => Math.min(time, ...others.map((times) => times[index] ?? 0))));
 }
 
-it.each(files)(
-  '%s: no step blocks the event loop',
-  (_name, steps) => expect(longestStep(() => steps(2_500))).toBeLessThan(MAX_STEP_MS),
-  60_000,
-);
+it.each(files)('%s: no step blocks the event loop', (_name, steps) => {
+  expect(longestStep(() => steps(2_500))).toBeLessThan(MAX_STEP_MS);
+});
 
 it('the largest possible header does not block the event loop', () => {
   const header = numbers(198).map((n) => `${'a '.repeat(150)}${n}`);

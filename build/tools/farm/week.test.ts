@@ -4,13 +4,13 @@ import { planner } from './planner.ts';
 import { playWeek } from './week.ts';
 import { createWorkload } from './workload.ts';
 
-it('plans a week of starts that the rules accept, and beats first in, first out', { timeout: 60_000 }, () => {
+it('plans a week of starts that the rules accept, and beats first in, first out', () => {
   const [planned, baseline] = [playWeek(createWorkload(1), planner), playWeek(createWorkload(1), fifo)];
   expect(planned.printHours).toBeGreaterThan(1.1 * baseline.printHours);
   expect(planned.spoolChanges).toBeLessThan(0.8 * baseline.spoolChanges);
 });
 
-it('finishes orders sooner on printers that clear their own plate', { timeout: 60_000 }, () => {
+it('finishes orders sooner on printers that clear their own plate', () => {
   const play = (selfClearing: boolean) =>
     playWeek(createWorkload(1, { scale: 0.25, jobs: 30, multiPart: true, selfClearing }), planner);
   const [unattended, byHand] = [play(true), play(false)];

@@ -32,7 +32,7 @@ function connectTo(
   });
 }
 
-it.each([...DRIVERS])('tells how to connect to %s', { timeout: 30_000 }, async (kind, driver) => {
+it.each([...DRIVERS])('tells how to connect to %s', async (kind, driver) => {
   const simulation = await simulate(kind);
   expect(simulation.key === 'none').toBe(kind === DEFAULT_KIND || !driver.manifest.fields.secret);
   expect(await (await connectTo(driver, simulation)).status()).toMatchObject({ state: 'idle' });
@@ -49,7 +49,7 @@ it('has the model, slots and camera that were asked for', async () => {
     '#ff0000',
     null,
   ]);
-}, 30_000);
+});
 
 it('takes actions until it is stopped', async () => {
   const { url, key, stdin, printed, interruption, exited, text } = await simulate('prusalink');
@@ -60,7 +60,7 @@ it('takes actions until it is stopped', async () => {
   expect(await status()).toContain('PRINTING');
   interruption.abort();
   expect(await exited).toBe(0);
-}, 30_000);
+});
 
 it.each([
   [['--kind', 'acme'], 'Allowed choices are moonraker'],

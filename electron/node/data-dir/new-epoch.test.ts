@@ -84,7 +84,7 @@ it('is wholly in the old or the new epoch after a crash before or after any rena
       n < commit ? [] : [0],
     );
   }
-}, 60_000);
+});
 
 it('changes nothing if the files cannot be added', async () => {
   const { directory, records } = await createShop();

@@ -267,7 +267,7 @@ function leaksIn(text: string): string[] {
   return [...ALL_SPELLINGS, ...FRAGMENTS, ...NUMBERS].filter((value) => lower.includes(value.toLowerCase()));
 }
 
-describe.each(DRIVER_KINDS)('a recording of %s', { timeout: 30_000 }, (kind) => {
+describe.each(DRIVER_KINDS)('a recording of %s', (kind) => {
   it('contains nothing private, and still tells what went wrong', async () => {
     let raw = '';
     let extra = KNOWN_PLACES[kind];

@@ -86,7 +86,7 @@ async function connected(kind: DriverKind, options: SimulationOptions = {}) {
   return { ...session, printer, open, perform, print };
 }
 
-describe.each(DRIVER_KINDS)('%s', { timeout: 30_000 }, (kind) => {
+describe.each(DRIVER_KINDS)('%s', (kind) => {
   const { runout, runaway, swappedSpool, resumesOnlyAtPanel, nozzleNeedsRestart } = BEHAVIOURS[kind];
 
   it('pauses when a spool runs out, and finishes with the next', async () => {
@@ -159,4 +159,4 @@ it('prints the plate that a Bambu Lab driver names, through the tray and nozzle 
     { slot: 5, nozzleUm: 400, mm: expect.closeTo(7) as number },
     { slot: 1, nozzleUm: 600, mm: expect.closeTo(9) as number },
   ]);
-}, 30_000);
+});

@@ -19,4 +19,4 @@ it('fills a shop with files that the library understands, and with no command re
     const objectCount = Number(/_x(\d+)_/.exec(name)?.[1]);
     expect(plates, name).toMatchObject([{ thumbnail: true, objectCount }]);
   }
-}, 60_000);
+});
