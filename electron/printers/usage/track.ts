@@ -91,6 +91,10 @@ export function follow(track: Track, sample: Sample): Track {
   const hasLostFlow = previous === null && ending === null && report.flow === null && (last?.flow ?? 1) !== 1;
   const isSeen = ending === null || previous !== null;
   const isAfterGap = previous === null && !wasPlaced;
+  // It went on for some time after the last count, unless that came with an earlier ending.
+  const isFirstResult = track.end === null || (track.end.kind === 'lost' && !track.end.isPlaced);
+  const isUncounted = track.counter !== null && report.filamentUsedMm === null && isFirstResult;
+  const hasOldCount = ending === 'stopped' && previous === null && !isPlaced && isUncounted;
   return {
     ...track,
     ...time.fields,
@@ -106,7 +110,7 @@ export function follow(track: Track, sample: Sample): Track {
     counter: countAfter(track, sample, mark),
     seenAt: isSeen ? at : track.seenAt,
     hasGap: track.hasGap || (isAfterGap && (!isSeen || last !== undefined || shareOf(mark) > SLACK)),
-    inDoubt: track.inDoubt || hasLostFlow || (restart && previous === null),
+    inDoubt: track.inDoubt || hasLostFlow || hasOldCount || (restart && previous === null),
     end: ending && {
       kind: ending,
       isPlaced,

@@ -624,6 +624,16 @@ describe('a start on a printer that shows no result', () => {
   });
 });
 
+it.each(['job', 'outside'] as const)(
+  'asks about a print (%s) that was stopped in a gap, if its last count is from before',
+  async (origin) => {
+    const farm = await begin(new UsageFixture('elegoo-mqtt'), origin);
+    await farm.wait(50);
+    await farm.outage(() => farm.wait(10).then(() => farm.machine.cancel()));
+    expect([farm.prints.map(({ outcome }) => outcome), farm.questions]).toEqual([['cancelled'], ['amount']]);
+  },
+);
+
 describe('a run is booked once', () => {
   it('and so is its reprint beside a start that nobody has settled, after a restart', async () => {
     const farm = new UsageFixture('bambu');
