@@ -95,14 +95,15 @@ describe('invariants after every command', () => {
     );
   });
 
-  it('filament is overbooked only by commands that correct the stock', () => {
+  it('filament is overbooked only by commands that correct the stock, or by starting anyway', () => {
     // Weighings and actual usage record facts, so they may overbook.
     const corrections = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool'];
     assertInvariant(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
       return ({ command, shop }) => {
         const now = overbooked(shop);
-        if (![...corrections, 'activity.undo'].includes(command.type)) {
+        const isOverride = command.type === 'job.start' && command.anyway;
+        if (!isOverride && ![...corrections, 'activity.undo'].includes(command.type)) {
           for (const [key, mg] of now)
             expect([key, mg]).toEqual([key, Math.min(mg, overdrawn.get(key) ?? 0)]);
         }
