@@ -146,6 +146,8 @@ export class SimulatedPrinter {
   powered = true;
   /** False during a power cut, which stops the host too. */
   hasMains = true;
+  /** Where its servers listen. Set it before they start. Printers that share one take turns to upload. */
+  address = '127.0.0.1';
   /** False while its network cable is out. It goes on printing. */
   hasNetwork = true;
   /** The current print, or the last one until the next start or reboot. */

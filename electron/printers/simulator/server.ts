@@ -9,7 +9,7 @@ import type { SimulatedPrinter } from './printer.ts';
 export const HOST = '127.0.0.1';
 
 export type ServerOptions = Readonly<{
-  /** The address to listen on. Only the server of `DEFAULT_KIND` has to support it. */
+  /** The address to listen on, if not the printer's. Only the server of `DEFAULT_KIND` has to support it. */
   host?: string;
   /** 0 picks a free port. */
   port: number;
@@ -49,7 +49,7 @@ export type Serve<S extends PrinterServer = PrinterServer> = (
 ) => Promise<S>;
 
 /** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. It closes without power or network. */
-export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = HOST) {
+export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = printer.address) {
   const sockets = new Set<Socket>();
   const drop = () => sockets.forEach((socket) => socket.destroy());
   server.on('connection', (socket) => {

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { createServer, type TLSSocket } from 'node:tls';
 import { generate, type Packet, parser } from 'mqtt-packet';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
-import { HOST, listen, type PrinterServer, type ServerOptions } from '../../../simulator/server.ts';
+import { listen, type PrinterServer, type ServerOptions } from '../../../simulator/server.ts';
 import { type Certificate, createCertificate } from './certificate.ts';
 import { Firmware } from './firmware.ts';
 import { type FtpQuirks, serveFtp } from './ftp.ts';
@@ -131,7 +131,7 @@ export async function serveBambu(printer: SimulatedPrinter, options: ServerOptio
     if (!printer.powered) for (const server of [mqtt, ftp, camera]) server.drop();
   });
   return {
-    url: `mqtts://${HOST}:${mqtt.port}?ftp=${ftp.port}&camera=${camera.port}`,
+    url: `mqtts://${printer.address}:${mqtt.port}?ftp=${ftp.port}&camera=${camera.port}`,
     firmware,
     ftp: quirks,
     close: async () => {

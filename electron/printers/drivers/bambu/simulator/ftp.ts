@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import { createServer, type TlsOptions, type TLSSocket } from 'node:tls';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
-import { HOST, listen, storeUpload } from '../../../simulator/server.ts';
+import { listen, storeUpload } from '../../../simulator/server.ts';
 
 /** The folder that stands for the internal storage, which FTP does not reach. */
 export const INTERNAL = 'emmc/';
@@ -81,7 +81,7 @@ export async function serveFtp(
         await data?.close();
         data = await openDataPort(printer, quirks.clearDataOnly ? (isClear ? 'clear' : 'stalled') : tls);
         if (socket.destroyed) await data.close();
-        return `227 Entering Passive Mode (${HOST.replaceAll('.', ',')},${data.port >> 8},${data.port & 255}).`;
+        return `227 Entering Passive Mode (${printer.address.replaceAll('.', ',')},${data.port >> 8},${data.port & 255}).`;
       case 'STOR': {
         if (data === undefined) return '425 Use PASV first.';
         if (!printer.settings.hasStorage) return '553 Could not create file.';

@@ -8,7 +8,6 @@ import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
-  HOST,
   type HttpCall,
   type HttpReply,
   listen,
@@ -165,7 +164,7 @@ export async function serveCreality(
     if (!printer.powered) for (const one of [main, web, camera]) one.drop();
   });
   return {
-    url: `ws://${HOST}:${main.port}?http=${web.port}&camera=${camera.port}`,
+    url: `ws://${printer.address}:${main.port}?http=${web.port}&camera=${camera.port}`,
     responders: [
       { port: 5353, group: '224.0.0.251', answer: (query) => announce(query, digits.slice(0, 14)) },
     ],

@@ -7,7 +7,7 @@ import { generate, type Packet, parser } from 'mqtt-packet';
 import { readJson } from '../../../../platform/json.ts';
 import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
-import { HOST, listen, type PrinterServer, type Responder } from '../../../simulator/server.ts';
+import { listen, type PrinterServer, type Responder } from '../../../simulator/server.ts';
 import { Firmware, type FirmwareOptions } from './firmware.ts';
 import { Query } from './requests.ts';
 import { createWebServer, type WebQuirks } from './web.ts';
@@ -90,12 +90,12 @@ const createCamera = (camera: (() => Uint8Array) | undefined) =>
   });
 
 /** Answers those who know the printer's address, on a free port. */
-async function serveDiscovery(answer: Responder['answer']) {
+async function serveDiscovery(host: string, answer: Responder['answer']) {
   const socket = createSocket('udp4').on('message', (query, { port, address }) => {
     const reply = answer(query);
     if (reply !== null) socket.send(reply, port, address);
   });
-  await once(socket.bind(0, HOST), 'listening');
+  await once(socket.bind(0, host), 'listening');
   const closed = once(socket, 'close');
   let isOpen = true;
   const close = () => {
@@ -131,7 +131,7 @@ export async function serveElegooMqtt(
     printer.powered && printer.hasNetwork && Query.safeParse(readJson(query)).success
       ? JSON.stringify({ id: 0, result })
       : null;
-  const discovery = await serveDiscovery(answer);
+  const discovery = await serveDiscovery(printer.address, answer);
   if (!lanOnly) await web.close();
   const unsubscribe = printer.subscribe((event) => {
     // The servers run on the printer itself.
@@ -139,7 +139,7 @@ export async function serveElegooMqtt(
     firmware.notice(event);
   });
   return {
-    url: `mqtt://${HOST}:${mqtt.port}?http=${web.port}&camera=${camera.port}&discovery=${discovery.port}`,
+    url: `mqtt://${printer.address}:${mqtt.port}?http=${web.port}&camera=${camera.port}&discovery=${discovery.port}`,
     responders: [{ port: 52_700, answer }],
     firmware,
     web: quirks,

@@ -5,7 +5,6 @@ import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
-  HOST,
   type HttpCall,
   type HttpReply,
   listen,
@@ -167,7 +166,7 @@ export async function serveElegooSdcp(
   const answer = (query: Buffer) =>
     query.toString() === 'M99999' ? JSON.stringify({ Id: BRAND_ID, Data: firmware.identification() }) : null;
   return {
-    url: `ws://${HOST}:${socket.port}?http=${files.port}&camera=${camera.port}`,
+    url: `ws://${printer.address}:${socket.port}?http=${files.port}&camera=${camera.port}`,
     responders: [{ port: 3000, answer }],
     firmware,
     violations,

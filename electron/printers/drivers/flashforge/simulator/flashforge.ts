@@ -7,7 +7,6 @@ import { sendFrames } from '../../../simulator/mjpeg.ts';
 import type { SimulatedPrinter, StartResult } from '../../../simulator/printer.ts';
 import {
   createHttpServer,
-  HOST,
   type HttpCall,
   listen,
   type PrinterServer,
@@ -56,7 +55,7 @@ export async function serveFlashForge(
   const [violations, requests]: [string[], string[]] = [[], []];
   const state = { overrides: {}, isInLanMode: true, listsFiles: true };
   const camera = options.camera && (await listen(createCamera(options.camera), printer, 0));
-  const cameraStreamUrl = camera ? `http://${HOST}:${camera.port}/?action=stream` : '';
+  const cameraStreamUrl = camera ? `http://${printer.address}:${camera.port}/?action=stream` : '';
 
   function note(list: string[], entry: string) {
     if (list.push(entry) > MAX_REMEMBERED) list.shift();
@@ -123,7 +122,7 @@ export async function serveFlashForge(
   const http = await listen(server, printer, options.port);
   const announce = () =>
     printer.hasMains && printer.hasNetwork ? announcement(options, firmware.pid, state.isInLanMode) : null;
-  const udp = createSocket('udp4').bind(0, HOST);
+  const udp = createSocket('udp4').bind(0, printer.address);
   udp.on('message', (_, from) => {
     const bytes = announce();
     if (bytes !== null) udp.send(bytes, from.port, from.address, () => undefined);
@@ -132,7 +131,7 @@ export async function serveFlashForge(
   let closing: Promise<unknown> | undefined;
 
   return Object.assign(state, {
-    url: `http://${HOST}:${http.port}?discovery=${udp.address().port}`,
+    url: `http://${printer.address}:${http.port}?discovery=${udp.address().port}`,
     responders: [
       { port: 19_000, group: '225.0.0.9', answer: announce },
       { port: 48_899, answer: announce },

@@ -6,7 +6,6 @@ import { type WebSocket, WebSocketServer } from 'ws';
 import { z } from 'zod';
 import type { PrinterEvent, Run, SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
-  HOST,
   type HttpCall,
   type HttpReply,
   type PrinterServer,
@@ -53,7 +52,7 @@ export const serveMoonraker: Serve<MoonrakerServer> = async (printer, options) =
   new WebSocketServer({ server, path: '/websocket' }).on('connection', (socket) => moonraker.accept(socket));
   const unsubscribe = printer.subscribe((event) => moonraker.push(event));
   return {
-    url: `http://${HOST}:${port}`,
+    url: `http://${printer.address}:${port}`,
     equipment: moonraker.equipment,
     console: moonraker.console,
     settings: moonraker.settings,

@@ -5,7 +5,6 @@ import { z } from 'zod';
 import { runGcode } from '../../../simulator/console.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import {
-  HOST,
   type HttpCall,
   type HttpReply,
   type PrinterServer,
@@ -151,7 +150,7 @@ export async function serveOctoPrint(
     });
   }
   return {
-    url: `http://${HOST}:${port}`,
+    url: `http://${printer.address}:${port}`,
     close() {
       unsubscribe();
       return close();

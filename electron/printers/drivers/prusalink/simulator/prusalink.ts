@@ -7,7 +7,6 @@ import { posix } from 'node:path';
 import { z } from 'zod';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 import {
-  HOST,
   type HttpCall,
   type HttpReply,
   type PrinterServer,
@@ -104,7 +103,7 @@ export async function servePrusaLink(
   });
   const { port, close } = await listen(server, printer, options.port);
   return {
-    url: `http://${HOST}:${port}`,
+    url: `http://${printer.address}:${port}`,
     close,
     askBeforePrinting: () => void (link.willAsk = true),
     answer: (accept) => link.answer(accept),
