@@ -36,7 +36,7 @@ export const FILAMENTS = (
   hex,
   priceCents,
 }));
-type Filament = (typeof FILAMENTS)[number];
+export type Filament = (typeof FILAMENTS)[number];
 
 /** In millimetres. */
 export type Box = readonly [x: number, y: number, z: number, width: number, depth: number, height: number];
@@ -80,7 +80,7 @@ const PARTS = (
     ['battery_holder_18650_4S_with_lid_slot', tray(78, 70, 20), 2, 81, 327],
   ] as const
 ).map(([name, shape, count, grams, minutes]) => ({ name, shape, count, grams, minutes }));
-type Part = (typeof PARTS)[number];
+type Part = Readonly<{ name: string; shape: readonly Box[]; count: number; grams: number; minutes: number }>;
 
 /** Printers that print the same files. */
 export type Series = Readonly<{
@@ -114,8 +114,13 @@ const SERIES: readonly Series[] = [
   { prefix: 'AD5X', count: 1, kind: 'flashforge', maker: 'FlashForge', model: 'AD5X', group: 'Workbench', slots: 1, bedMm: 220, slicer: 'OrcaSlicer', profile: 'Flashforge AD5X', filaments: [3], hasCamera: true },
 ];
 
-/** A part, sliced for a series. */
-export type Slice = Readonly<{ series: Series; part: Part; filament: Filament }>;
+/** A part, sliced for a series. With `top`, its upper half is printed in that filament, by a second tool. */
+export type Slice = Readonly<{
+  series: Pick<Series, 'prefix' | 'bedMm' | 'slicer' | 'profile'>;
+  part: Part;
+  filament: Filament;
+  top?: Filament;
+}>;
 
 /** One for each printer of a series, and two more. */
 export const SLICES: readonly Slice[] = SERIES.flatMap((series, row) =>

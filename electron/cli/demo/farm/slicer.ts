@@ -10,8 +10,8 @@ import type { Box, Series, Slice } from './catalogue.ts';
 const LAYERS = 40;
 const GAP_MM = 10;
 const PIXELS = 160;
-const DENSITY = 1.24;
-const MM_PER_GRAM = 1000 / (DENSITY * Math.PI * (1.75 / 2) ** 2);
+export const DENSITY = 1.24;
+export const MM_PER_GRAM = 1000 / (DENSITY * Math.PI * (1.75 / 2) ** 2);
 
 /** A part on the plate. `x` and `y` are its front left corner. */
 type Placed = Readonly<{ index: number; name: string; x: number; y: number; width: number; depth: number }>;
@@ -123,7 +123,7 @@ const printTime = (minutes: number, separator: string) =>
   `${Math.floor(minutes / 60)}h${separator}${minutes % 60}m`;
 
 function writeGcode(
-  { part, series, filament }: Slice,
+  { part, series, filament, top }: Slice,
   objects: readonly Placed[],
   thumbnail: Buffer,
 ): string {
@@ -131,8 +131,11 @@ function writeGcode(
   const [signature, ...declarations] = header(objects);
   const lengthMm = part.grams * MM_PER_GRAM;
   const extrusion = (lengthMm / (LAYERS * objects.length * 4)).toFixed(5);
+  const filaments = top ? [filament, top] : [filament];
+  const perTool = (value: string | number) => filaments.map(() => value).join();
   const layers = Array.from({ length: LAYERS }, (_, n) => [
     layer,
+    ...(top && n === LAYERS / 2 ? ['T1'] : []),
     `G1 Z${((extent(part.shape, 2) * (n + 1)) / LAYERS).toFixed(2)}`,
     ...objects.flatMap((object) => {
       const [start, end] = label(object);
@@ -151,19 +154,20 @@ function writeGcode(
     ...declarations,
     'G90',
     'M83',
+    ...(top ? ['T0'] : []),
     ...layers.flat(),
     'M104 S0',
     'M140 S0',
     'M84',
     ...(series.slicer === 'PrusaSlicer' ? [`; objects_info = ${JSON.stringify({ objects: polygons })}`] : []),
-    `; filament used [mm] = ${lengthMm.toFixed(2)}`,
-    `; filament used [g] = ${part.grams}`,
+    `; filament used [mm] = ${perTool((lengthMm / filaments.length).toFixed(2))}`,
+    `; filament used [g] = ${perTool(part.grams / filaments.length)}`,
     `; estimated printing time (normal mode) = ${printTime(part.minutes, ' ')} 0s`,
     `; bed_shape = 0x0,${bedMm}x0,${bedMm}x${bedMm},0x${bedMm}`,
-    `; filament_colour = ${filament.hex}`,
-    `; filament_density = ${DENSITY}`,
-    '; filament_diameter = 1.75',
-    `; filament_type = ${filament.material}`,
+    `; filament_colour = ${filaments.map(({ hex }) => hex).join(';')}`,
+    `; filament_density = ${perTool(DENSITY)}`,
+    `; filament_diameter = ${perTool(1.75)}`,
+    `; filament_type = ${filaments.map(({ material }) => material).join(';')}`,
     '; nozzle_diameter = 0.4',
     `; printer_model = ${series.profile}`,
     '',
