@@ -49,7 +49,12 @@ export type Serve<S extends PrinterServer = PrinterServer> = (
 ) => Promise<S>;
 
 /** Starts a TCP, TLS or HTTP server whose connections drop when the printer reboots. It closes without power or network. */
-export async function listen(server: Server, printer: SimulatedPrinter, port: number, host = printer.address) {
+export async function listen(
+  server: Server,
+  printer: SimulatedPrinter,
+  port: number,
+  host = printer.address,
+) {
   const sockets = new Set<Socket>();
   const drop = () => sockets.forEach((socket) => socket.destroy());
   server.on('connection', (socket) => {

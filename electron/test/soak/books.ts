@@ -1,0 +1,156 @@
+/** Compares PrintRaft's records with what the machines did. Each function returns what is wrong. */
+import type { Job, Order, Part, Print, Spool } from '../../../shared/domain/model.ts';
+import { isUndoneStart } from '../../../shared/domain/prints/lookup.ts';
+import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
+import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { Manifest } from '../../../shared/drivers/manifest.ts';
+import type { Run } from '../../printers/simulator/printer.ts';
+import type { Design } from './catalogue.ts';
+import type { Client } from './client.ts';
+import { designOf, type Farm, reelOf, SPOOL_MG, toMg } from './farm.ts';
+import { quantityOf, type Sale } from './sales.ts';
+
+/** As shares of the plate's weight. */
+const TOLERANCE = {
+  /** A whole plate from the spools that it began with can only be out by rounding. */
+  whole: 0.001,
+  /** A printer may give the place of a stop or a run-out only as one of the file's 40 layers. */
+  interrupted: 0.025,
+};
+
+export type Books = Awaited<ReturnType<typeof readBooks>>;
+
+export const readBooks = async (client: Client) => ({
+  prints: await client.list<Print>('prints'),
+  jobs: await client.list<Job>('jobs'),
+  orders: await client.list<Order>('orders'),
+  parts: await client.list<Part>('parts'),
+  spools: await client.list<Spool>('spools'),
+});
+
+const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
+
+/** Each run, with the prints that claim it. */
+const pair = (farm: Farm, { prints }: Books) =>
+  farm.machines.flatMap(({ id, printer }) => {
+    const own = prints.filter((print) => print.printer === id);
+    return printer.history.map((run) => ({
+      run,
+      label: `${run.file.name} on ${id}`,
+      claims: own.filter(({ attempt }) => attempt?.fileName === run.file.name),
+    }));
+  });
+
+export function checkStarts(farm: Farm, books: Books, fileIds: ReadonlyMap<Design, string>): string[] {
+  const problems: string[] = [];
+  for (const { id, printer, series } of farm.machines) {
+    const names = printer.starts.map(({ name }) => name);
+    for (const name of names.filter((one, n) => names.indexOf(one) < n))
+      problems.push(`${id} was told twice to start ${name}`);
+    for (const run of printer.history)
+      if (designOf(run)?.series !== series) problems.push(`${run.file.name} is no file for ${id}`);
+  }
+  const pairs = pair(farm, books);
+  for (const { run, label, claims } of pairs) {
+    const [design, print] = [designOf(run), claims[0]];
+    if (claims.length !== 1) problems.push(`${label} has ${claims.length} prints`);
+    if (!design || !print) continue;
+    if (print.fileId !== fileIds.get(design)) problems.push(`${label} is not the file of ${print.id}`);
+    if (print.outcome === 'running' || (print.outcome === 'done') !== (run.state === 'done'))
+      problems.push(`${label} was ${run.state}, but ${print.id} is ${print.outcome}`);
+    for (const use of run.usage)
+      if (reelOf(use).filament !== design.filaments[use.tool])
+        problems.push(`${label} fed tool ${use.tool} from ${reelOf(use).id}, which is another filament`);
+  }
+  const claimed = new Set(pairs.flatMap(({ claims }) => claims));
+  // A start that was called off stays in the history, without time or filament.
+  for (const print of books.prints)
+    if (!claimed.has(print) && !isUndoneStart(print))
+      problems.push(`${print.id} is ${print.outcome}, but ${print.printer} never ran it`);
+  return problems;
+}
+
+export function checkParts(
+  farm: Farm,
+  books: Books,
+  fileIds: ReadonlyMap<Design, string>,
+  sales: readonly Sale[],
+): string[] {
+  const problems: string[] = [];
+  const orderOfJob = new Map(books.jobs.map(({ id, order }) => [id, order]));
+  const finished = pair(farm, books)
+    .filter(({ run }) => run.state === 'done')
+    .map(({ run, claims }) => ({ design: designOf(run), order: orderOfJob.get(claims[0]?.job ?? '') }));
+  for (const { id, lines } of sales)
+    for (const { design, quantity } of lines) {
+      const order = books.orders.find((one) => one.id === id);
+      const item = order?.items.find(({ fileId }) => fileId === fileIds.get(design));
+      const { printed = 0, spare = 0, fromStock = 0 } = item ?? {};
+      const made =
+        design.partsPerPlate * finished.filter((one) => one.order === id && one.design === design).length;
+      const isRight = printed + fromStock === quantity && printed + spare === made;
+      if (!isRight || spare >= design.partsPerPlate || order?.state !== 'delivered')
+        problems.push(
+          `${id} wanted ${quantity} ${design.name}, ${made} were made, and it has ${JSON.stringify(item)}`,
+        );
+    }
+  for (const [design, fileId] of fileIds) {
+    const stock = books.parts.find((part) => part.fileId === fileId)?.stock;
+    const left = farm.partsOf(design) - quantityOf(sales, design);
+    if (design.sku !== null && stock !== left)
+      problems.push(`${left} ${design.name} are on the shelf, but the stock is ${stock}`);
+  }
+  return problems;
+}
+
+const takenMg = ({ usage }: Run, reel: string) =>
+  sum(usage.filter((use) => reelOf(use).id === reel).map(({ mm }) => toMg(mm)));
+
+const chargedMg = (print: Print, reel: string) =>
+  sum(
+    usageBySpool(print)
+      .filter(({ spool }) => spool === reel)
+      .map(({ usedMg }) => usedMg),
+  );
+
+function toleranceMg(run: Run): number {
+  const design = designOf(run);
+  const isWhole = run.state === 'done' && run.usage.length === design?.filaments.length;
+  return (design?.plateMg ?? 0) * (isWhole ? TOLERANCE.whole : TOLERANCE.interrupted);
+}
+
+/** Also returns the grams that left all spools, and the largest error of one. */
+export function checkGrams(farm: Farm, books: Books) {
+  const problems: string[] = [];
+  for (const { run, label, claims } of pair(farm, books))
+    for (const print of claims) {
+      const reels = [
+        ...run.usage.map((use) => reelOf(use).id),
+        ...usageBySpool(print).map(({ spool }) => spool),
+      ];
+      for (const reel of new Set(reels)) {
+        const [taken, charged] = [Math.round(takenMg(run, reel)), chargedMg(print, reel)];
+        if (Math.abs(taken - charged) > toleranceMg(run))
+          problems.push(
+            `${label} (${run.state}) took ${taken} mg from ${reel}, but ${print.id} charged ${charged}`,
+          );
+      }
+    }
+  let [usedMg, worstMg] = [0, 0];
+  for (const reel of farm.reels.keys()) {
+    const runs = farm.runs.filter((run) => takenMg(run, reel) > 0);
+    const taken = Math.round(sum(runs.map((run) => takenMg(run, reel))));
+    const { remainingMg = NaN, reservedMg } = books.spools.find(({ id }) => id === reel) ?? {};
+    const errorMg = Math.abs(SPOOL_MG - remainingMg - taken);
+    if (!(errorMg <= sum(runs.map(toleranceMg))) || reservedMg !== 0)
+      problems.push(`${reel} lost ${taken} mg, but has ${remainingMg} left and ${reservedMg} reserved`);
+    [usedMg, worstMg] = [usedMg + taken, Math.max(worstMg, errorMg)];
+  }
+  return { problems, usedMg, worstMg };
+}
+
+/** The uploads on printers that can delete them. */
+export const leftoverUploads = (farm: Farm): string[] =>
+  farm.machines
+    .filter(({ series }) => !(MANIFESTS[series.kind] as Manifest).lacks?.includes('deletion'))
+    .flatMap(({ id, printer }) => [...printer.files.keys()].map((name) => `${name} on ${id}`));

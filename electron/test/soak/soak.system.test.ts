@@ -1,0 +1,99 @@
+/** A week in one run. See docs/development/testing.md. */
+import { randomInt } from 'node:crypto';
+import { expect, it, onTestFinished } from 'vitest';
+import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
+import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { startShop } from '../support/shop-processes.ts';
+import { until } from '../support/until.ts';
+import { checkGrams, checkParts, checkStarts, leftoverUploads, readBooks } from './books.ts';
+import { Client } from './client.ts';
+import { Farm } from './farm.ts';
+import { PRINTER_FAULTS, saveOutput, WORKSTATION_FAULTS } from './faults.ts';
+import { levelsOf, MIN_PRINTS } from './levels.ts';
+import { PROBE_ENV } from './resources.ts';
+import { setUpShop } from './set-up.ts';
+import { runWeek } from './week.ts';
+
+const PRINTS = Number(process.env.PRINTRAFT_SOAK_PRINTS ?? (isFullDepth ? 2_000 : 200));
+const SEED = Number(process.env.PRINTRAFT_SOAK_SEED ?? (isFullDepth ? randomInt(1e6) : 1));
+
+const say = (line: string) => process.stdout.write(`${line}\n`);
+const listed = (counts: Iterable<readonly [string, number]>) =>
+  [...counts].map(([name, count]) => `${name} ${count}`).join(', ');
+
+// A stall fails the test long before its time limit.
+const options = { timeout: 900_000 + PRINTS * 5_000, retry: 0 };
+
+it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async () => {
+  const shop = await startShop({ env: () => PROBE_ENV });
+  const farm = new Farm();
+  onTestFinished(async ({ task }) => {
+    await shop.killAll();
+    await farm.close();
+    if (task.result?.state === 'pass' && !process.env.KEEP) return shop.stopAll();
+    for (const number of shop.numbers) saveOutput(shop, number);
+    say(`The data folders and logs of seed ${SEED} are in ${shop.root}`);
+  });
+  await farm.open();
+  const client = new Client(shop);
+  const fileIds = await setUpShop(new Client(shop, 120_000), farm);
+  const began = performance.now();
+  const { sales, operator, faults, samples } = await runWeek({
+    shop,
+    farm,
+    client,
+    fileIds,
+    prints: PRINTS,
+    seed: SEED,
+  });
+  const minutes = (performance.now() - began) / 60_000;
+  await until('deleted uploads', () => leftoverUploads(farm).length === 0, 60_000).catch(() => null);
+
+  const books = await readBooks(client);
+  const grams = checkGrams(farm, books);
+  const levels = PRINTS < MIN_PRINTS ? [] : levelsOf(samples);
+  const byKind = DRIVER_KINDS.map((kind) => {
+    const machines = farm.machines.filter(({ series }) => series.kind === kind);
+    return [kind, machines.flatMap(({ printer }) => printer.history).length] as const;
+  });
+  const twoColour = farm.runs.filter(({ usage }) => usage.some(({ tool }) => tool > 0)).length;
+  say(
+    `Soak test, seed ${SEED}: ${farm.finished} of ${farm.runs.length} prints finished, for ${sales.all.size} orders, in ${minutes.toFixed(1)} min`,
+  );
+  say(`  Prints: ${listed(byKind)}; ${twoColour} in two colours`);
+  say(`  Faults: ${listed(faults.counts)}`);
+  say(`  Today: ${listed(operator.handled)}`);
+  say(
+    `  Filament: ${(grams.usedMg / 1e6).toFixed(1)} kg, ${operator.weighed.size} prints weighed on request`,
+  );
+  say(`  The largest error of a spool: ${(grams.worstMg / 1000).toFixed(2)} g`);
+  for (const { name, value, limit } of levels) say(`  ${name}: ${value.toFixed(2)} (limit ${limit})`);
+
+  expect.soft(farm.accidents).toEqual([]);
+  expect.soft(checkStarts(farm, books, fileIds)).toEqual([]);
+  expect.soft(checkParts(farm, books, fileIds, [...sales.all.values()])).toEqual([]);
+  expect.soft(grams.problems).toEqual([]);
+  expect.soft(leftoverUploads(farm)).toEqual([]);
+  for (const { name, value, limit } of levels) expect.soft(value, name).toBeLessThanOrEqual(limit);
+
+  // The checks must notice books that are slightly wrong.
+  const lostPrint = {
+    ...books,
+    prints: books.prints.filter((print) => print !== books.prints.find(({ outcome }) => outcome === 'done')),
+  };
+  const wrongSpools = {
+    ...books,
+    spools: books.spools.map((one) => ({ ...one, remainingMg: one.remainingMg - 1_000 })),
+  };
+  expect.soft(checkStarts(farm, lostPrint, fileIds)).not.toEqual([]);
+  expect.soft(checkParts(farm, lostPrint, fileIds, [...sales.all.values()])).not.toEqual([]);
+  expect.soft(checkGrams(farm, wrongSpools).problems).not.toEqual([]);
+
+  // Weighing puts a print right, so it must remain the exception.
+  const printerFaults = PRINTER_FAULTS.reduce((sum, fault) => sum + (faults.counts.get(fault) ?? 0), 0);
+  expect.soft(operator.weighed.size).toBeLessThanOrEqual(printerFaults + PRINTS / 100);
+  for (const fault of [...WORKSTATION_FAULTS, ...PRINTER_FAULTS])
+    expect.soft(faults.counts.get(fault) ?? 0, fault).toBeGreaterThanOrEqual(Math.ceil(PRINTS / 250));
+  for (const [kind, count] of byKind) expect.soft(count, kind).toBeGreaterThanOrEqual(PRINTS / 100);
+  expect.soft(twoColour).toBeGreaterThanOrEqual(PRINTS / 100);
+});

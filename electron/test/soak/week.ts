@@ -1,0 +1,72 @@
+/** Runs the sales, the operator, the faults and the measurements side by side, until every order is delivered. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { Random } from '../../cluster/raft/testing/random.ts';
+import type { ShopProcesses } from '../support/shop-processes.ts';
+import type { Design } from './catalogue.ts';
+import type { Client } from './client.ts';
+import type { Farm } from './farm.ts';
+import { Faults } from './faults.ts';
+import type { Sample } from './levels.ts';
+import { Operator } from './operator.ts';
+import { takeSample } from './resources.ts';
+import { Sales } from './sales.ts';
+
+const ROUND_MS = 300;
+/** Longer than PrintRaft waits for anything that happens here, even on a busy computer. */
+const STALL_MS = 360_000;
+const PRINTS_PER_SAMPLE = 20;
+
+type Week = Readonly<{
+  shop: ShopProcesses;
+  farm: Farm;
+  client: Client;
+  fileIds: ReadonlyMap<Design, string>;
+  /** At least this many are finished. */
+  prints: number;
+  seed: number;
+}>;
+
+/** Rejects if a printer stands still although there is work for it. */
+export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Week) {
+  const began = Date.now();
+  let failure: Error | undefined;
+  const isOver = () => failure !== undefined || farm.finished >= prints;
+  const sales = new Sales(client, farm, fileIds, new Random(seed));
+  const operator = new Operator(client, farm, sales);
+  const faults = new Faults({ shop, farm, client, random: new Random(seed + 1), isOver });
+  const samples: Sample[] = [];
+
+  async function work(): Promise<void> {
+    for (; !failure && !(isOver() && sales.isAllDelivered && operator.isIdle); await delay(ROUND_MS)) {
+      const isSelling = sales.orderedPlates < prints;
+      if (isSelling) await sales.topUp();
+      await operator.round();
+      const stalled = farm.machines
+        .filter(({ printer }) => Date.now() - (printer.history.at(-1)?.startedAt ?? began) > STALL_MS)
+        .map(({ id }) => id);
+      if (stalled.length >= (isSelling ? 1 : farm.machines.length))
+        throw new Error(`Nothing starts on ${stalled.join(', ')}. Today: ${JSON.stringify(operator.today)}`);
+    }
+  }
+
+  async function measure(): Promise<void> {
+    for (; !isOver(); await delay(200))
+      if (farm.finished >= PRINTS_PER_SAMPLE * (samples.length + 1)) {
+        samples.push(await takeSample(shop, samples.length + 1, farm.finished));
+        client.log(`SAMPLE ${JSON.stringify(samples.at(-1))}`);
+      }
+  }
+
+  const activities = [
+    work(),
+    measure(),
+    faults.disturbWorkstations(Math.min(40, prints / 15)),
+    faults.disturbPrinters(Math.min(15, prints / 10)),
+  ];
+  // All of them stop before the test does, so that none starts a workstation afterwards.
+  await Promise.all(
+    activities.map((activity) => activity.catch((cause: unknown) => (failure ??= cause as Error))),
+  );
+  if (failure) throw failure;
+  return { sales, operator, faults, samples };
+}
