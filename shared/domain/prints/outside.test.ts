@@ -134,6 +134,16 @@ describe('with a clock that is set in between', () => {
     expect([...shop.prints.keys()]).toEqual([id]);
   });
 
+  it('an upload that a person has settled is one print with its entry, and a reprint is another', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR);
+    shop.do(reportsOf(shop, 'P1').advance('unknown', { reason: { code: 'endUnseen', detail: '' } }));
+    shop.do({ type: 'job.finish', id: 'J' }).advance(DAY);
+    const file = shop.print(id).attempt?.fileName;
+    expect(shop.do(entry('a', shop.now, { file, runId: '1' })).prints.size).toBe(1);
+    expect(shop.advance(DAY).do(entry('b', shop.now, { file, runId: '2' })).prints.size).toBe(2);
+  });
+
   it('a weighing still covers a print that was dated too late', () => {
     const shop = end(begin(newShop()).advance(DAY)).advance(-DAY + HOUR);
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
