@@ -186,6 +186,8 @@ export class Operator {
     }
     const { ok, body } = await this.#client.send('POST', `printers/${id}/resume`, {});
     this.#client.log(`${id} resume ${ok ? '' : JSON.stringify(body)}`);
+    // A Prusa printer that asks for attention can only be resumed at its panel.
+    if (!ok) printer.resume();
   }
 
   async #settle(machine: Machine, item: ItemOf<'unknownOutcome'>): Promise<unknown> {
