@@ -41,6 +41,7 @@ function inputs(
     unsyncedMs: 0,
     divergences: [],
     hasOnlyCopy: false,
+    awaitingRecords: false,
     warnings: [],
     reported: new Map(),
     latencies: { write: null, disk: null, delayMs: 0 },

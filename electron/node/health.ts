@@ -41,6 +41,7 @@ export type HealthInputs = Readonly<{
   /** Time since this node was last up to date, including any time that it was off or asleep. */
   unsyncedMs: number;
   hasOnlyCopy: boolean;
+  awaitingRecords: boolean;
   /** Those that do not follow from `status`. */
   warnings: readonly HealthWarning[];
   /** What the other members have reported, by their IDs. */
@@ -69,6 +70,7 @@ export function computeHealth(inputs: HealthInputs): Health {
       ? 0
       : Math.round(Math.max(status.leaderlessMs, status.behindMs, inputs.unsyncedMs)),
     onlyCopy: inputs.hasOnlyCopy && members.length > 1,
+    awaitingRecords: inputs.awaitingRecords,
     warnings: allWarnings(inputs),
     membership: inputs.membership,
     unjoined: null,

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Health } from '../../shared/contract/health.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import { useReplica } from '../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica } from '../store/replica/replica-store.ts';
 import { formatMembershipChanges, toMembershipSnapshot } from '../features/shop/format-membership.ts';
 import { formatPrintChanges } from '../features/printers/format-print-changes.ts';
 
@@ -23,7 +23,7 @@ export function Announcements() {
   useChanges(health, (previous, next) =>
     announce(formatMembershipChanges(translator, toMembershipSnapshot(previous), toMembershipSnapshot(next))),
   );
-  const shop = useReplica(({ index, tables }) => (index === null ? null : tables));
+  const shop = useReplica((replica) => (selectHasRecords(replica) ? replica.tables : null));
   useChanges(shop, (previous, next) => announce(formatPrintChanges(translator, previous, next)));
   return (
     // Announce only added messages.

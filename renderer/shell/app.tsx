@@ -16,7 +16,7 @@ import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { closeDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { closeOverlay } from './overlay-store.ts';
-import { useReplica } from '../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica } from '../store/replica/replica-store.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
@@ -147,7 +147,8 @@ function AppFrame() {
 }
 
 function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
-  const loaded = useReplica(({ index }) => index !== null);
+  // Shop stays open to a new workstation whose records never arrive, so that it can see why, or leave.
+  const loaded = useReplica((replica) => (screen === 'shop' ? replica.index !== null : selectHasRecords(replica)));
   const Content = SCREENS[screen];
   // Settings are local and do not need the records to load.
   return loaded || screen === 'settings' ? <Content /> : <LoadingScreen />;

@@ -134,6 +134,8 @@ export const Health = z.object({
   staleMs: z.number(),
   /** Recent changes are on this workstation only, because the others are off. */
   onlyCopy: z.boolean(),
+  /** This workstation has just joined, and is still receiving the records from before that. */
+  awaitingRecords: z.boolean(),
   /** Warnings about disks, backups, ports and clocks: this workstation's, and then the other members'. */
   warnings: z.array(HealthWarning),
   /** Join requests and pending membership changes. Null outside a shop. */
@@ -183,6 +185,7 @@ export const NO_SHOP: Health = {
   conflict: false,
   staleMs: 0,
   onlyCopy: false,
+  awaitingRecords: false,
   warnings: [],
   membership: null,
   unjoined: null,

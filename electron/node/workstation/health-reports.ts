@@ -4,7 +4,7 @@ import { channelWarnings, computeHealth, observeSync, warningsToReport } from '.
 import { MemberWarnings } from '../member-warnings.ts';
 import { ServiceList } from '../service-list.ts';
 import type { Address } from '../../cluster/transport/types.ts';
-import { findMember } from '../../cluster/membership/roster/roster.ts';
+import { findMember, wasAdmitted } from '../../cluster/membership/roster/roster.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import type { Core } from './core.ts';
@@ -67,6 +67,7 @@ export function addHealth(services: ServiceList, options: WorkstationOptions, co
       digest: cached.digest,
       unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,
       hasOnlyCopy: sync.hasOnlyCopy,
+      awaitingRecords: options.joined !== null && !wasAdmitted(replica.roster, node),
       shop,
       clusterId,
       membership: membership.membership(),

@@ -6,7 +6,7 @@ import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica } from '../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
 import { Allowed } from '../../components/allowed.tsx';
@@ -15,7 +15,7 @@ import { useClients } from '../../store/clients.ts';
 /** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
   const { t } = useTranslator();
-  const state = useReplica(({ tables }) => getSampleState(tables));
+  const state = useReplica((replica) => (selectHasRecords(replica) ? getSampleState(replica.tables) : 'none'));
   if (state === 'none') return null;
   return (
     <Allowed needs="printer.create">

@@ -24,3 +24,7 @@ export const useReplica = create<Replica>()(() => ({
   connection: 'connecting',
   health: null,
 }));
+
+/** Whether `tables` is the shop. Until then it is empty or partial, which a screen must not show as an empty shop. */
+export const selectHasRecords = ({ index, health }: Replica): boolean =>
+  index !== null && health?.awaitingRecords !== true;

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Page } from 'playwright-core';
 import { countInteractions } from '../support/count-interactions.ts';
 import {
+  addFirstPrinter,
   joinProgress,
   invitationField,
   invite,
@@ -74,6 +75,20 @@ describe('joining', () => {
     expect(await invitationField(joiner).inputValue()).toBe(first);
     await joinWith(joiner, second);
     await waitUntilJoined(joiner);
+  });
+
+  it('does not show an empty shop while the records arrive', async () => {
+    const [office, joiner] = await startBoth();
+    await addFirstPrinter(office);
+    const seen = await joiner.evaluateHandle(() => {
+      const seen = { emptyShop: false };
+      const check = () => (seen.emptyShop ||= document.body.textContent.includes('Try it with sample data'));
+      new MutationObserver(check).observe(document.body, { childList: true, subtree: true });
+      return seen;
+    });
+    await joinWith(joiner, await invite(office));
+    await waitUntilJoined(joiner);
+    expect(await seen.jsonValue()).toEqual({ emptyShop: false });
   });
 });
 

@@ -89,6 +89,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
     conflict: false,
     staleMs: 0,
     onlyCopy: false,
+    awaitingRecords: false,
     warnings: [],
     membership: { requests: [], invitations: [], reasons: [] },
     unjoined: null,

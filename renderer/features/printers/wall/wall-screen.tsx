@@ -4,7 +4,7 @@ import { routeHref, wallHref } from '../../../shell/route.ts';
 import { isForScreen } from '../../../shell/use-shortcuts.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica } from '../../../store/replica/replica-store.ts';
 import { useRankedPrinters } from '../use-condition.ts';
 import { wallLayout, wallPages } from '../wall-selectors.ts';
 import { useFullScreen } from './use-full-screen.ts';
@@ -24,7 +24,7 @@ type WallScreenProps = Readonly<{
 export function WallScreen({ group, banner }: WallScreenProps) {
   const { t } = useTranslator();
   const main = useRef<HTMLElement>(null);
-  const loaded = useReplica(({ index }) => index !== null);
+  const loaded = useReplica(selectHasRecords);
   const tiles = useRef<HTMLDivElement>(null);
   const size = useSize(tiles);
   const ranked = useRankedPrinters({ retired: false, group, search: '' });
