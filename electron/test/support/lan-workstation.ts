@@ -1,11 +1,17 @@
 /** A real workstation on a host of a private test network, queried over REST from that host. */
+import { once } from 'node:events';
+import { type IncomingMessage, request } from 'node:http';
+import { connect } from 'node:net';
 import { join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
+import { WebSocket } from 'ws';
 import { z } from 'zod';
 import type { Health } from '../../../shared/contract/health.ts';
 import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
 import { type MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
 import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
 import type { Host } from '../../cluster/discovery/testing/namespaces.ts';
+import { createTempDir } from './fixtures.ts';
 import { DIST } from './run-entry.ts';
 import type { RunningProcess } from './running-process.ts';
 
@@ -13,28 +19,14 @@ const ENTRY = join(DIST, 'node', 'headless.js');
 /** A REST error body (RFC 9457). */
 const Problem = z.object({ code: z.string().default('badRequest'), detail: z.string() });
 const PATH = '/api/v2/membership';
-/** Sends a request and prints the response body. */
-const REQUEST_SCRIPT = `
-const [url, method, body, key] = process.argv.slice(1);
-const headers = {
-  ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-  ...(key === undefined ? {} : { 'idempotency-key': key }),
-};
-fetch(url, { method, headers, body }).then((answer) => answer.text()).then(console.log, () => process.exit(2));
-`;
-
-/** Prints the health status that the UI receives. */
-const HEALTH_SCRIPT = `
-const { WebSocket } = require('ws');
-const socket = new WebSocket('ws://127.0.0.1:5100/console', { origin: 'http://127.0.0.1:5100' });
-const ask = (id, request, params) => socket.send(JSON.stringify({ id, request, params }));
-socket.on('error', () => process.exit(2));
-socket.on('open', () => ask(1, 'hello', { protocol: ${PROTOCOL_VERSION} }));
-socket.on('message', (text) => {
-  const { id, push, body } = JSON.parse(text);
-  if (id === 1) ask(2, 'subscribe', {});
-  if (push === 'health') console.log(JSON.stringify(body)), process.exit();
-});
+const HTTP = { host: '127.0.0.1', port: 5100 };
+const ORIGIN = `http://${HTTP.host}:${HTTP.port}`;
+/** Forwards a Unix socket, which can be reached from any network namespace, to the host's own loopback. */
+const RELAY_SCRIPT = `
+const { connect, createServer } = require('net');
+const { pipeline } = require('stream');
+createServer((client) => pipeline(client, connect(${JSON.stringify(HTTP)}), client, () => {}))
+  .listen(process.argv[1], () => console.log('listening'));
 `;
 
 /** Node flags and environment variables for the process. */
@@ -45,6 +37,7 @@ export class LanWorkstation {
   readonly data: string;
   readonly #options: SpawnOptions;
   #process: RunningProcess | null = null;
+  #relay: Promise<string> | null = null;
 
   constructor(host: Host, data: string, options: SpawnOptions = {}) {
     this.host = host;
@@ -76,11 +69,28 @@ export class LanWorkstation {
     return text === null ? null : MembershipResponse.parse(JSON.parse(text));
   }
 
-  /** The health warnings shown in the UI. */
+  /** The health warnings shown in the UI. Empty if the workstation is not responding. */
   async healthWarnings(): Promise<Health['warnings']> {
-    const child = this.host.run(process.execPath, ['-e', HEALTH_SCRIPT]);
-    const { code } = await child.ended;
-    return code === 0 ? (JSON.parse(child.stdout) as Health).warnings : [];
+    const path = await this.#socketPath();
+    const socket = new WebSocket(`${ORIGIN}/console`, {
+      origin: ORIGIN,
+      createConnection: () => connect(path),
+    });
+    const ask = (id: number, name: string, params: object) =>
+      socket.send(JSON.stringify({ id, request: name, params }));
+    return new Promise<Health['warnings']>((resolve) => {
+      socket.on('error', () => resolve([])).on('close', () => resolve([]));
+      socket.on('open', () => ask(1, 'hello', { protocol: PROTOCOL_VERSION }));
+      socket.on('message', (data: Buffer) => {
+        const { id, push, body } = JSON.parse(data.toString()) as {
+          id?: number;
+          push?: string;
+          body: Health;
+        };
+        if (id === 1) ask(2, 'subscribe', {});
+        if (push === 'health') resolve(body.warnings);
+      });
+    }).finally(() => socket.terminate());
   }
 
   async manage(action: MembershipAction): Promise<MembershipResult> {
@@ -102,11 +112,26 @@ export class LanWorkstation {
 
   /** Returns the response body, or null on a network error. */
   async request(method: 'GET' | 'POST', path: string, body?: unknown, key?: string): Promise<string | null> {
-    const url = `http://127.0.0.1:5100${path}`;
-    const sent = body === undefined ? [] : [JSON.stringify(body), ...(key === undefined ? [] : [key])];
-    const args = ['-e', REQUEST_SCRIPT, url, method, ...sent];
-    const child = this.host.run(process.execPath, args);
-    const { code } = await child.ended;
-    return code === 0 ? child.stdout : null;
+    const headers = {
+      ...(body !== undefined && { 'content-type': 'application/json' }),
+      ...(key !== undefined && { 'idempotency-key': key }),
+    };
+    const socketPath = await this.#socketPath();
+    const sent = request(`${ORIGIN}${path}`, { socketPath, method, headers, agent: false });
+    try {
+      const [response] = (await once(sent.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
+      return await readText(response);
+    } catch {
+      return null;
+    }
+  }
+
+  #socketPath(): Promise<string> {
+    this.#relay ??= createTempDir().then(async (directory) => {
+      const path = join(directory, 'http');
+      await this.host.run(process.execPath, ['-e', RELAY_SCRIPT, path]).waitForOutput(/listening/);
+      return path;
+    });
+    return this.#relay;
   }
 }

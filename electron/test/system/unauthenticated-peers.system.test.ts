@@ -98,9 +98,7 @@ describe.runIf(canCreateNetworks)('an attacker on the LAN', () => {
       slowest = Math.max(slowest, performance.now() - startedAt);
     }
     await until('the write to replicate', () => hasPrinter(second, 'P-18'));
-    console.info(
-      `under the flood the slowest of 20 writes took ${Math.round(slowest)} ms, a process's start included`,
-    );
+    console.info(`under the flood the slowest of 20 writes took ${Math.round(slowest)} ms`);
     // Far above the typical time, to allow for a busy machine.
     expect(slowest).toBeLessThan(15_000);
   });
