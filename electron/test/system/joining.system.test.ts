@@ -22,9 +22,9 @@ const JOIN_TIMEOUT_MS = 90_000;
 const joinState = async (workstation: LanWorkstation) => (await workstation.membership())?.unjoined?.joining;
 
 describe.runIf(canCreateNetworks)('a new workstation', () => {
-  it('lists discovered shops but never joins or creates one on its own', async () => {
+  it('lists discovered shops, but joins only once the six-digit code is confirmed and a member approves', async () => {
     const lan = createNetwork();
-    await bootstrapShop(lan);
+    const first = await bootstrapShop(lan);
     const joiner = await createComputer(lan, 2);
     await joiner.start().waitForOutput(/no shop yet/);
     await until('the shop to be discovered', async () => {
@@ -35,17 +35,7 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     });
     expect(await joinState(joiner)).toEqual({ phase: 'idle' });
     expect(existsSync(join(joiner.data, 'shop.json'))).toBe(false);
-  });
 
-  it('joins once the six-digit code is confirmed and a member approves', async () => {
-    const lan = createNetwork();
-    const first = await bootstrapShop(lan);
-    const joiner = await createComputer(lan, 2);
-    await joiner.start('--name', 'CNC-PC').waitForOutput(/no shop yet/);
-    await until(
-      'the shop to be discovered',
-      async () => (await joiner.membership())?.unjoined?.shops.length === 1,
-    );
     const [shop] = (await joiner.membership())?.unjoined?.shops ?? [];
     const startedAt = performance.now();
     await joiner.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });

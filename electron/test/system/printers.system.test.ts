@@ -169,9 +169,7 @@ it('confines misbehaving printers to their own status, and stays on loopback wit
 
 it('starts one job per confirmed plate, also after the leader is killed', async () => {
   const { shop, send, execute, expectRecord, connect, expectStatus } = await openShop();
-  const farm = [];
-  // An experimental connection needs a first print by hand.
-  for (const kind of DRIVER_KINDS.filter((one) => !MANIFESTS[one].traits.experimental)) {
+  async function addPrinter(kind: DriverKind) {
     const { url, secret, printer } = await simulate(kind);
     const id = await connect(kind, url, secret);
     const filament = { product: { material: 'PLA', colour: 'Black' } };
@@ -180,8 +178,11 @@ it('starts one job per confirmed plate, also after the leader is killed', async 
     await execute({ type: 'printer.edit', id, autoDispatch: true });
     await expectStatus(id, { state: 'idle' });
     await execute({ type: 'printer.clear', id, after: null });
-    farm.push({ id, printer });
+    return { id, printer };
   }
+  // An experimental connection needs a first print by hand.
+  const kinds = DRIVER_KINDS.filter((kind) => !MANIFESTS[kind].traits.experimental);
+  const farm = await Promise.all(kinds.map(addPrinter));
   await shop.kill(await shop.waitForLeader());
   const bytes = zip({
     'Metadata/plate_1.gcode': Buffer.concat([Buffer.from('; printer_model = Box\n'), PLATE]),
