@@ -41,10 +41,10 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     await joiner.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });
     await until('the confirmation code', async () => (await joinState(joiner))?.phase === 'compare');
     const shown = await joinState(joiner);
-    const [request] = (await first.membership())?.membership?.requests ?? [];
+    const request = await until('the request', async () => (await first.membership())?.membership?.requests[0]);
     expect(request).toMatchObject({ name: 'CNC-PC', digits: shown?.phase === 'compare' ? shown.digits : '' });
-    expect(request?.digits).toMatch(/^\d{6}$/);
-    await first.manage({ action: 'approve', id: request?.id ?? '' });
+    expect(request.digits).toMatch(/^\d{6}$/);
+    await first.manage({ action: 'approve', id: request.id });
     expect((await joiner.membership())?.unjoined).not.toBeNull();
     await joiner.manage({ action: 'confirm' });
     await until(
@@ -113,8 +113,7 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
     const joiner = await createComputers(lan, [2, 3]);
     for (const workstation of joiner) workstation.start('--key', key);
     for (const workstation of joiner) {
-      await until('the waiting state', async () => (await joinState(workstation))?.phase === 'connecting');
-      expect(await joinState(workstation)).toEqual({
+      await expect.poll(() => joinState(workstation), { timeout: JOIN_TIMEOUT_MS }).toEqual({
         phase: 'connecting',
         message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
         reason: { code: 'waitingForResponse', params: { shop: 'Northside' } },
@@ -169,7 +168,7 @@ describe.runIf(canCreateNetworks)('a removed workstation', () => {
     const row = (await first.membership())?.members.find(({ name }) => name === 'CNC-PC');
     expect(await first.manage({ action: 'remove', id: row?.id ?? '' })).toMatchObject({ ok: true });
     await until('it knows', async () => (await second.membership())?.unjoined?.former?.shop === 'Northside');
-    expect(await isActiveMember(first, 1)).toBe(true);
+    await until('the removal', () => isActiveMember(first, 1));
     const again = await createInvitation(first, 'invitation', 1);
     expect(await second.manage({ action: 'joinWith', name: 'CNC-PC', invitation: again })).toMatchObject({
       ok: false,
