@@ -148,7 +148,9 @@ function AppFrame() {
 
 function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
   // Shop stays open to a new workstation whose records never arrive, so that it can see why, or leave.
-  const loaded = useReplica((replica) => (screen === 'shop' ? replica.index !== null : selectHasRecords(replica)));
+  const loaded = useReplica((replica) =>
+    screen === 'shop' ? replica.index !== null : selectHasRecords(replica),
+  );
   const Content = SCREENS[screen];
   // Settings are local and do not need the records to load.
   return loaded || screen === 'settings' ? <Content /> : <LoadingScreen />;

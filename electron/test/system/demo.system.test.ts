@@ -21,22 +21,33 @@ async function count(url: string, list: string): Promise<number | null> {
   }
 }
 
+async function expectSeeded(url: string, cwd: string): Promise<void> {
+  for (const [list, length] of Object.entries({ printers: 11, jobs: 84, filaments: 43 }))
+    expect(await until(`the ${list}`, () => count(url, list)), list).toBe(length);
+  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
+}
+
 async function fatalMessage(entry: RunningEntry): Promise<string> {
   expect((await entry.ended).code).toBe(1);
   expect(entry.stderr).toMatch(/^printraft: [^\n]+\.\n$/);
   return entry.stderr.slice('printraft: '.length, -1);
 }
 
-it('seeds a shop, survives a killed workstation and restarts it with --only', async () => {
+// Seeding takes most of the time, so one shop goes through every kind of restart.
+it('resumes interrupted seeding, survives a killed workstation, and restarts unless data is missing', async () => {
   const { run, url, pid, cwd } = await demo();
+  const interrupted = run();
+  const progress = async () => Number(await readFile(join(cwd, '.demo', 'filling'), 'utf8').catch(() => '0'));
+  await until('some of the records', async () => (await progress()) > 30, READY_MS);
+  await interrupted.kill('SIGTERM');
+  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(true);
+
   const first = run();
   await first.waitForOutput(READY, READY_MS);
-  for (const number of [1, 2, 3]) expect(first.stdout).toContain(url(number));
-  for (const number of [1, 2, 3])
-    expect(await until('the printers', () => count(url(number), 'printers'))).toBe(11);
-  expect(await until('the jobs', () => count(url(2), 'jobs'))).toBe(84);
-  expect(await until('the spools', () => count(url(3), 'filaments'))).toBe(43);
-  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
+  for (const number of [1, 2, 3]) {
+    expect(first.stdout).toContain(url(number));
+    await expectSeeded(url(number), cwd);
+  }
 
   const running = run();
   expect(await fatalMessage(running)).toBe(
@@ -70,6 +81,13 @@ it('seeds a shop, survives a killed workstation and restarts it with --only', as
   const fresh = run('--fresh', '--empty');
   await fresh.waitForOutput(READY, READY_MS);
   expect(await until('an empty list', () => count(url(1), 'printers'))).toBe(0);
+  await fresh.kill('SIGINT');
+
+  const gone = join(cwd, '.demo', '3');
+  await rm(gone, { recursive: true });
+  const message = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
+  expect(await fatalMessage(run('--only', '3'))).toBe(message);
+  expect(await fatalMessage(run())).toBe(message);
 });
 
 it('opens a farm whose printers are in trouble', async () => {
@@ -89,9 +107,10 @@ it('opens a farm whose printers are in trouble', async () => {
 });
 
 it('finishes the print of a dropped file after its owner is killed', async () => {
-  const { run, url } = await demo();
+  const { run, url, cwd } = await demo();
   const running = run('--print-seconds', '10');
   await running.waitForOutput(READY, READY_MS);
+  await expectSeeded(url(1), cwd);
   let target = { url: url(1) };
   const get = (path: string) => callApi(target, 'GET', path);
   const post = (path: string, body: object = {}) =>
@@ -148,21 +167,6 @@ it('finishes the print of a dropped file after its owner is killed', async () =>
   await expect.poll(printing).toEqual(OPENING_PRINTS);
 });
 
-it('resumes interrupted seeding without duplicates', async () => {
-  const { run, url, cwd } = await demo();
-  const first = run();
-  const progress = async () => Number(await readFile(join(cwd, '.demo', 'filling'), 'utf8').catch(() => '0'));
-  await until('some of the records', async () => (await progress()) > 30, READY_MS);
-  await first.kill('SIGTERM');
-  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(true);
-  const second = run();
-  await second.waitForOutput(READY, READY_MS);
-  expect(await until('the printers', () => count(url(1), 'printers'))).toBe(11);
-  expect(await until('the spools', () => count(url(1), 'filaments'))).toBe(43);
-  expect(await until('the jobs', () => count(url(1), 'jobs'))).toBe(84);
-  expect(existsSync(join(cwd, '.demo', 'filling'))).toBe(false);
-});
-
 it('reports a port conflict and starts nothing', async () => {
   const { run, http, cwd } = await demo();
   const server = createServer().listen(http + 1, '127.0.0.1');
@@ -173,18 +177,6 @@ it('reports a port conflict and starts nothing', async () => {
     `Port ${http + 1} is already in use. Workstation 2 needs it for its web UI.`,
   );
   for (const number of [1, 2, 3]) expect(existsSync(join(cwd, '.demo', `${number}`, 'records'))).toBe(false);
-});
-
-it('refuses to restart a workstation whose data is missing', async () => {
-  const { run, cwd } = await demo();
-  const first = run('--empty');
-  await first.waitForOutput(READY, READY_MS);
-  await first.kill('SIGINT');
-  const gone = join(cwd, '.demo', '3');
-  await rm(gone, { recursive: true });
-  const message = `The data for workstation 3 is missing from ${gone}. Use --fresh to create a new demo shop.`;
-  expect(await fatalMessage(run('--only', '3'))).toBe(message);
-  expect(await fatalMessage(run())).toBe(message);
 });
 
 it.each([

@@ -41,7 +41,10 @@ describe.runIf(canCreateNetworks)('a new workstation', () => {
     await joiner.manage({ action: 'join', name: 'CNC-PC', clusterId: shop?.clusterId ?? '' });
     await until('the confirmation code', async () => (await joinState(joiner))?.phase === 'compare');
     const shown = await joinState(joiner);
-    const request = await until('the request', async () => (await first.membership())?.membership?.requests[0]);
+    const request = await until(
+      'the request',
+      async () => (await first.membership())?.membership?.requests[0],
+    );
     expect(request).toMatchObject({ name: 'CNC-PC', digits: shown?.phase === 'compare' ? shown.digits : '' });
     expect(request.digits).toMatch(/^\d{6}$/);
     await first.manage({ action: 'approve', id: request.id });
@@ -113,11 +116,13 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
     const joiner = await createComputers(lan, [2, 3]);
     for (const workstation of joiner) workstation.start('--key', key);
     for (const workstation of joiner) {
-      await expect.poll(() => joinState(workstation), { timeout: JOIN_TIMEOUT_MS }).toEqual({
-        phase: 'connecting',
-        message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
-        reason: { code: 'waitingForResponse', params: { shop: 'Northside' } },
-      });
+      await expect
+        .poll(() => joinState(workstation), { timeout: JOIN_TIMEOUT_MS })
+        .toEqual({
+          phase: 'connecting',
+          message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
+          reason: { code: 'waitingForResponse', params: { shop: 'Northside' } },
+        });
       expect(existsSync(join(workstation.data, 'shop.json'))).toBe(false);
     }
     first.start();

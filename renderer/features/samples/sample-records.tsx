@@ -15,7 +15,9 @@ import { useClients } from '../../store/clients.ts';
 /** Offers to add sample records to an empty shop, or to remove them. */
 export function SampleRecords() {
   const { t } = useTranslator();
-  const state = useReplica((replica) => (selectHasRecords(replica) ? getSampleState(replica.tables) : 'none'));
+  const state = useReplica((replica) =>
+    selectHasRecords(replica) ? getSampleState(replica.tables) : 'none',
+  );
   if (state === 'none') return null;
   return (
     <Allowed needs="printer.create">
