@@ -1,10 +1,12 @@
 /** Runs the sales, the operator, the faults and the measurements side by side, until every order is delivered. */
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Manifest } from '../../../shared/drivers/manifest.ts';
+import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import type { Design } from './catalogue.ts';
 import type { Client } from './client.ts';
-import type { Farm } from './farm.ts';
+import type { Farm, Machine } from './farm.ts';
 import { Faults } from './faults.ts';
 import type { Sample } from './levels.ts';
 import { Operator } from './operator.ts';
@@ -12,8 +14,12 @@ import { takeSample } from './resources.ts';
 import { Sales } from './sales.ts';
 
 const ROUND_MS = 300;
-/** Longer than PrintRaft waits for anything that happens here, even on a busy computer. */
 const STALL_MS = 360_000;
+/** After a start that may have been sent, each new owner waits for it again, and a Bambu Lab printer gets five minutes. */
+const stallMsOf = ({ series }: Machine) => {
+  const { startTimeoutMs = 0 }: Manifest = MANIFESTS[series.kind];
+  return STALL_MS + 3 * startTimeoutMs;
+};
 const PRINTS_PER_SAMPLE = 20;
 
 type Week = Readonly<{
@@ -42,7 +48,7 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
       if (isSelling) await sales.topUp();
       await operator.round();
       const stalled = farm.machines
-        .filter(({ printer }) => Date.now() - (printer.history.at(-1)?.startedAt ?? began) > STALL_MS)
+        .filter((one) => Date.now() - (one.printer.history.at(-1)?.startedAt ?? began) > stallMsOf(one))
         .map(({ id }) => id);
       if (stalled.length >= (isSelling ? 1 : farm.machines.length))
         throw new Error(`Nothing starts on ${stalled.join(', ')}. Today: ${JSON.stringify(operator.today)}`);
