@@ -27,4 +27,5 @@ export const useReplica = create<Replica>()(() => ({
 
 /** Whether `tables` is the shop. Until then it is empty or partial, which a screen must not show as an empty shop. */
 export const selectHasRecords = ({ index, health }: Replica): boolean =>
-  index !== null && health?.awaitingRecords !== true;
+  // Index 0 is the empty state from before joining, which outlasts the news of the join.
+  (index ?? 0) > 0 && health?.awaitingRecords !== true;

@@ -76,6 +76,7 @@ export function startSession(
       return;
     }
     if (push.push === 'health') {
+      if (store.getState().health?.awaitingRecords) flush();
       store.setState({ health: push.body });
       return;
     }
