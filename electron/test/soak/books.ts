@@ -149,8 +149,13 @@ export function checkGrams(farm: Farm, books: Books) {
   return { problems, usedMg, worstMg };
 }
 
-/** The uploads on printers that can delete them. */
-export const leftoverUploads = (farm: Farm): string[] =>
+/** The uploads on printers that can delete them. `printed` says whether the printer ran the file. */
+export const leftoverUploads = (farm: Farm) =>
   farm.machines
     .filter(({ series }) => !(MANIFESTS[series.kind] as Manifest).lacks?.includes('deletion'))
-    .flatMap(({ id, printer }) => [...printer.files.keys()].map((name) => `${name} on ${id}`));
+    .flatMap(({ id, printer }) =>
+      [...printer.files.keys()].map((name) => ({
+        label: `${name} on ${id}`,
+        printed: printer.history.some(({ file }) => file.name === name),
+      })),
+    );

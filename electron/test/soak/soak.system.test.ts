@@ -30,7 +30,7 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
   onTestFinished(async ({ task }) => {
     await shop.killAll();
     await farm.close();
-    if (task.result?.state === 'pass' && !process.env.KEEP) return shop.stopAll();
+    if (task.result?.state === 'pass') return shop.stopAll();
     for (const number of shop.numbers) saveOutput(shop, number);
     say(`The data folders and logs of seed ${SEED} are in ${shop.root}`);
   });
@@ -47,7 +47,8 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
     seed: SEED,
   });
   const minutes = (performance.now() - began) / 60_000;
-  await until('deleted uploads', () => leftoverUploads(farm).length === 0, 60_000).catch(() => null);
+  const printedUploads = () => leftoverUploads(farm).filter(({ printed }) => printed);
+  await until('deleted uploads', () => printedUploads().length === 0, 60_000).catch(() => null);
 
   const books = await readBooks(client);
   const grams = checkGrams(farm, books);
@@ -67,13 +68,17 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
     `  Filament: ${(grams.usedMg / 1e6).toFixed(1)} kg, ${operator.weighed.size} prints weighed on request`,
   );
   say(`  The largest error of a spool: ${(grams.worstMg / 1000).toFixed(2)} g`);
+  say(`  Uploads left on printers: ${leftoverUploads(farm).length}`);
   for (const { name, value, limit } of levels) say(`  ${name}: ${value.toFixed(2)} (limit ${limit})`);
 
   expect.soft(farm.accidents).toEqual([]);
   expect.soft(checkStarts(farm, books, fileIds)).toEqual([]);
   expect.soft(checkParts(farm, books, fileIds, [...sales.all.values()])).toEqual([]);
   expect.soft(grams.problems).toEqual([]);
-  expect.soft(leftoverUploads(farm)).toEqual([]);
+  expect.soft(printedUploads()).toEqual([]);
+  // A frozen workstation can finish an upload after its successor has deleted the file (docs/development/printers.md).
+  const freezes = (faults.counts.get('freeze') ?? 0) + (faults.counts.get('freeze leader') ?? 0);
+  expect.soft(leftoverUploads(farm).length, 'late uploads').toBeLessThanOrEqual(freezes);
   for (const { name, value, limit } of levels) expect.soft(value, name).toBeLessThanOrEqual(limit);
 
   // The checks must notice books that are slightly wrong.

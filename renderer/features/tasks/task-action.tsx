@@ -302,10 +302,12 @@ function Resume({ printer }: Readonly<{ printer: string }>) {
   const changeSpool = t('printers.actions.changeSpool');
   return (
     <Allowed needs="prints.control">
-      {target?.actions.includes('resume') && (
+      {target?.actions.includes('resume') ? (
         <BusyButton busy={busy} icon={<Play {...ICON} />} onClick={() => setAsking(target)}>
           {t('live.actions.resume')}
         </BusyButton>
+      ) : (
+        <span className="muted">{t('live.resumeAtPrinter')}</span>
       )}
       <button
         type="button"

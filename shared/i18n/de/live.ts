@@ -145,6 +145,7 @@ export const live: Translation<typeof english> = {
     fileDeleted: 'Nie gestartet, Datei ist gelöscht',
     fileToDelete: 'Datei auf dem Drucker: {{file}}',
   },
+  resumeAtPrinter: 'Am Drucker fortsetzen',
   actions: {
     pause: 'Pause',
     resume: 'Fortsetzen',

@@ -139,6 +139,7 @@ export const live = {
     fileDeleted: 'It never started, and I deleted its file',
     fileToDelete: 'File on the printer: {{file}}',
   },
+  resumeAtPrinter: 'Resume at the printer',
   actions: {
     pause: 'Pause',
     resume: 'Resume',

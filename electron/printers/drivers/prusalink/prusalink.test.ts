@@ -178,13 +178,27 @@ describe('PrusaLink', () => {
     );
   });
 
+  it('offers no resume after a run-out, which must be continued at the printer', async () => {
+    const { driver, printer } = await connected();
+    await driver.upload(testUpload('a.gcode'));
+    await driver.start(START);
+    printer.advance(6000);
+    await driver.status();
+    printer.runOut();
+    expect(await driver.status()).toMatchObject({ faults: [{ kind: 'attention' }] });
+    expect(driver.controls.resume).toBeUndefined();
+    await driver.controls.cancel();
+    await driver.status();
+    expect(driver.controls.resume).toBeDefined();
+  });
+
   it('can cancel a question, but not resume it', async () => {
     const { driver, running, printer } = await connected();
     await driver.upload(testUpload('a.gcode'));
     running.server.askBeforePrinting();
     await driver.start(START);
     expect(await driver.status()).toMatchObject({ busyWith: { kind: 'question' }, file: 'a.gcode' });
-    expect(await problemOf(driver.controls.resume!())).toBe('refused');
+    expect(driver.controls.resume).toBeUndefined();
     expect(await driver.findRun?.('a.gcode')).toBeNull();
     await driver.controls.cancel();
     expect(await driver.status()).toMatchObject({ state: 'idle', outcome: null });

@@ -108,7 +108,9 @@ async function open(options: ConnectOptions): Promise<Driver> {
     },
     controls: {
       pause: () => commandJob('PUT', '/pause'),
-      resume: () => commandJob('PUT', '/resume'),
+      get resume() {
+        return reader.tracker.needsAttention ? undefined : () => commandJob('PUT', '/resume');
+      },
       cancel: () => commandJob('DELETE'),
       ...(reader.isPi && piControls),
     },

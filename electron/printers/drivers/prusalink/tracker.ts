@@ -53,6 +53,11 @@ export class Tracker {
     this.#isPi = isPi;
   }
 
+  /** The printer waits for a person at its display, as after a run-out. It answers a resume with 409. */
+  get needsAttention(): boolean {
+    return this.#last.state === 'ATTENTION';
+  }
+
   /**
    * @param job must have been read after `status`
    * @param now epoch ms, because a monotonic clock may stop while the computer sleeps
