@@ -8,6 +8,7 @@ import { bookWithReports } from './booking.ts';
 import { charge } from './charge.ts';
 import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
 import type { SpoolReport, UnclaimedReport } from './figures.ts';
+import { isUndoneStart } from './lookup.ts';
 import {
   deductedMg,
   dueMg,
@@ -48,12 +49,15 @@ const hasCharged = (print: Print, spool: Id) =>
 const staysUncharged = (print: Print) =>
   print.usage.every(({ spool }) => spool === null) && ownFigures(print) === null;
 
+/** A print that is recorded by hand may start and end in the same batch. Any other without a duration never ran. */
+const wasPrinted = (print: Print) =>
+  (print.endedAt ?? -Infinity) > print.startedAt ||
+  (print.attempt === null && print.outside === null && !isUndoneStart(print));
+
 /** Newest first, since a client that restarts forgets the oldest. */
 const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolean) =>
   [...draft.all('prints')]
-    .filter(
-      (print) => belongs(print) && (print.endedAt ?? -Infinity) > Math.max(print.startedAt, at - RECENT_MS),
-    )
+    .filter((print) => belongs(print) && (print.endedAt ?? -Infinity) > at - RECENT_MS && wasPrinted(print))
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id))
     .slice(0, MAX_RECENT_PRINTS);
 
