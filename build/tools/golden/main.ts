@@ -1,16 +1,15 @@
-/** `npm run golden:data`: records a data directory under the current rules version, for later versions to open. */
-import { existsSync } from 'node:fs';
+/** `npm run golden:data`: records a data directory and command logs under the current rules version, for later builds to match. */
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { parseArgs } from 'node:util';
 import type { Workstation } from '../../../electron/api/workstation-interface.ts';
 import { digest, PasswordHasher } from '../../../electron/http/auth/hashing.ts';
 import { MEMBER_PARTS } from '../../../electron/node/data-dir/archive.ts';
 import { examples } from '../../../electron/http/v2/examples.ts';
 import { writeSnapshot } from '../../../electron/cluster/replica/snapshots/snapshots.ts';
-import { GOLDEN, goldenDir, withState } from '../../../electron/test/golden/golden-data.ts';
+import { replay, writeLogs } from '../../../electron/test/golden/command-logs.ts';
+import { FROZEN_VERSION, GOLDEN, goldenDir, withState } from '../../../electron/test/golden/golden-data.ts';
 import { startInProcess } from '../../../electron/test/support/in-process.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
 import { until } from '../../../electron/test/support/until.ts';
@@ -19,6 +18,7 @@ import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
 import { token, user } from '../../../shared/domain/testing/people.ts';
 import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { captureLogs } from './capture.ts';
 
 async function must(pending: Promise<CommandResult>): Promise<void> {
   const result = await pending;
@@ -83,16 +83,14 @@ async function run(directory: string, work: typeof fill): Promise<void> {
   }
 }
 
-const { overwrite } = parseArgs({ options: { overwrite: { type: 'boolean', default: false } } }).values;
 const target = goldenDir(RULES_VERSION);
-if (existsSync(target) && !overwrite) {
-  console.error(
-    `Rules version ${RULES_VERSION} is already recorded. Pass --overwrite only if it has never been released.`,
-  );
+if (RULES_VERSION <= FROZEN_VERSION) {
+  console.error(`Rules version ${RULES_VERSION} is frozen. To change the rules, raise RULES_VERSION.`);
   process.exit(1);
 }
 const directory = await mkdtemp(join(tmpdir(), 'printraft-golden-'));
 try {
+  const logs = await captureLogs();
   await run(directory, fill);
   // The log is kept whole, so that the test can also replay it from the start.
   await withState(directory, (machine, storage) => writeSnapshot(storage, machine.freeze(), () => true));
@@ -105,6 +103,10 @@ try {
       filter: (path) => basename(path) !== 'reserve',
     });
   await writeFile(join(target, 'digest.txt'), stateDigest);
+  await writeLogs(
+    RULES_VERSION,
+    logs.map((log) => ({ ...log, result: replay(log).result })),
+  );
   console.log(`Wrote ${target}`);
 } finally {
   await rm(directory, { recursive: true, force: true });

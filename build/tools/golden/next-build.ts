@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'vite';
+import type * as commandLogs from '../../../electron/test/golden/command-logs.ts';
 import type * as goldenData from '../../../electron/test/golden/golden-data.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { node } from '../../config/vite.ts';
@@ -46,13 +47,17 @@ const EDITS: readonly Pick<Mutant, 'file' | 'find' | 'replace'>[] = [
   },
 ];
 
-/** Returns the headless program's path, and that build's `withState`. */
+/** Returns the headless program's path, and that build's `withState` and `replay`. */
 export async function buildNextVersion(outDir: string) {
   const transform = (code: string, id: string) => {
     const edit = EDITS.find(({ file }) => id.endsWith(file));
     return edit === undefined ? null : mutate(code, { name: edit.file, ...edit });
   };
-  const input = { headless: 'electron/headless.ts', golden: 'electron/test/golden/golden-data.ts' };
+  const input = {
+    headless: 'electron/headless.ts',
+    golden: 'electron/test/golden/golden-data.ts',
+    logs: 'electron/test/golden/command-logs.ts',
+  };
   await build({
     ...node,
     plugins: [...(node.plugins ?? []), { name: 'additions', enforce: 'pre', transform }],
@@ -63,6 +68,8 @@ export async function buildNextVersion(outDir: string) {
       rolldownOptions: { ...node.build?.rolldownOptions, input },
     },
   });
-  const { withState } = createRequire(import.meta.url)(join(outDir, 'golden.js')) as typeof goldenData;
-  return { program: join(outDir, 'headless.js'), withState };
+  const load = (name: string): unknown => createRequire(import.meta.url)(join(outDir, name));
+  const { withState } = load('golden.js') as typeof goldenData;
+  const { replay } = load('logs.js') as typeof commandLogs;
+  return { program: join(outDir, 'headless.js'), withState, replay };
 }

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { writeSnapshot } from '../../../electron/cluster/replica/snapshots/snapshots.ts';
 import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
+import { readLogs } from '../../../electron/test/golden/command-logs.ts';
 import { goldenDir, withState } from '../../../electron/test/golden/golden-data.ts';
 import { createTempDir } from '../../../electron/test/support/fixtures.ts';
 import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
@@ -40,6 +41,11 @@ it.each(['snapshot', 'first entry'])('reaches the golden digest from the %s', as
     await writeSnapshot(storage, machine.freeze(), () => true);
   });
   expect(await withState(directory, (machine) => machine.digest)).toBe(digest);
+});
+
+it('gives the recorded result for every command log', async () => {
+  const changed = (await readLogs(RULES_VERSION)).filter((log) => next.replay(log).result !== log.result);
+  expect(changed.map(({ name }) => name)).toEqual([]);
 });
 
 it('runs beside an older workstation, and uses its additions once that is updated', async () => {

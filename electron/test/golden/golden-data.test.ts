@@ -1,6 +1,6 @@
 /**
- * Once a rules version is released, shops have data like this on disk. If a test here then fails, do not regenerate the
- * data: mark the change as an addition (docs/development/extending.md). An unreleased version is recorded again instead.
+ * Shops have data like this on disk. If a test of a frozen version fails, do not record the data again: put the change
+ * in a new rules version (docs/development/extending.md).
  */
 import { hash } from 'node:crypto';
 import { cp, readFile, rm } from 'node:fs/promises';
@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { SESSION_PATH } from '../../../shared/contract/access.ts';
+import { ALL_COMMANDS } from '../../../shared/domain/commands.ts';
 import { printer } from '../../../shared/domain/testing/shop-fixture.ts';
 import { RULES_VERSION } from '../../../shared/domain/versions.ts';
 import { shopKeysDir } from '../../node/data-dir/access.ts';
@@ -17,6 +18,7 @@ import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { startInProcess } from '../support/in-process.ts';
 import { until } from '../support/until.ts';
+import { readLogs, replay } from './command-logs.ts';
 import { GOLDEN, goldenDir, withState } from './golden-data.ts';
 
 describe.each(Array.from({ length: RULES_VERSION }, (_, n) => n + 1))(
@@ -40,6 +42,15 @@ describe.each(Array.from({ length: RULES_VERSION }, (_, n) => n + 1))(
         });
       },
     );
+
+    it('gives the recorded results for logs that cover every command', async () => {
+      const logs = (await readLogs(version)).map((log) => ({ log, ...replay(log) }));
+      const changed = logs.filter(({ log, result }) => result !== log.result).map(({ log }) => log.name);
+      expect(changed).toEqual([]);
+      if (version < RULES_VERSION) return;
+      const covered = new Set(logs.flatMap(({ accepted }) => accepted));
+      expect(Object.keys(ALL_COMMANDS).filter((type) => !covered.has(type))).toEqual([]);
+    });
 
     it('starts with its records, files, secrets and credentials, and accepts writes', async () => {
       const node = await startInProcess(await copy());

@@ -8,7 +8,10 @@ import { StateMachine } from '../../cluster/replica/state-machine/state-machine.
 import { openStorage } from '../../cluster/storage/open.ts';
 import type { Storage } from '../../cluster/storage/types.ts';
 
-/** Contains `data/` and `digest.txt`. */
+/** The newest rules version whose golden data may no longer be recorded. Raise it with each release. */
+export const FROZEN_VERSION: number = 1;
+
+/** Contains `data/`, `digest.txt` and the command logs. */
 export const goldenDir = (version: number): string =>
   fileURLToPath(new URL(`rules-${version}`, import.meta.url));
 

@@ -77,3 +77,12 @@ it('ignores retired tasks and printers', () => {
   expect(shop.refusal(TASK)).toMatchObject({ code: 'retired' });
   expect(shop.refusal({ ...TASK, printer: 'P9' })).toMatchObject({ code: 'notFound' });
 });
+
+it('keeps its start when its interval changes, and is not due while it is retired', () => {
+  shop.do({ type: 'task.edit', id: 'M', everyDays: 5 });
+  expect([4.9, 5].map(dueAfter)).toEqual([[], ['M']]);
+  shop.do({ type: 'task.retire', id: 'M' });
+  expect(dueAfter(5)).toEqual([]);
+  shop.do({ type: 'task.restore', id: 'M' });
+  expect(dueAfter(5)).toEqual(['M']);
+});

@@ -142,6 +142,8 @@ describe('a SKU', () => {
     const shop = new OrderShop().do(product({ aliases: ['Cap'] }));
     expect(shop.refusal(product({ id: 'X', sku: 'cap' }))).toMatchObject({ code: 'duplicateSku' });
     expect(shop.refusal({ type: 'file.delete', id: LID })).toMatchObject({ code: 'fileNeeded' });
+    shop.do({ type: 'product.retire', id: 'PD' }, { type: 'product.restore', id: 'PD' });
+    expect(shop.refusal({ type: 'file.delete', id: LID })).toMatchObject({ code: 'fileNeeded' });
     shop.do({ type: 'product.retire', id: 'PD' }, { type: 'file.delete', id: LID });
     expect(shop.refusal({ type: 'product.restore', id: 'PD' })).toMatchObject({ code: 'partFileDeleted' });
   });

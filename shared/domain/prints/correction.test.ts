@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { InternalCommand } from '../commands.ts';
 import { RECENT_JOBS } from '../state/archive-append.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { fileId } from '../testing/files.ts';
 import { recount } from '../testing/recount.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import type { Figure, Reading } from './figures.ts';
@@ -289,4 +290,11 @@ describe('a person ends a print whose printer is out of reach', () => {
     );
     expect(booked(shop.do({ type, id: 'J' }))).toEqual([expected]);
   });
+});
+
+it('links an outside print to a file only if the library has it', () => {
+  const shop = run(newShop(), [figure(100)]);
+  const link = (name: string) =>
+    shop.do({ type: 'print.linkFile', print: id, fileId: fileId(name), plateIndex: null }).print(id).fileId;
+  expect([link('deleted.gcode'), link('Würfel 2.gcode')]).toEqual([null, fileId('Würfel 2.gcode')]);
 });

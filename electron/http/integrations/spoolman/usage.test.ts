@@ -88,14 +88,17 @@ it.each([10, undefined])(
   },
 );
 
-it.each(['job.finish', 'job.fail'] as const)('books a print once whose start and %s came in one batch', async (type) => {
-  const { execute, report, used } = await serve({ isConnected: false });
-  const start = { type: 'job.start', id: 'J1', printer: 'P1' } as const;
-  await execute(job('J1', { spool: A, weightMg: 12_000 }));
-  await execute({ type: 'batch', commands: [start, { type, id: 'J1', usedMg: 10_000 }] });
-  await report(1, 10);
-  expect(used()).toEqual([10, 0]);
-});
+it.each(['job.finish', 'job.fail'] as const)(
+  'books a print once whose start and %s came in one batch',
+  async (type) => {
+    const { execute, report, used } = await serve({ isConnected: false });
+    const start = { type: 'job.start', id: 'J1', printer: 'P1' } as const;
+    await execute(job('J1', { spool: A, weightMg: 12_000 }));
+    await execute({ type: 'batch', commands: [start, { type, id: 'J1', usedMg: 10_000 }] });
+    await report(1, 10);
+    expect(used()).toEqual([10, 0]);
+  },
+);
 
 it.each(['first', 'last'])('counts a report after an outage once if it comes %s', async (order) => {
   const { report, end, used } = await serve({ isNamed: false });
