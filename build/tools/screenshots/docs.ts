@@ -44,7 +44,16 @@ const SCREENSHOTS: readonly Screenshot[] = [
     },
   },
   { scene: { name: 'files', stage: 'day', screen: 'files' } },
-  { scene: { name: 'jobs-dark', stage: 'day', screen: 'jobs' }, theme: 'dark' },
+  {
+    scene: {
+      name: 'jobs-dark',
+      stage: 'day',
+      screen: 'jobs',
+      // The expected finishes come after the jobs.
+      act: ({ page }) => page.getByRole('row', { name: 'first-aid-sign' }).first().locator('time').first().waitFor(),
+    },
+    theme: 'dark',
+  },
   {
     scene: { name: 'wall-dark', stage: 'day', screen: 'wall' },
     theme: 'dark',

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
 import { ShopClock } from '../clock/shop-clock.ts';
-import { ServiceList } from '../service-list.ts';
+import type { ServiceList } from '../service-list.ts';
 import { createTlsTransport } from '../../cluster/transport/tls-transport.ts';
 import { verifyPeer } from '../../cluster/membership/identity/trust.ts';
 import { findMember, wasAdmitted } from '../../cluster/membership/roster/roster.ts';

@@ -1,6 +1,6 @@
 /** The services that use the log: files, secrets, printers and notifications. */
 import type { Health } from '../../../shared/contract/health.ts';
-import { ServiceList } from '../service-list.ts';
+import type { ServiceList } from '../service-list.ts';
 import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
 import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';

@@ -2,7 +2,7 @@
 import type { Health } from '../../../shared/contract/health.ts';
 import { channelWarnings, computeHealth, observeSync, warningsToReport } from '../health.ts';
 import { MemberWarnings } from '../member-warnings.ts';
-import { ServiceList } from '../service-list.ts';
+import type { ServiceList } from '../service-list.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { findMember, wasAdmitted } from '../../cluster/membership/roster/roster.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';

@@ -3,7 +3,7 @@ import type { Job, Order, Part, Print, Spool } from '../../../shared/domain/mode
 import { isUndoneStart } from '../../../shared/domain/prints/lookup.ts';
 import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
 import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import type { Manifest } from '../../../shared/drivers/manifest.ts';
+import { lacks } from '../../../shared/drivers/manifest.ts';
 import type { Run } from '../../printers/simulator/printer.ts';
 import type { Design } from './catalogue.ts';
 import type { Client } from './client.ts';
@@ -152,7 +152,7 @@ export function checkGrams(farm: Farm, books: Books) {
 /** The uploads on printers that can delete them. `printed` says whether the printer ran the file. */
 export const leftoverUploads = (farm: Farm) =>
   farm.machines
-    .filter(({ series }) => !(MANIFESTS[series.kind] as Manifest).lacks?.includes('deletion'))
+    .filter(({ series }) => !lacks(MANIFESTS[series.kind], 'deletion'))
     .flatMap(({ id, printer }) =>
       [...printer.files.keys()].map((name) => ({
         label: `${name} on ${id}`,

@@ -43,7 +43,7 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
   const samples: Sample[] = [];
 
   async function work(): Promise<void> {
-    for (; !failure && !(isOver() && sales.isAllDelivered && operator.isIdle); await delay(ROUND_MS)) {
+    while (!failure && !(isOver() && sales.isAllDelivered && operator.isIdle)) {
       const isSelling = sales.orderedPlates < prints;
       if (isSelling) await sales.topUp();
       await operator.round();
@@ -52,15 +52,18 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
         .map(({ id }) => id);
       if (stalled.length >= (isSelling ? 1 : farm.machines.length))
         throw new Error(`Nothing starts on ${stalled.join(', ')}. Today: ${JSON.stringify(operator.today)}`);
+      await delay(ROUND_MS);
     }
   }
 
   async function measure(): Promise<void> {
-    for (; !isOver(); await delay(200))
+    while (!isOver()) {
       if (farm.finished >= PRINTS_PER_SAMPLE * (samples.length + 1)) {
         samples.push(await takeSample(shop, samples.length + 1, farm.finished));
         client.log(`SAMPLE ${JSON.stringify(samples.at(-1))}`);
       }
+      await delay(200);
+    }
   }
 
   const activities = [
