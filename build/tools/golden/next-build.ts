@@ -40,7 +40,7 @@ const EDITS: readonly Pick<Mutant, 'file' | 'find' | 'replace'>[] = [
     replace: `'job.shelve': { ...holdJob, since: ${NEXT} },
       'job.hold': { ...holdJob, handle(draft, body, meta) {
         const job = draft.get('jobs', body.id);
-        draft.put('jobs', { ...job, holds: job.holds + 1 });
+        if (job) draft.put('jobs', { ...job, holds: job.holds + 1 });
         draft.put('holds', { id: draft.newId('holds'), next: 0 });
         return holdJob.handle(draft, body, meta);
       } },`,

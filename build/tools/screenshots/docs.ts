@@ -50,7 +50,8 @@ const SCREENSHOTS: readonly Screenshot[] = [
       stage: 'day',
       screen: 'jobs',
       // The expected finishes come after the jobs.
-      act: ({ page }) => page.getByRole('row', { name: 'first-aid-sign' }).first().locator('time').first().waitFor(),
+      act: ({ page }) =>
+        page.getByRole('row', { name: 'first-aid-sign' }).first().locator('time').first().waitFor(),
     },
     theme: 'dark',
   },
