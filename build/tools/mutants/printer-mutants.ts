@@ -9,7 +9,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     name: 'start-sent-again',
     rule: 'only the process that committed `starting` sends the start, once',
     caughtBy: /^double start/,
-    foundAt: 3,
+    foundAt: 2,
     file: 'printers/print-loop.ts',
     find: "      case 'lookUp':\n",
     replace: `      case 'lookUp':
