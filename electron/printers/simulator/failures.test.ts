@@ -95,7 +95,8 @@ describe.each(DRIVER_KINDS)('%s', (kind) => {
     await print();
     printer.advance(PRINT_MS);
     await reported({ state: 'paused', ...runout });
-    await problemOf(driver.controls.resume!());
+    if (resumesOnlyAtPanel) expect(driver.controls.resume).toBeUndefined();
+    else await problemOf(driver.controls.resume!());
     printer.advance(PRINT_MS);
     expect(printer.run).toMatchObject({ state: 'paused', filamentUsedMm: 40 });
 
