@@ -271,6 +271,34 @@ describe('how dispatching has gone wrong in other farms', () => {
 
 describe('starting', () => {
   it.each([
+    ['the owner keeps restarting', (farm: LoopFixture) => farm.boot('a')],
+    ['the printer keeps being reassigned', (farm: LoopFixture) => farm.failOver()],
+  ])('asks about a start that never showed, although %s', async (_, interrupt) => {
+    const farm = new LoopFixture();
+    farm.hasClock = true;
+    farm.machine.settings.ignoreStarts = true;
+    await farm.start();
+    for (const expected of [STARTING, STARTING, { ...UNKNOWN, reason: 'notStarted' }]) {
+      interrupt(farm);
+      await farm.wait(45);
+      expect(farm.summary).toMatchObject(expected);
+    }
+  });
+
+  it('watches the printer before it asks about a start from before a long outage', async () => {
+    const farm = new LoopFixture();
+    farm.hasClock = true;
+    farm.machine.settings.ignoreStarts = true;
+    await farm.start();
+    farm.kill('a');
+    await farm.wait(600);
+    farm.isReachable = false;
+    farm.boot('a');
+    await farm.wait(15);
+    expect(farm.summary).toMatchObject(STARTING);
+  });
+
+  it.each([
     [true, { ...RELEASED, reason: 'notStarted' }],
     [false, PRINTING],
   ])('sends nothing for a commit whose outcome is unknown (applied: %s)', async (isApplied, expected) => {

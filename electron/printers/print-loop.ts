@@ -212,6 +212,7 @@ export class PrintLoop {
       memory,
       canDelete: this.#canDelete,
       isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
+      sentAgo: typeof attempt?.sentAt === 'number' ? this.#ports.shopTime() - attempt.sentAt : null,
       hasRestarted:
         this.#restarts.count > this.#recordedRestarts ||
         hasRestartedSinceRecognised(connection, uptime, now, this.#ports.shopTime()),

@@ -37,6 +37,8 @@ export const TIMING = {
   write: 30_000,
   /** How long a printer may take to report a print after the start command, unless its manifest says otherwise. */
   start: 60_000,
+  /** How long a new owner looks for a print whose start is long overdue. */
+  takeOver: 20_000,
   /** How long reports must contradict an attempt, since their fields do not all change at once. */
   settle: 3_000,
   /** How long a printer may be offline in mid-print before a person is asked. */
@@ -133,6 +135,8 @@ export type Facts = Readonly<{
   revocation: AttemptReason['code'] | null;
   /** By this workstation's own measure, the attempt's lease is over. The leader will void or renew it. */
   isOverdue: boolean;
+  /** Ms since the attempt entered `starting`, by the shop's clock. Null before that. */
+  sentAgo: number | null;
   /** The printer has restarted, and that is not committed yet. */
   hasRestarted: boolean;
   /** The printer's history may have a run that is not recorded yet. */
@@ -353,7 +357,10 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
     manifest?.quirks?.includes('queuedStart') &&
     report.busyWith !== null &&
     report.busyWith.kind !== 'question';
-  const isOverdue = !isQueued && waited >= (manifest?.startTimeoutMs ?? TIMING.start);
+  const timeout = manifest?.startTimeoutMs ?? TIMING.start;
+  // Each owner waits afresh, so owners that keep changing would put off the question for ever.
+  const isLongOverdue = question === null && (facts.sentAgo ?? 0) >= 2 * timeout;
+  const isOverdue = !isQueued && waited >= (isLongOverdue ? TIMING.takeOver : timeout);
   if (report.state === 'offline') {
     const isLost = question === null ? isOverdue : waited >= TIMING.offline;
     return isLost ? askAboutStart(facts, attempt, report.problem ?? because('unreachable')) : null;

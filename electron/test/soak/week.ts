@@ -15,10 +15,10 @@ import { Sales } from './sales.ts';
 
 const ROUND_MS = 300;
 const STALL_MS = 360_000;
-/** After a start that may have been sent, each new owner waits for it again, and a Bambu Lab printer gets five minutes. */
+/** A start that may have been sent is awaited for up to twice its timeout, which is five minutes on a Bambu Lab printer. */
 const stallMsOf = ({ series }: Machine) => {
   const { startTimeoutMs = 0 }: Manifest = MANIFESTS[series.kind];
-  return STALL_MS + 3 * startTimeoutMs;
+  return STALL_MS + 2 * startTimeoutMs;
 };
 const PRINTS_PER_SAMPLE = 20;
 
