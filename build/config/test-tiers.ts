@@ -75,8 +75,8 @@ export const TIERS = {
   /** `npm run test:real`: also needs Python and Electron. */
   real: [{ suite: 'real' }, { suite: 'boringssl' }],
 
-  /** `npm run test:full`: every test, at full depth. */
-  full: ['unit*', 'mutants', 'system', 'real', 'boringssl', 'keyboard', 'browser', 'desktop'].map(
+  /** `npm run test:full`: every test, at full depth. The longest suites come first, for `--parallel`. */
+  full: ['system', 'desktop', 'unit*', 'keyboard', 'browser', 'mutants', 'real', 'boringssl'].map(
     (suite) => ({ suite }),
   ),
 } satisfies Record<string, readonly Stage[]>;

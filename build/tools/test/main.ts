@@ -11,6 +11,7 @@ import { NoBrowserError } from './choose-browser.ts';
 import { electronPaths, NoDesktopError } from './choose-electron.ts';
 import { type Stage, TIERS } from '../../config/test-tiers.ts';
 import { findElectron, findRuntime, isRoot } from './electron-runtime.ts';
+import build from './global-setup.ts';
 import { isolated, offline } from './isolation.ts';
 import { printSummary } from './sum-results.ts';
 
@@ -60,17 +61,17 @@ async function runStage({ suite, files = [] }: Stage, vitestArgs: readonly strin
   const command = [process.execPath, ...args];
   try {
     // Found once here, so that parallel workers do not both try to install a browser.
-    if (suite === 'keyboard' || suite === 'browser') process.env.PRINTRAFT_BROWSER = await findBrowser();
+    if (suite === 'keyboard' || suite === 'browser')
+      return await run(command, { PRINTRAFT_BROWSER: await findBrowser() });
     if (suite === 'boringssl') {
       const inElectron = [join(await findRuntime(), electronPaths(process.platform).executable), ...args];
       const isLinux = process.platform === 'linux';
       return await run(isLinux ? offline(inElectron, isRoot) : inElectron, { ELECTRON_RUN_AS_NODE: '1' });
     }
     if (suite !== 'desktop') return await run(command);
-    process.env[ELECTRON] = await findElectron();
-    // Keeps GTK from starting the accessibility bus.
-    process.env.NO_AT_BRIDGE = '1';
-    return await run(process.platform === 'linux' ? isolated(command, isRoot) : command);
+    // NO_AT_BRIDGE keeps GTK from starting the accessibility bus.
+    const env = { [ELECTRON]: await findElectron(), NO_AT_BRIDGE: '1' };
+    return await run(process.platform === 'linux' ? isolated(command, isRoot) : command, env);
   } catch (error) {
     if (!(error instanceof NoBrowserError || error instanceof NoDesktopError)) throw error;
     console.error(`Cannot run the ${suite} suite: ${error.message}`);
@@ -85,20 +86,33 @@ const program = new Command('npm test --')
     '--project <suite>',
     'run one suite: mutants, system, real, boringssl, keyboard, browser or desktop (default: unit)',
   )
+  .addOption(
+    new Option('--parallel <suites>', 'how many suites run at once').choices(['1', '2', '3']).default('1'),
+  )
   .allowUnknownOption()
   .parse();
-const { tier, project } = program.opts<{ tier: keyof typeof TIERS; project?: string }>();
+const { tier, project, parallel } = program.opts<{
+  tier: keyof typeof TIERS;
+  project?: string;
+  parallel: string;
+}>();
 
 if (tier === 'full') process.env.PRINTRAFT_TEST_DEPTH = 'full';
 const isWholeTier = project === undefined && program.args.length === 0;
 const stages: readonly Stage[] = isWholeTier ? TIERS[tier] : [{ suite: project ?? 'unit*' }];
 
-const reports: string[] = [];
-for (const stage of stages) {
-  const report = `dist/test-results/${tier}-${stage.suite.replace(/\W/g, '')}.json`;
-  rmSync(report, { force: true });
-  reports.push(report);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  if (!(await runStage(stage, [...reporters, ...program.args]))) process.exitCode = 1;
+const reportOf = ({ suite }: Stage) => `dist/test-results/${tier}-${suite.replace(/\W/g, '')}.json`;
+const waiting = [...stages];
+
+async function runWaitingStages(): Promise<void> {
+  for (let stage = waiting.shift(); stage !== undefined; stage = waiting.shift()) {
+    rmSync(reportOf(stage), { force: true });
+    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportOf(stage)}`];
+    if (!(await runStage(stage, [...reporters, ...program.args]))) process.exitCode = 1;
+  }
 }
-await printSummary(reports);
+
+// Suites that start together would otherwise each build into dist/.
+if (parallel !== '1') build();
+await Promise.all(Array.from({ length: Number(parallel) }, runWaitingStages));
+await printSummary(stages.map(reportOf));
