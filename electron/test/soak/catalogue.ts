@@ -31,9 +31,9 @@ export const SERIES: readonly Series[] = [
   { prefix: 'Voron', count: 3, kind: 'moonraker', maker: 'Voron', model: '2.4 350', slots: 1, filaments: TWO, bedMm: 350, slicer: 'OrcaSlicer', profile: 'Voron 2.4 350' },
   { prefix: 'Trident', count: 2, kind: 'moonraker', maker: 'Voron', model: 'Trident 300', slots: 4, changer: 'happy-hare', filaments: STOCKED, bedMm: 300, slicer: 'OrcaSlicer', profile: 'Voron Trident 300' },
   { prefix: 'MK4S', count: 3, kind: 'prusalink', maker: 'Prusa', model: 'MK4S', slots: 1, filaments: TWO, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK4S' },
-  { prefix: 'MK3S', count: 3, kind: 'octoprint', maker: 'Prusa', model: 'MK3S+', slots: 1, filaments: TWO, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK3S' },
+  { prefix: 'MK3S', count: 2, kind: 'octoprint', maker: 'Prusa', model: 'MK3S+', slots: 1, filaments: TWO, bedMm: 210, slicer: 'PrusaSlicer', profile: 'MK3S' },
   { prefix: 'CC', count: 2, kind: 'elegoo-sdcp', maker: 'Elegoo', model: 'Centauri Carbon', slots: 1, filaments: TWO, bedMm: 256, slicer: 'OrcaSlicer', profile: 'Elegoo Centauri Carbon' },
-  { prefix: 'CC2', count: 1, kind: 'elegoo-mqtt', maker: 'Elegoo', model: 'Centauri Carbon 2', slots: 4, filaments: STOCKED, bedMm: 256, slicer: 'OrcaSlicer', profile: 'Elegoo Centauri Carbon 2' },
+  { prefix: 'CC2', count: 2, kind: 'elegoo-mqtt', maker: 'Elegoo', model: 'Centauri Carbon 2', slots: 4, filaments: STOCKED, bedMm: 256, slicer: 'OrcaSlicer', profile: 'Elegoo Centauri Carbon 2' },
   { prefix: 'K1C', count: 1, kind: 'creality', maker: 'Creality', model: 'K1C', slots: 1, filaments: [WHITE_PLA], bedMm: 220, slicer: 'OrcaSlicer', profile: 'Creality K1C' },
   { prefix: 'AD5M', count: 1, kind: 'flashforge', maker: 'FlashForge', model: 'Adventurer 5M Pro', slots: 1, filaments: [WHITE_PLA], bedMm: 220, slicer: 'OrcaSlicer', profile: 'Flashforge Adventurer 5M Pro' },
 ];

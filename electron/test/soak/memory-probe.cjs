@@ -1,4 +1,5 @@
-// Preloaded with --require. On SIGUSR2 it collects garbage and prints the memory that is still in use.
+// Preloaded with --require. On SIGWINCH it collects garbage and prints the memory that is still in use.
+// SIGUSR2 is taken: it tells a workstation that the computer is about to sleep.
 const { setFlagsFromString } = require('node:v8');
 const { runInNewContext } = require('node:vm');
 
@@ -6,7 +7,7 @@ setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc');
 let count = 0;
 
-process.on('SIGUSR2', () => {
+process.on('SIGWINCH', () => {
   // Buffers are freed only by a second pass.
   collectGarbage();
   collectGarbage();

@@ -29,6 +29,8 @@ export class Operator {
   readonly handled = new Map<string, number>();
   /** The prints whose filament PrintRaft asked about, and was told. */
   readonly weighed = new Set<string>();
+  /** When a start that never reached it was last settled, by printer. */
+  readonly requeuedAt = new Map<string, number>();
   /** As it was last read. */
   today: readonly AttentionItem[] = [];
   readonly #client: Client;
@@ -197,6 +199,7 @@ export class Operator {
     const run = runOf(machine, attempt.fileName);
     if (run === undefined) {
       if (item.reason?.fileRemains) machine.printer.remove(attempt.fileName);
+      this.requeuedAt.set(machine.id, Date.now());
       return this.#client.execute({ type: 'job.requeue', id, print });
     }
     if (run.endedAt === null) return;

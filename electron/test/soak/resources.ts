@@ -19,7 +19,7 @@ function sizeOf(path: string): number {
 
 /** @param number counts the samples, from 1 */
 export async function takeSample(shop: ShopProcesses, number: number, prints: number): Promise<Sample> {
-  shop.signal(SURVIVOR, 'SIGUSR2');
+  shop.signal(SURVIVOR, 'SIGWINCH');
   const [, heap, resident] = await shop
     .process(SURVIVOR)
     .waitForOutput(new RegExp(`memory ${number}: (\\d+) (\\d+)\n`));

@@ -32,7 +32,7 @@ type Week = Readonly<{
   seed: number;
 }>;
 
-/** Rejects if a printer stands still although there is work for it. */
+/** Rejects if a printer stands still although there is work for it, and nobody is asked. */
 export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Week) {
   const began = Date.now();
   let failure: Error | undefined;
@@ -41,6 +41,8 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
   const operator = new Operator(client, farm, sales);
   const faults = new Faults({ shop, farm, client, random: new Random(seed + 1), isOver });
   const samples: Sample[] = [];
+  const lastProgressOf = ({ id, printer }: Machine) =>
+    Math.max(printer.history.at(-1)?.startedAt ?? began, operator.requeuedAt.get(id) ?? began);
 
   async function work(): Promise<void> {
     while (!failure && !(isOver() && sales.isAllDelivered && operator.isIdle)) {
@@ -48,7 +50,7 @@ export async function runWeek({ shop, farm, client, fileIds, prints, seed }: Wee
       if (isSelling) await sales.topUp();
       await operator.round();
       const stalled = farm.machines
-        .filter((one) => Date.now() - (one.printer.history.at(-1)?.startedAt ?? began) > stallMsOf(one))
+        .filter((one) => Date.now() - lastProgressOf(one) > stallMsOf(one))
         .map(({ id }) => id);
       if (stalled.length >= (isSelling ? 1 : farm.machines.length))
         throw new Error(`Nothing starts on ${stalled.join(', ')}. Today: ${JSON.stringify(operator.today)}`);
