@@ -73,7 +73,9 @@ describe.runIf(process.platform === 'linux')('npm run dev', { timeout: 4 * BUILD
     await copy.edit('electron/desktop/window.ts', "title: 'PrintRaft'", "title: 'PrintRaft, changed'");
     await waitForOpen(npm, 2);
     expect(await pid()).not.toBe(first);
-    const newPage = await showPrinters(await connectToPage(npm));
+    const newPage = await connectToPage(npm);
+    // Every screen's link now has the same label.
+    await newPage.locator('nav a[href="#/printers"]').first().click();
     await newPage.getByText('older-than-the-change').first().waitFor();
     await newPage.getByText('made-during-the-error').first().waitFor();
 
