@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fetchMetrics } from '../support/metrics.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
+import { until } from '../support/until.ts';
 import { SURVIVOR } from './faults.ts';
 import type { Sample } from './levels.ts';
 
@@ -22,8 +23,9 @@ export async function takeSample(shop: ShopProcesses, number: number, prints: nu
   shop.signal(SURVIVOR, 'SIGWINCH');
   const [, heap, resident] = await shop
     .process(SURVIVOR)
-    .waitForOutput(new RegExp(`memory ${number}: (\\d+) (\\d+)\n`));
-  const metric = await fetchMetrics(shop.url(SURVIVOR));
+    .waitForOutput(new RegExp(`memory ${number}: (\\d+) (\\d+)\n`), 60_000);
+  // A freeze can cut a request off.
+  const metric = await until('metrics', () => fetchMetrics(shop.url(SURVIVOR)).catch(() => null), 60_000);
   const folder = shop.directory(SURVIVOR);
   const [log, snapshots] = [sizeOf(join(folder, 'records/log')), sizeOf(join(folder, 'records/snapshots'))];
   return {

@@ -5,7 +5,9 @@ import { fetchAsOwner } from './owner.ts';
  * @param url the node's origin, `http://HOST:PORT`
  */
 export async function fetchMetrics(url: string): Promise<(name: string) => number> {
-  const lines = (await (await fetchAsOwner(`${url}/metrics`)).text()).split('\n');
+  const response = await fetchAsOwner(`${url}/metrics`);
+  if (!response.ok) throw new Error(`${url}/metrics answered ${response.status}.`);
+  const lines = (await response.text()).split('\n');
   return (name) => {
     const line = lines.find((candidate) => candidate.startsWith(`${name} `));
     if (line === undefined) throw new Error(`There is no metric ${name}.`);
