@@ -61,7 +61,7 @@ export const SCHEDULE: readonly Scene[] = [
     name: 'schedule-cards',
     stage,
     screen: 'printers',
-    act: ({ button }) => button('Plate is clear, start next').waitFor(),
+    act: ({ button }) => button('Change spool').waitFor(),
   },
   { name: 'schedule-queue', stage, screen: 'jobs' },
   { name: 'today-automatic', stage, screen: 'today', act: ({ see }) => see('.today-next') },
