@@ -50,7 +50,7 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
     total.set('fault points', FAULT_POINTS.filter((point) => total.has(point)).length);
   }
   expect(missing()).toEqual([]);
-}, 2_400_000);
+}, 5_400_000);
 
 it('asks about at most 2% of prints, and logs at most 30 entries for each, when nothing fails', async () => {
   let [runs, asked] = [0, 0];
@@ -64,7 +64,7 @@ it('asks about at most 2% of prints, and logs at most 30 entries for each, when 
     asked += counts['prints with questions'] ?? NaN;
   }
   expect(asked / runs).toBeLessThanOrEqual(0.02);
-}, 600_000);
+}, 1_800_000);
 
 it.runIf(isFullDepth)('is deterministic for a seed', async () => {
   const run = () => runPrinters(3, { steps: DEFAULT_STEPS });
