@@ -100,8 +100,9 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   expect(await stored()).not.toContain(secret);
 
   await printerOf(page, 'Panda').getByRole('link', { name: 'Panda' }).click();
-  await page.locator('.camera[data-place=page]').scrollIntoViewIfNeeded();
-  const picture = page.getByRole('img', { name: 'Camera picture of Panda' });
+  const camera = page.locator('.camera[data-place=page]');
+  await camera.scrollIntoViewIfNeeded();
+  const picture = camera.getByRole('img', { name: 'Camera picture of Panda' });
   await expect
     .poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), WAIT)
     .toBeGreaterThan(0);
