@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { UI_TIMEOUT_MS } from '../../renderer/test/support/ui-driver.ts';
+import { isFullDepth } from '../../shared/testing/depth.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -57,6 +58,7 @@ const unit = {
   // Node 20 limits the young generation to 16 MB, which these tests fill very often.
   execArgv: ['--max-semi-space-size=64'],
   setupFiles: ['build/tools/test/seed-setup.ts'],
+  ...(isFullDepth && { testTimeout: 1_800_000 }),
 };
 
 const suites: Record<string, TestProjectInlineConfiguration['test']> = {
