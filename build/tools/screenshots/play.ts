@@ -38,7 +38,7 @@ export const STAGES: readonly Stage[] = [
 const NAMES = ['Office', 'Workshop', 'Laser-PC'];
 /** Advances the page's clock so that elapsed times are not all zero. */
 const LATER_MS = (2 * 60 + 17) * 60_000;
-const TIMEOUT_MS = 10_000;
+const TIMEOUT_MS = 30_000;
 
 /** Starts and seeds a stage's workstations. The caller must stop them. */
 export async function startStage(stage: Stage): Promise<RunningShop> {
