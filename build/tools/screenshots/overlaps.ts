@@ -49,8 +49,8 @@ export function findOverlaps(): readonly string[] {
       const shown = clip(parent, line);
       if (!isVisible(shown)) continue;
       for (const { element, ...button } of buttons) {
-        // An invisible radio input covers its own label.
-        const isOwn = element.contains(node) || element.closest('label')?.contains(node) === true;
+        // An invisible radio input covers its own label, and the button that enlarges a picture its caption.
+        const isOwn = element.contains(node) || element.closest('label, .camera')?.contains(node) === true;
         const isOther = !isOwn && button.layer === layer;
         if (isOther && isVisible(overlap(shown, button.box)))
           found.add(

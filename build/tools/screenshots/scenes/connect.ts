@@ -113,7 +113,7 @@ export const CONNECT: readonly Scene[] = [
       return stubRequests({ camera: { frame: { id: 'old', ageMs: 60_000, base64 }, problem: null } })(page);
     },
     async act({ page, see }) {
-      await page.locator('.camera').scrollIntoViewIfNeeded();
+      await page.locator('.camera[data-place=page]').scrollIntoViewIfNeeded();
       await see('.camera-label');
     },
   },
