@@ -1,6 +1,6 @@
 /** The everyday tasks from Today, with the clicks that each takes. */
 import type { Page } from 'playwright-core';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, inject, it, onTestFinished } from 'vitest';
 import { newSpool } from '../../../electron/printers/simulator/printer.ts';
 import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
@@ -118,7 +118,10 @@ it('finishes a run-out in two clicks, and does not repeat it if the printer will
   await expectRecord('spools/B-blue', { retired: false, printer: 'B' });
 });
 
-it('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {
+// The app has only one window.
+const inTwoTabs = it.runIf(inject('host') === 'browser');
+
+inTwoTabs('prints a failure again in three clicks, once, and asks why a print is cancelled', async () => {
   const { printer, page, rows } = await printing('C');
   printer.fail();
   const other = await fixture().ui.open(1);
