@@ -14,6 +14,7 @@ import {
   openByButton,
   openByMenu,
   submit,
+  waitForDetached,
 } from '../support/pages.ts';
 
 const fixture = setupE2e([{ type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] }], {
@@ -64,6 +65,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
   const replace = await openByMenu(row, 'Shelf kit', 'Replace a file…', 'Replace a file of Shelf kit');
   await dropFiles(page, samplePath('cable-clips.gcode'));
   await expectText(replace, 'cable-clips.gcode');
+  await waitForDetached(replace.getByRole('list', { name: 'Uploads' }));
   await submit(replace, 'Replace');
   const edit = await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
   await fill(edit.getByRole('group', { name: 'Part 1' }), { 'Quantity per product': '1' });
