@@ -216,11 +216,13 @@ describe('requests', () => {
 
   it('do not include a start that has waited too long, or that a print at the panel has overtaken', async () => {
     const { driver, printer, sent } = await connected();
-    const afterStatus = () => [driver.status(), problemOf(driver.start(START))] as const;
-    const late = afterStatus();
     const now = performance.now.bind(performance);
-    const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + 60_000);
+    // While the clock stands still, the start must wait for its turn after the status.
+    const askedAt = now();
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(askedAt);
     onTestFinished(() => clock.mockRestore());
+    const late = [driver.status(), problemOf(driver.start(START))] as const;
+    clock.mockImplementation(() => now() + 60_000);
     expect((await Promise.all(late))[1]).toBe('busy');
     printer.start(NAME);
     await driver.status();
