@@ -63,7 +63,9 @@ export function PrinterPanel({ id }: Readonly<{ id: string }>) {
     >
       <header>
         <div className="card-title">
-          <h1 tabIndex={-1}>{printer?.name ?? t('printers.page.missingTitle', { id })}</h1>
+          <h1 tabIndex={-1} title={printer?.name}>
+            {printer?.name ?? t('printers.page.missingTitle', { id })}
+          </h1>
           {printer && <p className="muted">{formatPrinterSubtitle(printer)}</p>}
         </div>
         <SavingIndicator subject="printer" id={id} />
