@@ -19,14 +19,14 @@ const TIMEOUT_MS = 60_000;
 
 const EMPTY_APP = {
   'package.json': '{ "name": "empty", "main": "main.cjs" }',
-  'index.html': '<article><button>Ready</button></article>',
+  'index.html': '<p class="today-row"><button>Ready</button></p>',
   'main.cjs': `const { app, BrowserWindow } = require('electron');
     app.setPath('userData', __dirname);
     app.whenReady().then(() => new BrowserWindow({ width: 1280, height: 800 }).loadFile('index.html'));`,
 };
 
-/** In PrintRaft, this is a button on a printer's card. */
-const IS_USABLE = `document.querySelector('article button')?.offsetWidth > 0`;
+/** In PrintRaft, this is a task's button on Today. */
+const IS_USABLE = `document.querySelector('.today-row button')?.offsetWidth > 0`;
 const Targets = z.array(z.object({ webSocketDebuggerUrl: z.string() }));
 const Usable = z.object({ result: z.object({ result: z.object({ value: z.literal(true) }) }) });
 
