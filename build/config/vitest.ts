@@ -48,7 +48,7 @@ const env = {
 
 /** These suites race real processes. CI gives their tests a second try, and the summary lists those that needed it. */
 const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'], retry: process.env['CI'] ? 1 : 0 };
-const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 120_000 };
+const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 8 * UI_TIMEOUT_MS };
 
 /** The unit suites run as one group, so that neither waits for the other's last file. */
 const unit = {

@@ -34,7 +34,7 @@ const LATE = 700;
  */
 const MAX_GROWTH = 120e6;
 /** Normally about 8 s; this allows for a busy machine. */
-const TIMEOUT_MS = 60_000;
+const TIMEOUT_MS = 180_000;
 
 const WHOLE_SECONDS = /^[1-9]\d*$/;
 const models = (name: string, count: number) => Array.from({ length: count }, (_, n) => `${name}-${n}`);

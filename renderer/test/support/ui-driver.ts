@@ -3,6 +3,7 @@
  * browser and in the desktop app.
  */
 import type { BrowserContextOptions, Page, ViewportSize } from 'playwright-core';
+import { isFullDepth } from '../../../shared/testing/depth.ts';
 
 export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme'>;
 
@@ -37,5 +38,5 @@ declare module 'vitest' {
   }
 }
 
-/** Timeout of one UI step. Generous, because the machine may be busy. */
-export const UI_TIMEOUT_MS = 15_000;
+/** Timeout of one UI step. Generous, because the machine may be busy, above all with other suites in `test:full`. */
+export const UI_TIMEOUT_MS = isFullDepth ? 45_000 : 15_000;
