@@ -1,4 +1,5 @@
 /** Another OS user on a workstation tries to take the shop over. Switching users needs Linux and root. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, chown, cp, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -37,6 +38,15 @@ async function freeAddresses() {
   return { port, url: `http://127.0.0.1:${port}`, flags };
 }
 
+/** Copies Node only if it has to, because a build that loads libnode from its own folder cannot be moved. */
+async function findNodeForAttacker(root: string): Promise<string> {
+  if (spawnSync(process.execPath, ['--version'], { uid: NOBODY, gid: NOBODY }).status === 0)
+    return process.execPath;
+  const copy = join(root, 'node');
+  await cp(process.execPath, copy);
+  return copy;
+}
+
 /** Starts a shop under a world-readable directory, and gives the attacker a copy of PrintRaft. */
 async function setup(...extraFlags: string[]) {
   const root = await createTempDir();
@@ -46,8 +56,7 @@ async function setup(...extraFlags: string[]) {
   await chown(home, NOBODY, NOBODY);
   // The checkout and Node may both be under /root.
   await cp(join(DIST, 'node'), app, { recursive: true, filter: (path) => !path.endsWith('.map') });
-  const node = join(root, 'node');
-  await cp(process.execPath, node);
+  const node = await findNodeForAttacker(root);
 
   const { port, url, flags } = await freeAddresses();
   const args = ['--data', data, '--create', 'Northside', '--name', 'Office', ...flags, ...extraFlags];
