@@ -167,3 +167,27 @@ it('opens and closes the wall display by keyboard', async () => {
   await headingOf(page, 'Printers').waitFor();
   await untilFocused(page, 'Wall display');
 });
+
+it('does not say that no job is ready before it has planned', async () => {
+  await seedAsOwner(fixture().shop.url(1), [
+    printer('MINI-1', 'Hall 2'),
+    {
+      type: 'spool.create',
+      id: 'S-ASA',
+      filament: { product: { material: 'ASA', colour: 'White' } },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
+    },
+    job('J-ASA', { printer: 'MINI-1', spool: 'S-ASA', material: 'ASA' }),
+  ]);
+  const page = await fixture().ui.open(1);
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      for (const tile of document.querySelectorAll('article'))
+        if (/MINI-1.*No job ready/.test(tile.textContent)) document.documentElement.dataset['idle'] = 'seen';
+    }).observe(document, { childList: true, subtree: true });
+  });
+  await page.reload();
+  await expectText(printerOf(page, 'MINI-1'), 'J-ASA');
+  expect(await page.locator('html').getAttribute('data-idle')).toBeNull();
+});

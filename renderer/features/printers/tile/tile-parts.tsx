@@ -8,6 +8,7 @@ import { useNow } from '../../../components/time.tsx';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
+import { useAgenda } from '../../dispatch/plan-store.ts';
 import { summariseProgress } from '../progress-selectors.ts';
 import { type ShownCondition, useDelay, useNextJob } from '../use-condition.ts';
 import { loadedFilaments } from './loaded-filaments.ts';
@@ -54,12 +55,13 @@ export function Lines({ printer, condition: { tone, file, detail } }: Props & Co
 
 function IdleLines({ printer }: Props) {
   const { t } = useTranslator();
-  const hasNext = useNextJob(printer) !== null;
+  // Null until the plan is known.
+  const hasNoJob = useAgenda(({ next }) => !next.has(printer));
   const delay = useDelay(printer);
   return (
     <>
       <NextLine printer={printer} />
-      <Remark text={hasNext || delay !== '' ? delay : t('printers.next.nothing')} />
+      <Remark text={hasNoJob && delay === '' ? t('printers.next.nothing') : delay} />
     </>
   );
 }
