@@ -71,7 +71,7 @@ describe.runIf(canCreateNetworks)('a workstation whose disk hangs', () => {
     await add(leader.workstation, 'caught');
     await waitForMode(leader.workstation, 'readOnly');
     expect(await add(leader.workstation, 'refused')).toContain('the disk on another workstation');
-    expect(await leader.workstation.request('GET', '/api/v1/printers')).toBe('[]\n');
+    expect(await leader.workstation.request('GET', '/api/v1/printers')).toBe('[]');
   });
 
   it('is reported by the others and replaced as a voter', async () => {
