@@ -112,7 +112,9 @@ it('announces the end of every print once, in any log', () => {
       for (const event of events) NewEvent.parse(event);
       expect(new Set(events.map(({ id }) => id)).size).toBe(events.length);
       for (const { id, outcome, attempt } of shop.prints.values()) {
-        const endings = events.filter(({ type, data }) => type !== 'print.started' && data.print?.id === id);
+        const later = events.filter(({ type, data }) => type !== 'print.started' && data.print?.id === id);
+        // A review follows the ending, or stands in for one that is unknown.
+        const endings = later.filter(({ type }, index) => type !== 'print.review' || index === 0);
         const isSilent = outcome === 'running' || (outcome === 'cancelled' && attempt?.began === false);
         expect(endings).toHaveLength(isSilent ? 0 : 1);
       }
