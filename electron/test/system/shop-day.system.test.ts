@@ -237,10 +237,7 @@ it('recorded spool weights match the scale after a full day', async () => {
   for (const [id, mg] of real)
     await ben.executeOk({ type: 'spool.weigh', id, grossMg: REEL + mg, note: 'in the evening' });
   for (const spool of await ada.list<Spool>('spools'))
-    expect([spool.id, spool.remainingMg]).toEqual([
-      spool.id,
-      Math.min(real.get(spool.id) ?? 0, spool.totalMg),
-    ]);
+    expect([spool.id, spool.remainingMg]).toEqual([spool.id, real.get(spool.id)]);
 
   const booked = (await ada.list<Print>('prints')).reduce((sum, { usedMg }) => sum + usedMg, 0);
   const activity = await ben.list<{ operator: string; action: string }>('activity');
