@@ -1,6 +1,6 @@
 /** `npm run node` and `printraft-node`: one workstation without a window. */
 import { execFile } from 'node:child_process';
-import { formatAddress } from '../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { parseOptions } from './node/config/headless-options.ts';
 import { resolveLanAddress } from './node/config/lan-address.ts';

@@ -1,7 +1,7 @@
 /** Entry point of the Electron main process, which runs the workstation. */
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { formatAddress } from '../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { writeCrashReport } from './node/crash.ts';
 import { commandArguments, parseDesktopArguments } from './node/config/desktop-options.ts';

@@ -2,7 +2,7 @@
  * `npm start`: opens the desktop app. If no window can be opened, runs the same workstation in this process
  * and serves the web UI.
  */
-import { formatAddress } from '../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
 import { type Options, parseStartOptions } from './node/config/headless-options.ts';

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { UI_TIMEOUT_MS } from '../../renderer/test/support/ui-driver.ts';
-import { isFullDepth } from '../../shared/testing/depth.ts';
+import { UI_TIMEOUT_MS } from '#renderer/test/support/ui-driver.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 

@@ -1,4 +1,4 @@
-import type { TrayState } from '../../electron/desktop/tray/icon-files.ts';
+import type { TrayState } from '#electron/desktop/tray/icon-files.ts';
 
 /**
  * The theme's green, amber, red and grey, adjusted for 3:1 contrast (WCAG 1.4.11) on both white and dark grey

@@ -5,7 +5,7 @@ import {
   templateIcon,
   TRAY_SIZES,
   TRAY_STATES,
-} from '../../electron/desktop/tray/icon-files.ts';
+} from '#electron/desktop/tray/icon-files.ts';
 import { BLACK, COLOURS, withColour } from './colours.ts';
 import { draw, loadRenderer } from './draw.ts';
 import { encodeIco } from './ico.ts';

@@ -1,5 +1,5 @@
 /** A contact sheet of every icon at every size, for visual review. */
-import { TEMPLATE_SIZES, TRAY_SIZES, TRAY_STATES } from '../../electron/desktop/tray/icon-files.ts';
+import { TEMPLATE_SIZES, TRAY_SIZES, TRAY_STATES } from '#electron/desktop/tray/icon-files.ts';
 import { BLACK, COLOURS, withColour } from './colours.ts';
 import { draw, loadRenderer } from './draw.ts';
 import { appSource, traySource } from './sources.ts';

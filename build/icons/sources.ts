@@ -1,6 +1,6 @@
 /** Reads the icons' SVG sources. */
 import { readFile } from 'node:fs/promises';
-import type { TrayState } from '../../electron/desktop/tray/icon-files.ts';
+import type { TrayState } from '#electron/desktop/tray/icon-files.ts';
 
 /** A 16 × 16 SVG drawn in `currentColor`. */
 export function traySource(state: TrayState): Promise<string> {

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { createTempDir } from '../../electron/test/support/fixtures.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { formatNotices } from './notices.ts';
 
 /** Creates a package nested in another one, and returns the id of one of its modules. */

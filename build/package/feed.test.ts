@@ -2,8 +2,8 @@ import { createPublicKey, generateKeyPairSync, hash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { MANIFEST_FILE, verifyManifest } from '../../electron/desktop/updates/manifest.ts';
-import { createTempDir } from '../../electron/test/support/fixtures.ts';
+import { MANIFEST_FILE, verifyManifest } from '#electron/desktop/updates/manifest.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { signFeed } from './feed.ts';
 
 const { privateKey: key } = generateKeyPairSync('ed25519');

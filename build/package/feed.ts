@@ -9,7 +9,7 @@ import {
   type Package,
   type PackageType,
   signManifest,
-} from '../../electron/desktop/updates/manifest.ts';
+} from '#electron/desktop/updates/manifest.ts';
 import { debVersion } from './deb-files.ts';
 
 const DAY_MS = 24 * 3_600_000;

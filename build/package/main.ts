@@ -3,9 +3,9 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { build } from 'electron-builder';
-import { parsePublicKey } from '../../electron/desktop/updates/manifest.ts';
+import { parsePublicKey } from '#electron/desktop/updates/manifest.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { makeDeb } from './deb.ts';
 import { findLocalElectron } from './local-electron.ts';
 

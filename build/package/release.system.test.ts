@@ -4,7 +4,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { createTempDir } from '../../electron/test/support/fixtures.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
 
 const WORKFLOWS = fileURLToPath(new URL('../../.github/workflows', import.meta.url));
 const INCLUDE = fileURLToPath(new URL('installer.nsh', import.meta.url));

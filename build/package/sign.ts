@@ -1,9 +1,9 @@
 /** `npm run sign`: signs an update feed with the key in UPDATE_SIGNING_KEY. See docs/development/updates.md. */
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { Command, InvalidArgumentError } from 'commander';
-import { formatPublicKey } from '../../electron/desktop/updates/manifest.ts';
+import { formatPublicKey } from '#electron/desktop/updates/manifest.ts';
 import manifest from '../../package.json' with { type: 'json' };
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { signFeed } from './feed.ts';
 
 function readKey(): KeyObject {

@@ -7,11 +7,11 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { chromium } from 'playwright-core';
-import { addPrinterWithRetry } from '../../electron/test/support/add-printer.ts';
-import { runApp, type RunningApp } from '../../electron/test/support/app-process.ts';
-import { freePorts } from '../../electron/test/support/free-ports.ts';
-import { until } from '../../electron/test/support/until.ts';
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
+import { runApp, type RunningApp } from '#electron/test/support/app-process.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { until } from '#electron/test/support/until.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 
 const PRINTER = 'smoke-test';
 

@@ -2,8 +2,8 @@ import { rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { OWNER, type Principal, ROLES, V1_CLIENT, viaV1 } from '../../shared/domain/access/permissions.ts';
-import { CommandSchema } from '../../shared/domain/commands.ts';
+import { OWNER, type Principal, ROLES, V1_CLIENT, viaV1 } from '#shared/domain/access/permissions.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
 import {
   ADMIN,
   OPERATOR,
@@ -12,8 +12,8 @@ import {
   token,
   user,
   VIEWER,
-} from '../../shared/domain/testing/people.ts';
-import { job, printer } from '../../shared/domain/testing/shop-fixture.ts';
+} from '#shared/domain/testing/people.ts';
+import { job, printer } from '#shared/domain/testing/shop-fixture.ts';
 import { createSolo, type Solo } from '../test/support/solo.ts';
 import { authorize, Forbidden, Unauthenticated } from './authorize.ts';
 import { LibraryError } from './library-interface.ts';

@@ -1,7 +1,7 @@
 /** The one authorization check. IPC, WebSocket and REST reach the workstation only through `authorize`. */
-import type { Health } from '../../shared/contract/health.ts';
-import { formatRefusal } from '../../shared/contract/refusal-messages.ts';
-import { missingPermission } from '../../shared/domain/access/check.ts';
+import type { Health } from '#shared/contract/health.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import { missingPermission } from '#shared/domain/access/check.ts';
 import {
   type Author,
   can,
@@ -12,16 +12,16 @@ import {
   principalId,
   ROLE_PERMISSIONS,
   usesV1,
-} from '../../shared/domain/access/permissions.ts';
-import { ALL_COMMANDS } from '../../shared/domain/commands.ts';
-import { isPublicTable, TABLES } from '../../shared/domain/entities.ts';
-import { refuse } from '../../shared/domain/handler.ts';
-import type { LiveState, Shop, State } from '../../shared/domain/model.ts';
-import type { CommandResult, Refusal } from '../../shared/domain/results.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
+} from '#shared/domain/access/permissions.ts';
+import { ALL_COMMANDS } from '#shared/domain/commands.ts';
+import { isPublicTable, TABLES } from '#shared/domain/entities.ts';
+import { refuse } from '#shared/domain/handler.ts';
+import type { LiveState, Shop, State } from '#shared/domain/model.ts';
+import type { CommandResult, Refusal } from '#shared/domain/results.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { type LanControl, Unavailable, type Workstation } from './workstation-interface.ts';
 import { BackupError, type Backups } from './backups-interface.ts';
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 
 /** The principal's role lacks `permission`. Nothing was changed. */
 export class Forbidden extends Error {

@@ -6,8 +6,8 @@ import type {
   BackupStatus,
   BackupSummary,
   RestoreRequest,
-} from '../../shared/contract/backups.ts';
-import { type ErrorDetail, SystemError } from '../../shared/contract/system-errors.ts';
+} from '#shared/contract/backups.ts';
+import { type ErrorDetail, SystemError } from '#shared/contract/system-errors.ts';
 
 /** A backup could not be made or restored. Nothing was changed. */
 export class BackupError extends SystemError {

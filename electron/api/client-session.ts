@@ -5,7 +5,7 @@ import type {
   SessionParams,
   SessionResult,
   SessionState,
-} from '../../shared/contract/access.ts';
+} from '#shared/contract/access.ts';
 import type { AuthorizedWorkstation } from './authorize.ts';
 
 export type ClientSession = Readonly<{

@@ -1,12 +1,12 @@
 /** Access to the contents of library files. Their records are in the `files` table. */
 import type { Readable } from 'node:stream';
-import { formatLibraryError, type LibraryErrorCode } from '../../shared/contract/library.ts';
-import type { PlateLayout } from '../../shared/contract/printer-control.ts';
-import type { FileMetadata, Plate } from '../../shared/domain/files/metadata.ts';
-import type { Thumbnail } from '../../shared/domain/files/schema.ts';
-import type { LibraryFile } from '../../shared/domain/model.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
+import { formatLibraryError, type LibraryErrorCode } from '#shared/contract/library.ts';
+import type { PlateLayout } from '#shared/contract/printer-control.ts';
+import type { FileMetadata, Plate } from '#shared/domain/files/metadata.ts';
+import type { Thumbnail } from '#shared/domain/files/schema.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 import type { UsageProfile } from './usage-profile.ts';
 
 /** A file could not be added or read. Clients translate `code`; the message is in English. */

@@ -1,5 +1,5 @@
 /** The records, statuses and health from which the planner and `attentionItems` work. */
-import { dispatchHalt, plausibleTime } from '../../shared/contract/health-messages.ts';
+import { dispatchHalt, plausibleTime } from '#shared/contract/health-messages.ts';
 import type { Printers } from './printers-interface.ts';
 import type { Workstation } from './workstation-interface.ts';
 

@@ -6,16 +6,16 @@ import type {
   ControlResult,
   ObjectsResult,
   TemperatureSample,
-} from '../../shared/contract/printer-control.ts';
-import type { CameraSize, CameraView } from '../../shared/contract/camera.ts';
-import type { PlugAction, PlugResult } from '../../shared/contract/plugs.ts';
-import type { SavedPrintFile } from '../../shared/contract/print-files.ts';
-import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { RecordingAction, RecordingResult } from '../../shared/contract/recordings.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
-import type { Thumbnail } from '../../shared/domain/files/schema.ts';
-import type { CommandResult } from '../../shared/domain/results.ts';
+} from '#shared/contract/printer-control.ts';
+import type { CameraSize, CameraView } from '#shared/contract/camera.ts';
+import type { PlugAction, PlugResult } from '#shared/contract/plugs.ts';
+import type { SavedPrintFile } from '#shared/contract/print-files.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { RecordingAction, RecordingResult } from '#shared/contract/recordings.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { Thumbnail } from '#shared/domain/files/schema.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 
 /** Receives the ids of printers whose status has changed, appeared or been removed. */
 export type StatusListener = (ids: readonly string[]) => void;

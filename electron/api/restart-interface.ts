@@ -1,4 +1,4 @@
-import type { RestartBlocker } from '../../shared/contract/updates.ts';
+import type { RestartBlocker } from '#shared/contract/updates.ts';
 
 export type RestartOptions = Readonly<{
   signal: AbortSignal;

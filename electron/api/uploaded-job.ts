@@ -1,7 +1,7 @@
 /** The job for a file that arrives without a form: from a slicer, or in a watched folder. */
-import { MATERIALS } from '../../shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '../../shared/domain/jobs/files.ts';
-import type { LibraryFile } from '../../shared/domain/model.ts';
+import { MATERIALS } from '#shared/domain/filaments/schema.ts';
+import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 
 type Material = (typeof MATERIALS)[number];
 

@@ -1,16 +1,16 @@
 /** The interface through which REST, the web UI, the desktop window and the tray use a workstation. */
-import type { CommandResult } from '../../shared/domain/results.ts';
-import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
-import type { Change, ArchiveAppend, LiveState } from '../../shared/domain/model.ts';
-import type { WatchRequest } from '../../shared/contract/folder.ts';
-import type { Health } from '../../shared/contract/health.ts';
-import type { LanChange, LanListener, LanResult } from '../../shared/contract/lan.ts';
-import type { MembershipAction, MembershipResult } from '../../shared/contract/membership.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import type { Change, ArchiveAppend, LiveState } from '#shared/domain/model.ts';
+import type { WatchRequest } from '#shared/contract/folder.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { LanChange, LanListener, LanResult } from '#shared/contract/lan.ts';
+import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
 import type { Library } from './library-interface.ts';
 import type { Printers } from './printers-interface.ts';
-import type { Author, Principal } from '../../shared/domain/access/permissions.ts';
+import type { Author, Principal } from '#shared/domain/access/permissions.ts';
 import type { Backups } from './backups-interface.ts';
-import type { ChannelAction, ChannelResult } from '../../shared/contract/channels.ts';
+import type { ChannelAction, ChannelResult } from '#shared/contract/channels.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,

@@ -9,21 +9,21 @@ import {
   PeersResponse,
   PrinterList,
   type PrinterRow,
-} from '../../shared/contract/v1.ts';
+} from '#shared/contract/v1.ts';
 import {
   type DateOrder,
   type DecimalMark,
   exportPath,
   type ExportTarget,
   type FileKind,
-} from '../../shared/contract/files.ts';
-import { ImportResponse } from '../../shared/contract/imports.ts';
+} from '#shared/contract/files.ts';
+import { ImportResponse } from '#shared/contract/imports.ts';
 import {
   type MembershipAction,
   MembershipResult,
   type NewInvitation,
-} from '../../shared/contract/membership.ts';
-import { MembershipResponse } from '../../shared/contract/membership-rest.ts';
+} from '#shared/contract/membership.ts';
+import { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { CliError } from './errors.ts';
 import type { RestClient } from './client.ts';
 

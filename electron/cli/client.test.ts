@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { PrinterList } from '../../shared/contract/v1.ts';
+import { PrinterList } from '#shared/contract/v1.ts';
 import {
   type HttpRequest,
   type Transport,

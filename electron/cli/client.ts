@@ -1,8 +1,8 @@
 /** A REST client that validates responses and retries writes with an idempotency key. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { Problem } from '../../shared/contract/problem.ts';
-import { RefusalResponse, Success } from '../../shared/contract/v1.ts';
+import { Problem } from '#shared/contract/problem.ts';
+import { RefusalResponse, Success } from '#shared/contract/v1.ts';
 import {
   type HttpRequest,
   type Transport,

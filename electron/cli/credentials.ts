@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { Agent } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { z } from 'zod';
-import { formatAddress } from '../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import { ownerProof, PROOF_PATH } from '../platform/local-workstations.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { readJson } from '../platform/json.ts';

@@ -1,5 +1,5 @@
 /** CLI errors and their exit codes. */
-import type { Problem } from '../../shared/contract/problem.ts';
+import type { Problem } from '#shared/contract/problem.ts';
 
 /** Scripts rely on these codes, and on the names, which --json reports as `reason`. */
 export const EXIT = {

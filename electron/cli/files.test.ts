@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
+import { MAX_UPLOAD_BYTES } from '#shared/contract/limits.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { CliError } from './errors.ts';
 import { writeExportFile, readImportFile } from './files.ts';

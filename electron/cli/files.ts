@@ -2,11 +2,11 @@
 import { createReadStream } from 'node:fs';
 import { open, readFile, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { isExport, withoutHistory } from '../../shared/contract/full-export.ts';
-import { formatLibraryError, MAX_LIBRARY_FILE_BYTES } from '../../shared/contract/library.ts';
-import { MAX_UPLOAD_BYTES } from '../../shared/contract/limits.ts';
-import { drain } from '../../shared/domain/steps.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
+import { isExport, withoutHistory } from '#shared/contract/full-export.ts';
+import { formatLibraryError, MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import { MAX_UPLOAD_BYTES } from '#shared/contract/limits.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { describeFsError } from '../platform/fs-errors.ts';
 import { openAtomicFile } from '../platform/atomic-write.ts';
 import { CliError, type ErrorReason } from './errors.ts';

@@ -1,5 +1,5 @@
 /** Terminal text: escaping of untrusted strings, tables, times and weights. */
-import type { Job } from '../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 
 /**
  * Characters that control the terminal, or that reorder or hide nearby text. Joiners (U+200C, U+200D) and the

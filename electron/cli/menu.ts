@@ -3,8 +3,8 @@
  * scripts written for that client still work.
  */
 import { createInterface } from 'node:readline/promises';
-import type { FilamentRow, JobRow, PrinterRow } from '../../shared/contract/v1.ts';
-import { MATERIALS } from '../../shared/domain/model.ts';
+import type { FilamentRow, JobRow, PrinterRow } from '#shared/contract/v1.ts';
+import { MATERIALS } from '#shared/domain/model.ts';
 import type { ShopApi } from './api.ts';
 import { CliError, UnknownOutcomeError } from './errors.ts';
 import { parseGrams, escapeText } from './format.ts';

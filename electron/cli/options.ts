@@ -1,6 +1,6 @@
 /** Options that several commands share. Their parsers throw UsageError; the workstation checks the ranges. */
 import { Option } from 'commander';
-import { parseZonedTime } from '../../shared/i18n/zoned-time.ts';
+import { parseZonedTime } from '#shared/i18n/zoned-time.ts';
 import { integerParser, UsageError } from '../platform/flags.ts';
 import { parseGrams } from './format.ts';
 

@@ -1,8 +1,8 @@
 /** Reads passwords and keys. They are never arguments, because other users can read a command line. */
 import { Writable } from 'node:stream';
 import type { ZodType } from 'zod';
-import { BackupOptions, MIN_PASSPHRASE_LENGTH } from '../../shared/contract/backups.ts';
-import { MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, Password } from '../../shared/contract/access.ts';
+import { BackupOptions, MIN_PASSPHRASE_LENGTH } from '#shared/contract/backups.ts';
+import { MAX_PASSWORD_LENGTH, MIN_PASSWORD_LENGTH, Password } from '#shared/contract/access.ts';
 import { UsageError } from '../platform/flags.ts';
 import { CliError } from './errors.ts';
 import { createPrompter } from './menu.ts';

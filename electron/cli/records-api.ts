@@ -1,13 +1,13 @@
 /** Reads and changes the shop's records through `/api/v2`. */
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
-import { AttentionSummary } from '../../shared/attention/response.ts';
-import { DispatchStatus } from '../../shared/contract/dispatch.ts';
-import { JobPreflight } from '../../shared/contract/preflight.ts';
-import { JobList, type JobRow } from '../../shared/contract/v1.ts';
-import { Job, LibraryFile, Printer, Settings } from '../../shared/contract/v2.ts';
-import type { SingleInput } from '../../shared/domain/commands.ts';
-import { printersNamed } from '../../shared/domain/printers/names.ts';
+import { AttentionSummary } from '#shared/attention/response.ts';
+import { DispatchStatus } from '#shared/contract/dispatch.ts';
+import { JobPreflight } from '#shared/contract/preflight.ts';
+import { JobList, type JobRow } from '#shared/contract/v1.ts';
+import { Job, LibraryFile, Printer, Settings } from '#shared/contract/v2.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { printersNamed } from '#shared/domain/printers/names.ts';
 import type { RestClient } from './client.ts';
 import { CliError } from './errors.ts';
 import type { Upload } from './transport.ts';

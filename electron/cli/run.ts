@@ -1,8 +1,8 @@
 /** The `printraft` program: global options, output and exit codes. */
 import { randomUUID } from 'node:crypto';
 import { type Command, CommanderError } from 'commander';
-import { formatAddress } from '../../shared/contract/address.ts';
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { beforeTerminator, createProgram, toUsageError, UsageError } from '../platform/flags.ts';
 import { openInBrowser } from '../platform/open-browser.ts';
 import { addAccessCommands } from './commands/access.ts';

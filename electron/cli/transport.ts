@@ -2,8 +2,8 @@
 import { request } from 'node:http';
 import type { Agent, ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
-import { formatAddress } from '../../shared/contract/address.ts';
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { findAppImage } from './app-image.ts';
-import { isPosix } from '../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const APPIMAGE = '/home/ada/PrintRaft.AppImage';
 

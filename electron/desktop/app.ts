@@ -1,9 +1,9 @@
 /** The desktop app: a window, a tray icon and the workstation, which runs in the main process. */
 import { join } from 'node:path';
 import { app, Menu, powerMonitor, session } from 'electron';
-import type { PageActionId } from '../../shared/contract/actions.ts';
-import { errorMessage } from '../../shared/contract/error-message.ts';
-import { ENGLISH, type Translator } from '../../shared/i18n/translator.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
@@ -31,7 +31,7 @@ import { type RendererConnection, connectRenderer } from './ipc/renderer-connect
 import { openWindow } from './window.ts';
 import type { AppWindow } from './window.ts';
 import type { WindowSession } from '../api/client-session.ts';
-import { allowsFor } from '../../shared/contract/requirements.ts';
+import { allowsFor } from '#shared/contract/requirements.ts';
 import { createPathChooser } from './choose-path.ts';
 import type { PrepareRestart } from '../api/restart-interface.ts';
 import { createUpdateService } from './updates/native.ts';

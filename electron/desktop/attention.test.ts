@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { OFFLINE_REPORT, type PrinterReport } from '../../shared/contract/printer-status.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../../shared/domain/testing/connected.ts';
-import { ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './notifications/watcher.ts';
 import { FakeWorkstation } from './testing/fake-workstation.ts';
 import { syncTray } from './tray/watcher.ts';

@@ -1,9 +1,9 @@
 /** Follows what needs a person, for the tray and notifications. */
-import type { AttentionItem } from '../../shared/attention/item.ts';
-import { attentionItems } from '../../shared/attention/items.ts';
-import { formatHeadline } from '../../shared/attention/messages.ts';
-import { type AttentionPlan, attentionPlan } from '../../shared/attention/plan.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { attentionItems } from '#shared/attention/items.ts';
+import { formatHeadline } from '#shared/attention/messages.ts';
+import { type AttentionPlan, attentionPlan } from '#shared/attention/plan.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import { liveInput, type LiveSource } from '../api/live-input.ts';
 import { sanitiseLine } from './native-text.ts';

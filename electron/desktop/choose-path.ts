@@ -1,6 +1,6 @@
 /** Lets the user choose where backups go or come from. The renderer cannot name a place to write to. */
 import { existsSync } from 'node:fs';
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../api/backups-interface.ts';
 import type { PathChooser } from '../api/clients/backups.ts';
 

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { NO_SHOP } from '../../shared/contract/health.ts';
-import type { JoinProgress } from '../../shared/contract/membership.ts';
+import { NO_SHOP } from '#shared/contract/health.ts';
+import type { JoinProgress } from '#shared/contract/membership.ts';
 import { formatDiagnostics, type DiagnosticsInput } from './diagnostics.ts';
 import { aHealth, members } from './testing/fake-workstation.ts';
 

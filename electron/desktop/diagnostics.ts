@@ -1,8 +1,8 @@
 /** Formats a redacted diagnostics report for support. Always in English. */
-import type { Health } from '../../shared/contract/health.ts';
-import { formatHealthWarning } from '../../shared/contract/health-messages.ts';
-import type { UnjoinedState } from '../../shared/contract/membership.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
+import type { Health } from '#shared/contract/health.ts';
+import { formatHealthWarning } from '#shared/contract/health-messages.ts';
+import type { UnjoinedState } from '#shared/contract/membership.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { anonymise } from '../platform/logging/scrub.ts';
 
 export type DiagnosticsInput = Readonly<{

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { ERROR_PAGE_URL, renderErrorPage, parseRecoveryAction } from './error-page.ts';
 
 const ERROR = { message: 'x', help: '' };

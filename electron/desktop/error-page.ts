@@ -1,5 +1,5 @@
 /** The script-free error page that replaces the UI, and its recovery actions. */
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { SCHEME, ERROR_PAGE_HOST } from './origin.ts';
 import type { ErrorDescription } from './startup-error.ts';
 

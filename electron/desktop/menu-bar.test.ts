@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { NO_SHOP, type Health } from '../../shared/contract/health.ts';
-import { createTranslator, ENGLISH, type Translator } from '../../shared/i18n/translator.ts';
+import { NO_SHOP, type Health } from '#shared/contract/health.ts';
+import { createTranslator, ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import { createMenuBar } from './menu-bar.ts';
 import { aHealth, FakeWorkstation } from './testing/fake-workstation.ts';
 

@@ -1,9 +1,9 @@
 /** Keeps the application menu in sync with the language and the available actions. */
-import type { Health } from '../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { MenuOptions, MenuContext } from './menu.ts';
 import type { TranslatorStore } from './settings/translator-store.ts';
-import { type Allows, allowsFor } from '../../shared/contract/requirements.ts';
+import { type Allows, allowsFor } from '#shared/contract/requirements.ts';
 
 export type MenuBarOptions = Readonly<{
   translatorStore: TranslatorStore;

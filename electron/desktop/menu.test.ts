@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { MenuItemConstructorOptions } from 'electron';
-import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { buildAppMenu } from './menu.ts';
 import type { MenuContext } from './menu.ts';
-import { type Allows, allowsFor } from '../../shared/contract/requirements.ts';
-import { anIdentity } from '../../shared/contract/testing/identity.ts';
+import { type Allows, allowsFor } from '#shared/contract/requirements.ts';
+import { anIdentity } from '#shared/contract/testing/identity.ts';
 
 const platforms = ['win32', 'linux', 'darwin'] as const;
 const GERMAN = createTranslator({ language: 'de', locale: 'de' });

@@ -1,9 +1,9 @@
 /** The application menu template: standard items plus the page actions that specify a menu. */
 import type { MenuItemConstructorOptions } from 'electron';
-import { isShopless, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import type { MenuName, PageAction, PageActionId } from '../../shared/contract/actions.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
-import type { Allows } from '../../shared/contract/requirements.ts';
+import { isShopless, PAGE_ACTIONS } from '#shared/contract/actions.ts';
+import type { MenuName, PageAction, PageActionId } from '#shared/contract/actions.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import type { Allows } from '#shared/contract/requirements.ts';
 
 /** What the window shows: a shop, onboarding (`unjoined`), or neither because no workstation is running. */
 export type MenuContext = 'shop' | 'unjoined' | 'nowhere';

@@ -1,5 +1,5 @@
 /** Sanitises untrusted text for native menus, tooltips and notifications. */
-import { areIsolatesBalanced, withoutIsolates } from '../../shared/i18n/bidi.ts';
+import { areIsolatesBalanced, withoutIsolates } from '#shared/i18n/bidi.ts';
 
 /** Control characters, line breaks and bidi overrides, which could spoof a name or break the layout. */
 const UNSAFE_CHARS = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066\u2067]+/gu;

@@ -1,9 +1,9 @@
 /** The sandboxed preload script: the only code with access to both Electron's IPC and the page. */
 import { contextBridge, ipcRenderer } from 'electron';
-import { BRIDGE, CHANNELS, ACK_INTERVAL_CHARS } from '../../shared/contract/bridge.ts';
-import type { Bridge } from '../../shared/contract/bridge.ts';
-import { MAX_MESSAGE_LENGTH, UPLOAD_CHUNK_BYTES } from '../../shared/contract/limits.ts';
-import type { UploadReply } from '../../shared/contract/uploads.ts';
+import { BRIDGE, CHANNELS, ACK_INTERVAL_CHARS } from '#shared/contract/bridge.ts';
+import type { Bridge } from '#shared/contract/bridge.ts';
+import { MAX_MESSAGE_LENGTH, UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
+import type { UploadReply } from '#shared/contract/uploads.ts';
 
 /** The current session ID. Messages for an earlier session or page may still arrive. */
 let session = '';

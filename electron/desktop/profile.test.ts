@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { fillDisk, canMount, mount } from '../test/support/disks.ts';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { ensureProfileDir } from './profile.ts';
-import { isPosix } from '../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 function expectTemporary(profile: string): void {
   onTestFinished(() => rmSync(profile, { recursive: true }));

@@ -5,8 +5,8 @@ import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
 import { UI_HOST } from './origin.ts';
-import { printPhotoPath, printThumbnailPath } from '../../shared/contract/print-files.ts';
-import { thumbnailPath } from '../../shared/contract/uploads.ts';
+import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
+import { thumbnailPath } from '#shared/contract/uploads.ts';
 import { LibraryError } from '../api/library-interface.ts';
 
 const FILE_ID = 'a'.repeat(64);

@@ -4,14 +4,14 @@
  */
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-import type { SaveResult } from '../../shared/contract/files.ts';
+import type { SaveResult } from '#shared/contract/files.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { FileToSave, Saver } from '../api/clients/files.ts';
 import { coalesceChunks } from '../api/clients/time-slices.ts';
 import { openAtomicFile } from '../platform/atomic-write.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { describeFsError } from '../platform/fs-errors.ts';
-import { formatLibraryError } from '../../shared/contract/library.ts';
+import { formatLibraryError } from '#shared/contract/library.ts';
 import { LibraryError } from '../api/library-interface.ts';
 
 /** Resolves with the chosen path, or null if cancelled. */

@@ -1,7 +1,7 @@
 /** The native file dialogs. */
 import { extname, join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 const FILTER_LABELS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
 const isKnownExtension = (extension: string): extension is keyof typeof FILTER_LABELS =>

@@ -4,9 +4,9 @@ import { mkdir } from 'node:fs/promises';
 import { arch, homedir, release } from 'node:os';
 import { join } from 'node:path';
 import { app, clipboard, shell } from 'electron';
-import type { DesktopParams, DesktopStatus } from '../../shared/contract/desktop.ts';
-import { ENTITY_TABLES } from '../../shared/domain/entities.ts';
-import { ARCHIVES } from '../../shared/domain/model.ts';
+import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
+import { ENTITY_TABLES } from '#shared/domain/entities.ts';
+import { ARCHIVES } from '#shared/domain/model.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { AuthorizedWorkstation } from '../api/authorize.ts';
 import { findAppImage } from './app-image.ts';
@@ -20,7 +20,7 @@ import { createDesktopHandler, OsError } from './ipc/desktop-handler.ts';
 import type { Settings } from './settings/settings.ts';
 import type { TranslatorStore } from './settings/translator-store.ts';
 import type { UpdateService } from './updates/service.ts';
-import { can as hasPermission, type Permission } from '../../shared/domain/access/permissions.ts';
+import { can as hasPermission, type Permission } from '#shared/domain/access/permissions.ts';
 
 export type DesktopServicesOptions = Readonly<{
   /** The data directory. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { ShopFileError } from '../node/data-dir/shop-file.ts';
 import { NewerEntryError, NewerSnapshotError } from '../cluster/replica/errors.ts';
 import { LockedError, NewerFormatError, toStorageError } from '../cluster/storage/errors.ts';

@@ -1,6 +1,6 @@
 /** Translates a startup error into a message and a suggested fix. */
-import { thrownToReport, formatThrown, type SystemErrorCode } from '../../shared/contract/system-errors.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import { thrownToReport, formatThrown, type SystemErrorCode } from '#shared/contract/system-errors.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 export type ErrorDescription = Readonly<{
   message: string;

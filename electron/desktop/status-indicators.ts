@@ -1,7 +1,7 @@
 /** Status shown outside the window: the tray icon and notifications. */
 import { join } from 'node:path';
-import type { PageActionId } from '../../shared/contract/actions.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { notifierAdapter, trayAdapter } from './electron-adapters.ts';
@@ -12,7 +12,7 @@ import type { TranslatorStore } from './settings/translator-store.ts';
 import { syncTray } from './tray/watcher.ts';
 import { failedView, startingView, type TrayView } from './tray/model.ts';
 import { openTray } from './tray/tray.ts';
-import type { Allows } from '../../shared/contract/requirements.ts';
+import type { Allows } from '#shared/contract/requirements.ts';
 
 export type StatusIndicatorOptions = Readonly<{
   /** Directory of the generated icons. */

@@ -1,6 +1,6 @@
 /** The app's single window. It hides instead of closing and remembers its bounds. */
 import { BrowserWindow, nativeTheme, screen, shell } from 'electron';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { promptForOpenPath, promptForSavePath } from './save-dialog.ts';
 import { createCrashLimiter } from './crash-limiter.ts';

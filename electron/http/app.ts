@@ -5,7 +5,7 @@ import type { AddressInfo, Socket } from 'node:net';
 import Fastify from 'fastify';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { validatorCompiler } from 'fastify-type-provider-zod';
-import { PROBLEM_TYPE } from '../../shared/contract/problem.ts';
+import { PROBLEM_TYPE } from '#shared/contract/problem.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { validationError, validationFailure } from './plugins/validation.ts';

@@ -1,5 +1,5 @@
 import { STATUS_CODES } from 'node:http';
-import type { Problem } from '../../shared/contract/problem.ts';
+import type { Problem } from '#shared/contract/problem.ts';
 
 type ProblemExtensions = Readonly<Pick<Problem, 'params' | 'errors'>>;
 

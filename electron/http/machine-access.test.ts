@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Scope } from '../../shared/domain/access/schema.ts';
-import { connect, CONNECTED_SETUP, fileJob } from '../../shared/domain/testing/connected.ts';
-import { file, fileId, plate } from '../../shared/domain/testing/files.ts';
-import { job, printer, spool } from '../../shared/domain/testing/shop-fixture.ts';
+import type { Scope } from '#shared/domain/access/schema.ts';
+import { connect, CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
+import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { samplePath } from '../files/slicer/testing/files.ts';
 import { call } from '../test/support/http.ts';
 import { addToken, OWNER_TOKEN } from './auth/testing/sessions.ts';

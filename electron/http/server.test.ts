@@ -13,7 +13,7 @@ import { STALL_TIMEOUT_MS } from './responses.ts';
 import { ListenError, PortTakenError, startHttp } from './server.ts';
 import { createConcurrencyLimit } from './concurrency-limit.ts';
 import { testAuthenticator } from './auth/testing/sessions.ts';
-import { isPosix } from '../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {

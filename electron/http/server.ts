@@ -1,7 +1,7 @@
 /** The loopback HTTP server: REST, the web UI and its WebSocket. */
 import type { IncomingMessage } from 'node:http';
-import { errorMessage } from '../../shared/contract/error-message.ts';
-import { SystemError, errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';

@@ -1,7 +1,7 @@
 /** Crash reports. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { pidFilePath } from './data-dir/access.ts';
 
 /**

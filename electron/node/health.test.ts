@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { RULES_VERSION } from '../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { computeHealth, warningsToReport } from './health.ts';
 import type { HealthInputs } from './health.ts';
 

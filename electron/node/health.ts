@@ -5,10 +5,10 @@ import type {
   Member,
   Mode,
   WorkstationWarning,
-} from '../../shared/contract/health.ts';
-import type { Shop } from '../../shared/domain/model.ts';
-import { RULES_VERSION } from '../../shared/domain/versions.ts';
-import type { Membership } from '../../shared/contract/membership.ts';
+} from '#shared/contract/health.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
+import type { Membership } from '#shared/contract/membership.ts';
 import type { Divergence, MemberRow } from '../cluster/membership/roster/types.ts';
 import type { RecentLatencies } from './metrics/metrics.ts';
 import { hasQuorum, type ReplicaStatus } from '../cluster/replica/status/status.ts';

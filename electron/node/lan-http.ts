@@ -1,7 +1,7 @@
 /** Starts and stops a LAN server, as saved in the data directory or overridden by `--lan-http`. */
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { HealthWarning } from '../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   DEFAULT_LAN_PORTS,
   LanChange,
@@ -9,8 +9,8 @@ import {
   type LanListener,
   type LanResult,
   type LanStatus,
-} from '../../shared/contract/lan.ts';
-import { thrownToReport } from '../../shared/contract/system-errors.ts';
+} from '#shared/contract/lan.ts';
+import { thrownToReport } from '#shared/contract/system-errors.ts';
 import type { LanAddress } from './config/lan-address.ts';
 import { ListenAddressError, probeLanAddress } from './config/listen-addresses.ts';
 import type { LanServer } from '../http/lan/server.ts';

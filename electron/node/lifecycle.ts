@@ -2,11 +2,11 @@
  * Moves the workstation between the unjoined, member and former member states. Clients stay connected across
  * transitions (`workstation-proxy.ts`).
  */
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { computerName } from '../platform/computer-name.ts';
-import type { HealthWarning } from '../../shared/contract/health.ts';
-import type { UnjoinedState as UnjoinedStatus, DiscoveredShop } from '../../shared/contract/membership.ts';
-import { membershipMessage } from '../../shared/contract/membership-messages.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
+import type { UnjoinedState as UnjoinedStatus, DiscoveredShop } from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import type { Discovery, DiscoveredPeer } from '../cluster/discovery/types.ts';
 import { type MembershipRecord, ShopFileError } from './data-dir/shop-file.ts';
 import type { Address } from '../cluster/transport/types.ts';

@@ -1,6 +1,6 @@
 /** Tells the other members of this workstation's warnings, and keeps theirs. It needs neither a majority nor a disk. */
 import { z } from 'zod';
-import { WorkstationWarning } from '../../shared/contract/health.ts';
+import { WorkstationWarning } from '#shared/contract/health.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
 
 const MAX_WARNINGS = 32;

@@ -1,8 +1,8 @@
 /** What a starting workstation does about a data folder in a pre-release format. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OldData } from '../../shared/contract/backups.ts';
-import { toErrorReport } from '../../shared/contract/system-errors.ts';
+import type { OldData } from '#shared/contract/backups.ts';
+import { toErrorReport } from '#shared/contract/system-errors.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { describeOldData, inspectOldFolder } from './backup/old-folder.ts';
 import type { StartupMode } from './config/startup-mode.ts';

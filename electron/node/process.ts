@@ -1,7 +1,7 @@
 /** Process-level code shared by the entry points: build paths and fatal errors. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 
 /** Returns the directory of the built web UI, or null if it is not built. */
 export function webUiDirectory(): string | null {

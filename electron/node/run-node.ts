@@ -2,11 +2,11 @@
  * Runs one workstation in this process: locks its directory, opens storage, and starts the node and HTTP.
  * Stops them in reverse order.
  */
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { access, rm, writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-import type { HealthWarning } from '../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import { Welcome } from '../cluster/service/admission.ts';
 import { computerName } from '../platform/computer-name.ts';
 import type { Keychain } from '../platform/keychain.ts';
@@ -62,7 +62,7 @@ import { storagePaths } from '../cluster/storage/paths.ts';
 import { lockDirectory } from '../cluster/storage/lock.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { PrepareRestart } from '../api/restart-interface.ts';
-import { formatAddress } from '../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import type { WindowSession } from '../api/client-session.ts';
 import { Authenticator } from '../http/auth/authenticator.ts';
 import { createWindowSession } from '../http/auth/client-sessions.ts';

@@ -1,5 +1,5 @@
 /** Runs a workstation as a whole process, with its signals and fatal errors. */
-import { errorMessage } from '../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { writeCrashReport } from './crash.ts';
 import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pending-io.ts';
 import type { Address } from '../cluster/transport/types.ts';

@@ -2,7 +2,7 @@
  * Starts a shop member from its data directory: opens storage, extends the boot chain and runs the
  * workstation.
  */
-import { errorDetail } from '../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { watchFreeSpace } from './data-dir/free-space.ts';
 import { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import { openKnownBoots } from './data-dir/known-boots.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MembershipAction, JoinProgress, DiscoveredShop } from '../../shared/contract/membership.ts';
+import type { MembershipAction, JoinProgress, DiscoveredShop } from '#shared/contract/membership.ts';
 import type { JoinMethod, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 import { createUnjoinedWorkstation, type UnjoinedPorts } from './unjoined.ts';
 

@@ -2,8 +2,8 @@
  * A workstation that has no shop. It lists discovered shops and joins or creates one only on request. All
  * other requests fail with "no shop yet".
  */
-import { Tables } from '../../shared/domain/state/tables.ts';
-import { NO_SHOP, type HealthWarning, type Health } from '../../shared/contract/health.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { NO_SHOP, type HealthWarning, type Health } from '#shared/contract/health.ts';
 import {
   type MembershipAction,
   DONE,
@@ -12,8 +12,8 @@ import {
   type MembershipResult,
   membershipRefusal,
   type DiscoveredShop,
-} from '../../shared/contract/membership.ts';
-import { membershipMessage } from '../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import { Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 

@@ -4,7 +4,7 @@
  */
 import { type Watcher, type Workstation } from '../api/workstation-interface.ts';
 import type { StatusListener } from '../api/printers-interface.ts';
-import type { Health } from '../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 
 export type WorkstationProxy = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
 

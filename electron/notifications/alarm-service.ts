@@ -1,11 +1,11 @@
 /** Watches for alarms on every workstation, and shares what has been sent. See docs/development/notifications.md. */
 import { z } from 'zod';
-import type { AttentionItem } from '../../shared/attention/item.ts';
-import { attentionItems } from '../../shared/attention/items.ts';
-import type { Health } from '../../shared/contract/health.ts';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { Printer, Shop } from '../../shared/domain/model.ts';
-import type { Channel } from '../../shared/domain/notifications/schema.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { attentionItems } from '#shared/attention/items.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import type { Channel } from '#shared/domain/notifications/schema.ts';
 import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
 import { AlarmNews, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
 import { type Alarm, alarmsFor, findAlarms, ownFailure } from './alarms.ts';

@@ -5,7 +5,7 @@ import {
   type Channel,
   type DeliveryProblem,
   isForSoftware,
-} from '../../shared/domain/notifications/schema.ts';
+} from '#shared/domain/notifications/schema.ts';
 import { AlarmLedger, type DueAlarm, Told } from './alarm-ledger.ts';
 import type { Alarm } from './alarms.ts';
 import type { Event } from './messages.ts';

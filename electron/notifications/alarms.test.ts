@@ -1,12 +1,12 @@
 /** Several workstations' services over one shop, with a real receiver and a clock that the test moves. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ChannelInput } from '../../shared/contract/channels.ts';
-import type { Health } from '../../shared/contract/health.ts';
-import type { PrinterFault, PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { SingleInput } from '../../shared/domain/commands.ts';
-import { CONNECTED_SETUP, connect, fileJob, reportsOf } from '../../shared/domain/testing/connected.ts';
-import { job, printer, ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
+import { ChannelInput } from '#shared/contract/channels.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { PrinterFault, PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { CONNECTED_SETUP, connect, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
+import { job, printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { aHealth, members } from '../desktop/testing/fake-workstation.ts';

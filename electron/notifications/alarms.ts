@@ -1,17 +1,17 @@
 /** Picks the alarms among what needs a person. Pure. See docs/development/notifications.md. */
 import { createHash } from 'node:crypto';
-import { about, type AttentionItem } from '../../shared/attention/item.ts';
-import { faultDetail, type PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { Shop } from '../../shared/domain/model.ts';
+import { about, type AttentionItem } from '#shared/attention/item.ts';
+import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import {
   type Channel,
   type EventType,
   isForSoftware,
   isSubscribed,
   outboxId,
-} from '../../shared/domain/notifications/schema.ts';
-import { standingFault } from '../../shared/domain/printers/machine.ts';
-import { printName } from '../../shared/domain/prints/names.ts';
+} from '#shared/domain/notifications/schema.ts';
+import { standingFault } from '#shared/domain/printers/machine.ts';
+import { printName } from '#shared/domain/prints/names.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';
 
 /** Wi-Fi often drops for a moment, and the print carries on. */

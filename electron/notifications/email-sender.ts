@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { createTransport } from 'nodemailer';
 import { z } from 'zod';
-import { splitRecipients } from '../../shared/contract/channels.ts';
+import { splitRecipients } from '#shared/contract/channels.ts';
 import { guardedHost } from '../printers/drivers/address.ts';
 import { isUrgent } from './messages.ts';
 import {

@@ -1,8 +1,8 @@
 /** Describes each printer as a device: https://www.home-assistant.io/integrations/mqtt/#mqtt-discovery */
 import { createHash } from 'node:crypto';
-import type { Printer } from '../../shared/domain/model.ts';
-import type { ChannelSettings } from '../../shared/domain/notifications/schema.ts';
-import { getPrinterState } from '../../shared/domain/printers/state.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import type { ChannelSettings } from '#shared/domain/notifications/schema.ts';
+import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { printerTopic, translatorFor } from './messages.ts';
 
 const CELSIUS = { device_class: 'temperature', unit_of_measurement: '°C', state_class: 'measurement' };

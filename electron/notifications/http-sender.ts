@@ -1,8 +1,8 @@
 /** Posts messages to a webhook, ntfy, Telegram, Discord or Slack. */
 import { createHmac } from 'node:crypto';
 import { z } from 'zod';
-import type { Destination } from '../../shared/contract/channels.ts';
-import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
+import type { Destination } from '#shared/contract/channels.ts';
+import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { readJson } from '../platform/json.ts';
 import { HttpClient, type HttpRequest, type HttpResponse } from '../printers/drivers/http.ts';
 import { isUrgent, type Message } from './messages.ts';

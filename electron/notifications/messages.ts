@@ -1,16 +1,16 @@
 /** The JSON that webhooks and MQTT subscribers receive. It is a public format: see docs/guide/notifications.md. */
-import type { AttentionItem, ItemKind } from '../../shared/attention/item.ts';
-import { attentionItems } from '../../shared/attention/items.ts';
-import { formatHeadline, formatItem } from '../../shared/attention/messages.ts';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { Printer, Shop, State } from '../../shared/domain/model.ts';
-import { summariseJob } from '../../shared/domain/notifications/outbox.ts';
-import type { EventType, ShopEvent } from '../../shared/domain/notifications/schema.ts';
-import { getPrinterState } from '../../shared/domain/printers/state.ts';
-import { printName } from '../../shared/domain/prints/names.ts';
-import { settingsOf } from '../../shared/domain/settings/schema.ts';
-import type { Language } from '../../shared/i18n/language.ts';
-import { createTranslator, type Translator } from '../../shared/i18n/translator.ts';
+import type { AttentionItem, ItemKind } from '#shared/attention/item.ts';
+import { attentionItems } from '#shared/attention/items.ts';
+import { formatHeadline, formatItem } from '#shared/attention/messages.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Printer, Shop, State } from '#shared/domain/model.ts';
+import { summariseJob } from '#shared/domain/notifications/outbox.ts';
+import type { EventType, ShopEvent } from '#shared/domain/notifications/schema.ts';
+import { getPrinterState } from '#shared/domain/printers/state.ts';
+import { printName } from '#shared/domain/prints/names.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import type { Language } from '#shared/i18n/language.ts';
+import { createTranslator, type Translator } from '#shared/i18n/translator.ts';
 
 /** The `attention` of a printer's event and state. It sums up the kinds of item that stop a printer. */
 const ATTENTIONS = {

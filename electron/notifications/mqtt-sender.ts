@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import tls from 'node:tls';
 import { ErrorWithReasonCode, MqttClient } from 'mqtt';
-import type { ChannelSettings } from '../../shared/domain/notifications/schema.ts';
+import type { ChannelSettings } from '#shared/domain/notifications/schema.ts';
 import { guardedHost } from '../printers/drivers/address.ts';
 import { discoveryTopics } from './home-assistant.ts';
 import {

@@ -1,5 +1,5 @@
 /** Adds a print's photo to its message. The camera needs a moment, so the photo of an alarm often follows it. */
-import type { Channel } from '../../shared/domain/notifications/schema.ts';
+import type { Channel } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
 import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';

@@ -1,7 +1,7 @@
 /** What the senders have in common. */
 import { unescape } from 'node:querystring';
-import type { Destination } from '../../shared/contract/channels.ts';
-import type { DeliveryProblem } from '../../shared/domain/notifications/schema.ts';
+import type { Destination } from '#shared/contract/channels.ts';
+import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
 

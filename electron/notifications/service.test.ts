@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ChannelInput, viewChannel } from '../../shared/contract/channels.ts';
-import type { SingleInput } from '../../shared/domain/commands.ts';
-import { job, printer, ShopFixture, spool } from '../../shared/domain/testing/shop-fixture.ts';
+import { ChannelInput, viewChannel } from '#shared/contract/channels.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { until } from '../test/support/until.ts';
 import { signatureHeaders } from './http-sender.ts';

@@ -6,19 +6,19 @@ import {
   type ChannelResult,
   Destination,
   viewChannel,
-} from '../../shared/contract/channels.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import { dueTasks } from '../../shared/domain/maintenance/due.ts';
-import type { State } from '../../shared/domain/model.ts';
-import { noSuchChannel } from '../../shared/domain/notifications/handlers.ts';
+} from '#shared/contract/channels.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { dueTasks } from '#shared/domain/maintenance/due.ts';
+import type { State } from '#shared/domain/model.ts';
+import { noSuchChannel } from '#shared/domain/notifications/handlers.ts';
 import {
   type Channel,
   type DeliveryProblem,
   isSubscribed,
   type NewEvent,
-} from '../../shared/domain/notifications/schema.ts';
-import type { CommandResult } from '../../shared/domain/results.ts';
+} from '#shared/domain/notifications/schema.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import { readJson } from '../platform/json.ts';
 import { Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
 import { within } from '../platform/deadline.ts';

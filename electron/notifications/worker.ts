@@ -1,11 +1,11 @@
 /** Delivers one channel's backlog in order. Channels share nothing, so a dead target delays only its own events. */
-import type { Shop } from '../../shared/domain/model.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import {
   type Channel,
   type DeliveryProblem,
   outboxId,
   type ShopEvent,
-} from '../../shared/domain/notifications/schema.ts';
+} from '#shared/domain/notifications/schema.ts';
 import { isUrgent } from './messages.ts';
 import { type DeliveryError, retryDelayMs, type Sender, toDeliveryError } from './sender.ts';
 

@@ -2,7 +2,7 @@ import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
-import { ENGLISH } from '../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { describeFsError } from './fs-errors.ts';
 import { openAtomicFile } from './atomic-write.ts';
 

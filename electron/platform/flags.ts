@@ -1,6 +1,6 @@
 /** Commander setup and value parsers shared by all command lines. */
 import { Command, type CommanderError, type ParseOptionsResult } from 'commander';
-import type { Address } from '../../shared/contract/address.ts';
+import type { Address } from '#shared/contract/address.ts';
 
 /** An invalid command line. The message is one line, written for the user. */
 export class UsageError extends Error {

@@ -1,5 +1,5 @@
 /** Classifies file system errors and describes them for users. Pure. */
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Returns the system error code, such as `ENOENT`, or '' if there is none. */
 export function errorCode(error: unknown): string {

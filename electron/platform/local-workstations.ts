@@ -8,8 +8,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { OWNER_TOKEN_FILE } from '../../shared/contract/access.ts';
-import { formatAddress } from '../../shared/contract/address.ts';
+import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import type { Logger } from './logging/logger.ts';
 import { parseAddress } from './flags.ts';
 

@@ -1,6 +1,6 @@
 /** Derives this machine's dialable addresses from its network interfaces. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
-import type { Address } from '../../shared/contract/address.ts';
+import type { Address } from '#shared/contract/address.ts';
 import { rankAddresses } from './interfaces.ts';
 
 /** The roster's limit per member. */

@@ -1,7 +1,7 @@
 /** Printers that change addresses, with the real service and drivers against simulated printers. */
 import { describe, type TestContext, it } from 'vitest';
-import type { DiscoveredPrinter } from '../../shared/contract/printer-discovery.ts';
-import type { DriverKind } from '../../shared/drivers/manifests.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';

@@ -1,7 +1,7 @@
 /** Runs the ownership policy on the leader, and finds out who can reach a printer that its owner cannot. */
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import type { Connection } from '../../shared/domain/printers/connection.ts';
-import { MAX_ASSIGNMENTS } from '../../shared/domain/printers/connection-handlers.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { MAX_ASSIGNMENTS } from '#shared/domain/printers/connection-handlers.ts';
 import { assignOwners } from './ownership.ts';
 
 const MIN_PROBE_MS = 500;

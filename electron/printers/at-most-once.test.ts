@@ -1,7 +1,7 @@
 /** No hardware has shown that the experimental drivers start a print at most once, so each runs under the real loop. */
 import { describe, expect, it } from 'vitest';
-import { lacks } from '../../shared/drivers/manifest.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../../shared/drivers/manifests.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { openFarm } from './testing/protocol-fixture.ts';
 
 type Farm = Awaited<ReturnType<typeof openFarm>>;

@@ -1,13 +1,13 @@
 /** Why an attempt may not start, in the form that the log keeps. Pure. */
-import { MAX_STATUS_TEXT, type PrinterReport } from '../../shared/contract/printer-status.ts';
-import { printerBlock, unconfirmedReason } from '../../shared/domain/dispatch/rules.ts';
-import type { LiveState, Printer } from '../../shared/domain/model.ts';
-import type { Blocker } from '../../shared/domain/preflight/blockers.ts';
-import { ShopFacts } from '../../shared/domain/preflight/facts.ts';
-import { newBlockers } from '../../shared/domain/preflight/preflight.ts';
-import type { AttemptReason } from '../../shared/domain/printers/connection.ts';
-import type { AttemptedPrint } from '../../shared/domain/prints/schema.ts';
-import type { Settings } from '../../shared/domain/settings/schema.ts';
+import { MAX_STATUS_TEXT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { printerBlock, unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import type { LiveState, Printer } from '#shared/domain/model.ts';
+import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { newBlockers } from '#shared/domain/preflight/preflight.ts';
+import type { AttemptReason } from '#shared/domain/printers/connection.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
+import type { Settings } from '#shared/domain/settings/schema.ts';
 
 export const toReason = ({ code, detail, blockers, fileRemains }: AttemptReason): AttemptReason => ({
   code,

@@ -1,11 +1,11 @@
 /** Tests and saves what a person enters to connect a printer. */
-import type { ConnectionInput, ConnectionTest } from '../../shared/contract/printer-control.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
-import type { CommandInput } from '../../shared/domain/commands.ts';
-import { refuse } from '../../shared/domain/handler.ts';
-import type { ConnectionSettings } from '../../shared/domain/printers/connection-handlers.ts';
-import type { CommandResult } from '../../shared/domain/results.ts';
-import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '../../shared/drivers/address.ts';
+import type { ConnectionInput, ConnectionTest } from '#shared/contract/printer-control.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { refuse } from '#shared/domain/handler.ts';
+import type { ConnectionSettings } from '#shared/domain/printers/connection-handlers.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '#shared/drivers/address.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { applyManifest, type DialerPorts, dialInput, dialMoved, mustProve, tryConnection } from './dialer.ts';
 import { withTimeLimit } from './drivers/time-limit.ts';

@@ -1,8 +1,8 @@
 /** Keeps the commands that people sent to printers until they are in the activity, which takes a majority. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import { SentControl } from '../../shared/domain/printers/control-log.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { SentControl } from '#shared/domain/printers/control-log.ts';
 import { DriverError } from './drivers/driver.ts';
 
 /** The idempotency `key` prevents a second activity after a lost answer or a crash. */

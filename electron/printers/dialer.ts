@@ -1,10 +1,10 @@
 /** Opens connections to printers. This is the only place that reads their stored keys. */
-import type { ConnectionInput, ConnectionTest } from '../../shared/contract/printer-control.ts';
-import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '../../shared/contract/printer-status.ts';
-import type { Shop } from '../../shared/domain/model.ts';
-import type { Connection } from '../../shared/domain/printers/connection.ts';
-import { type Marks, NO_MARKS, recognise } from '../../shared/domain/printers/identity.ts';
-import { normaliseAddress } from '../../shared/drivers/address.ts';
+import type { ConnectionInput, ConnectionTest } from '#shared/contract/printer-control.ts';
+import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { type Marks, NO_MARKS, recognise } from '#shared/domain/printers/identity.ts';
+import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DriverError } from './drivers/driver.ts';
 import type { Drivers } from './drivers/drivers.ts';
 import { checkReport, type Dial, toProblem } from './supervisor.ts';

@@ -1,6 +1,6 @@
 /** Runs on the leader. It submits the planner's starts. */
-import type { PlanInput } from '../../shared/dispatch/model.ts';
-import { canWake, planStarts, printerWait, shopWait } from '../../shared/dispatch/planner.ts';
+import type { PlanInput } from '#shared/dispatch/model.ts';
+import { canWake, planStarts, printerWait, shopWait } from '#shared/dispatch/planner.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import type { ShopAccess } from './journal.ts';
 

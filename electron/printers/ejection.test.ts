@@ -2,8 +2,8 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
-import { fileRecord } from '../../shared/domain/testing/files.ts';
+import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
 import { createFakePrinters } from '../test/support/fake-printers.ts';
 import { Observer } from './observer.ts';
 import { MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';

@@ -2,9 +2,9 @@
  * Remembers the trays that have been empty until the log says so. Without a majority, a spool may run out and be replaced
  * by one that looks the same, and nothing else would show it.
  */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '../../shared/domain/printers/connected.ts';
-import type { Machine, TrayFacts } from '../../shared/domain/printers/machine.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import type { Machine, TrayFacts } from '#shared/domain/printers/machine.ts';
 
 /** `tray` is as it was while empty, and `spool` is the one that was linked to it. */
 export type EmptiedTray = Readonly<{ tray: TrayFacts; spool: string | null }>;

@@ -1,9 +1,9 @@
 /** Journals a printer's faults, and tells which known ones are over. See docs/development/dispatch.md. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import { isDueToShutdown } from '../../shared/domain/power/rules.ts';
-import type { ConnectedPrinter } from '../../shared/domain/printers/connected.ts';
-import { endedFaults, faultKey, type FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
-import { latchingFaults } from '../../shared/domain/printers/machine.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { isDueToShutdown } from '#shared/domain/power/rules.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import { endedFaults, faultKey, type FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
+import { latchingFaults } from '#shared/domain/printers/machine.ts';
 import type { Driver } from './drivers/driver.ts';
 import type { Journal } from './journal.ts';
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { PrinterFault } from '../../shared/contract/printer-status.ts';
-import { connect } from '../../shared/domain/testing/connected.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 
 const RUNAWAY: PrinterFault = { kind: 'temperature', code: '', text: 'Thermal runaway' };

@@ -1,13 +1,13 @@
 /** Keeps the endings and faults that this workstation has seen until they are committed. Printers soon forget them. */
 import { z } from 'zod';
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import type { LiveState } from '../../shared/domain/model.ts';
-import { isConnected } from '../../shared/domain/printers/connected.ts';
-import { FaultSighting, isNews } from '../../shared/domain/printers/faults.ts';
-import { Reading } from '../../shared/domain/prints/figures.ts';
-import { hasLiveAttempt } from '../../shared/domain/prints/schema.ts';
-import { Sighting } from '../../shared/domain/prints/sightings.ts';
-import type { CommandResult } from '../../shared/domain/results.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { isConnected } from '#shared/domain/printers/connected.ts';
+import { FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
+import { Reading } from '#shared/domain/prints/figures.ts';
+import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import { Sighting } from '#shared/domain/prints/sightings.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 
 /** Access to replicated state. `submit` and `barrier` reject if there is no majority. */
 export type ShopAccess = Readonly<{

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { InternalCommand } from '../../shared/domain/commands.ts';
-import { connect, reportsOf } from '../../shared/domain/testing/connected.ts';
-import { printer } from '../../shared/domain/testing/shop-fixture.ts';
-import type { DriverKind } from '../../shared/drivers/manifests.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { connect, reportsOf } from '#shared/domain/testing/connected.ts';
+import { printer } from '#shared/domain/testing/shop-fixture.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { createFakePrinters } from '../test/support/fake-printers.ts';
 import { Observer } from './observer.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';

@@ -1,5 +1,5 @@
 /** What a print loop needs from its workstation. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { PrintableFiles } from '../api/library-interface.ts';
 import type { Journal, ShopAccess } from './journal.ts';
 import type { Facts } from './reconciler.ts';

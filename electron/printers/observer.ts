@@ -3,12 +3,12 @@
  * reports the gaps. `apply` judges a gap by the clock, which may be wrong or be set, so this also measures it by the
  * computer's uptime.
  */
-import type { LiveStatus } from '../../shared/dispatch/model.ts';
-import { isObserved } from '../../shared/dispatch/planner.ts';
-import { hasLapsed, MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
-import type { Confirmation } from '../../shared/domain/dispatch/schema.ts';
-import { isSeenOff } from '../../shared/domain/power/rules.ts';
-import { willEject } from '../../shared/domain/ejection/rules.ts';
+import type { LiveStatus } from '#shared/dispatch/model.ts';
+import { isObserved } from '#shared/dispatch/planner.ts';
+import { hasLapsed, MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import type { Confirmation } from '#shared/domain/dispatch/schema.ts';
+import { isSeenOff } from '#shared/domain/power/rules.ts';
+import { willEject } from '#shared/domain/ejection/rules.ts';
 import type { ShopAccess } from './journal.ts';
 
 const RENEW_MS = 10_000;

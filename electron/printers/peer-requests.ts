@@ -1,7 +1,7 @@
 /** Requests about a printer that one workstation runs for another. None is retried. */
 import { z } from 'zod';
-import { PrinterProblem } from '../../shared/contract/printer-status.ts';
-import { Id } from '../../shared/domain/text.ts';
+import { PrinterProblem } from '#shared/contract/printer-status.ts';
+import { Id } from '#shared/domain/text.ts';
 import { type Channel, RequestError } from '../cluster/transport/channel.ts';
 import { DriverError } from './drivers/driver.ts';
 import { toProblem } from './supervisor.ts';

@@ -1,6 +1,6 @@
 /** A printer's live pictures and its prints' photos, on any workstation. */
-import type { CameraSize } from '../../shared/contract/camera.ts';
-import type { Print } from '../../shared/domain/model.ts';
+import type { CameraSize } from '#shared/contract/camera.ts';
+import type { Print } from '#shared/domain/model.ts';
 import { sleep } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, readKey } from './dialer.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
-import type { PrinterProblemCode } from '../../shared/domain/printers/connection.ts';
-import { connect } from '../../shared/domain/testing/connected.ts';
-import { lacks } from '../../shared/drivers/manifest.ts';
-import { MANIFESTS } from '../../shared/drivers/manifests.ts';
+import { type Tray, unknownTray } from '#shared/contract/printer-status.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { DriverError } from './drivers/driver.ts';
 import { IMITATED_KINDS, MEMORY_LIBRARY, reportOf } from './testing/memory-driver.ts';

@@ -1,14 +1,14 @@
 /** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
 import { uptime } from 'node:os';
-import { CONTROL_ACTIONS } from '../../shared/contract/printer-control.ts';
+import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
 import {
   type NewAddress,
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
-} from '../../shared/contract/printer-status.ts';
-import { needsIdentifying } from '../../shared/domain/printers/connection.ts';
-import type { Manifest } from '../../shared/drivers/manifest.ts';
-import { webPageOf } from '../../shared/drivers/web-page.ts';
+} from '#shared/contract/printer-status.ts';
+import { needsIdentifying } from '#shared/domain/printers/connection.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
+import { webPageOf } from '#shared/drivers/web-page.ts';
 import { Controller } from './controls/controller.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';
 import type { Logger } from '../platform/logging/logger.ts';

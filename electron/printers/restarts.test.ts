@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { latchingFaults } from '../../shared/domain/printers/machine.ts';
-import type { DriverKind } from '../../shared/drivers/manifests.ts';
+import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { faultsOf } from './drivers/bambu/faults.ts';
 import { DRIVERS } from './drivers/drivers.ts';
 import { openDriver } from './drivers/testing/contract.ts';

@@ -1,7 +1,7 @@
 /** Tells a printer's restarts from mere reconnects. Times are monotonic ms. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import { MAX_UNOBSERVED_MS } from '../../shared/domain/dispatch/rules.ts';
-import type { Connection } from '../../shared/domain/printers/connection.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
 import type { Uptime } from './drivers/driver.ts';
 
 /** Uptimes come in whole seconds, and over the network. */

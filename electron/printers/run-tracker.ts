@@ -1,7 +1,7 @@
 /** Follows a printer's latest run for its print loop, and records those that are no attempt's. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '../../shared/domain/printers/connected.ts';
-import type { Connection } from '../../shared/domain/printers/connection.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
 import { commit, NotCommitted } from './journal.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';

@@ -1,10 +1,10 @@
 /** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { OFFLINE_REPORT, type PrinterReport, unknownTray } from '../../shared/contract/printer-status.ts';
-import { file, fileId } from '../../shared/domain/testing/files.ts';
-import { printer, spool } from '../../shared/domain/testing/shop-fixture.ts';
-import type { Manifest } from '../../shared/drivers/manifest.ts';
-import { type DriverKind, MANIFESTS } from '../../shared/drivers/manifests.ts';
+import { OFFLINE_REPORT, type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';

@@ -2,12 +2,12 @@
 import { setMaxListeners } from 'node:events';
 import { uptime } from 'node:os';
 import { z } from 'zod';
-import { TEMPERATURE_INTERVAL_MS } from '../../shared/contract/printer-control.ts';
-import type { RecordingAction } from '../../shared/contract/recordings.ts';
-import type { Author } from '../../shared/domain/access/permissions.ts';
-import type { CommandInput, InternalCommand } from '../../shared/domain/commands.ts';
-import type { Connection } from '../../shared/domain/printers/connection.ts';
-import type { CommandResult } from '../../shared/domain/results.ts';
+import { TEMPERATURE_INTERVAL_MS } from '#shared/contract/printer-control.ts';
+import type { RecordingAction } from '#shared/contract/recordings.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import type { ChangeBatch } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';

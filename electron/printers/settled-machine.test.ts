@@ -4,8 +4,8 @@ import {
   type PrinterReport,
   type Tray,
   unknownTray,
-} from '../../shared/contract/printer-status.ts';
-import { UNKNOWN_MACHINE } from '../../shared/domain/printers/machine.ts';
+} from '#shared/contract/printer-status.ts';
+import { UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 
 /** Reports once a second, and returns the seconds at which something was committed after the first report. */

@@ -2,9 +2,9 @@
  * Decides when a printer's slow facts have settled enough to be committed. The nozzles, the list of trays and each tray
  * settle on their own, so that one flapping sensor holds up nothing else. Times are monotonic ms.
  */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import { type Machine, reportedMachine, UNKNOWN_MACHINE } from '../../shared/domain/printers/machine.ts';
-import { isSameValue } from '../../shared/domain/state/canonical.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { type Machine, reportedMachine, UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
 
 const SETTLE_MS = 2_000;
 /** A print moves its own filament past sensors. */

@@ -4,12 +4,12 @@ import {
   TEMPERATURE_HISTORY_MS,
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
-} from '../../shared/contract/printer-control.ts';
+} from '#shared/contract/printer-control.ts';
 import {
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterStatus,
-} from '../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import type { StatusListener } from '../api/printers-interface.ts';
 import { isLive, type Reading } from './telemetry.ts';
 

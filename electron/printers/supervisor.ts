@@ -5,7 +5,7 @@ import {
   PrinterProblem,
   PrinterReport,
   storageProblem,
-} from '../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 
 const MIN_BACKOFF_MS = 250;

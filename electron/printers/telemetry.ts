@@ -3,8 +3,8 @@
  * batches that also serve as heartbeats. A receiver that misses a batch asks for everything again.
  */
 import { z } from 'zod';
-import { ConnectionStatus, PrinterReport } from '../../shared/contract/printer-status.ts';
-import { Id } from '../../shared/domain/text.ts';
+import { ConnectionStatus, PrinterReport } from '#shared/contract/printer-status.ts';
+import { Id } from '#shared/domain/text.ts';
 
 export const TICK_MS = 250;
 /** Ticks stop while this process is frozen, so it does not blame its peers for the silence. */

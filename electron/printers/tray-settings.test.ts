@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Tray, unknownTray } from '../../shared/contract/printer-status.ts';
+import { type Tray, unknownTray } from '#shared/contract/printer-status.ts';
 import { DriverError } from './drivers/driver.ts';
 import { LoopFixture } from './testing/loop-fixture.ts';
 

@@ -1,10 +1,10 @@
 /** What the owner tells a printer about its trays: a spool that was loaded in PrintRaft, and the slots for a print. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import { colourHex } from '../../shared/domain/filaments/matching.ts';
-import { familyOf } from '../../shared/domain/filaments/materials.ts';
-import type { Printer, Shop } from '../../shared/domain/model.ts';
-import { descriptionOf } from '../../shared/domain/printers/slot-states.ts';
-import type { AttemptedPrint } from '../../shared/domain/prints/schema.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { colourHex } from '#shared/domain/filaments/matching.ts';
+import { familyOf } from '#shared/domain/filaments/materials.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import { descriptionOf } from '#shared/domain/printers/slot-states.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, type TraySetting } from './drivers/driver.ts';
 import { commit, type ShopAccess } from './journal.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
-import { connect } from '../../shared/domain/testing/connected.ts';
-import { file, fileId } from '../../shared/domain/testing/files.ts';
-import { printer, ShopFixture, spool } from '../../shared/domain/testing/shop-fixture.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { mustWaitForHost } from './upload-order.ts';
 
 /** Starts a job on `A` and then on `B`, and returns those that have to wait. */

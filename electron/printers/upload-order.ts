@@ -2,9 +2,9 @@
  * Lets printers that share a host take turns to upload, whichever workstations own them. Servers on one host may share
  * temporary files: Moonraker names its own after the current second.
  */
-import type { PrinterStatus } from '../../shared/contract/printer-status.ts';
-import type { Shop } from '../../shared/domain/model.ts';
-import { byId } from '../../shared/domain/text.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { byId } from '#shared/domain/text.ts';
 
 type Statuses = ReadonlyMap<string, Pick<PrinterStatus, 'state' | 'stale' | 'uploadProgress'>>;
 

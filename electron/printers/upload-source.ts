@@ -1,7 +1,7 @@
 /** What is sent to a printer: a library file, or one plate's G-code from it, with any ejection snippet. */
 import { Readable } from 'node:stream';
-import type { LibraryFile } from '../../shared/domain/model.ts';
-import type { AttemptedPrint } from '../../shared/domain/prints/schema.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import type { PrintableFiles } from '../api/library-interface.ts';
 import { endOfCommands, withText } from '../files/slicer/add-text.ts';
 import type { Upload } from './drivers/driver.ts';

@@ -1,6 +1,6 @@
 /** Sends an attempt's file to the printer, for its print loop. */
-import type { PrinterReport } from '../../shared/contract/printer-status.ts';
-import type { AttemptedPrint } from '../../shared/domain/prints/schema.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { LibraryError } from '../api/library-interface.ts';
 import { preflightFailure } from './attempt-reasons.ts';
 import { type Driver, DriverError } from './drivers/driver.ts';

@@ -1,10 +1,10 @@
 /** A driver, a start option and a control that exist only in the registries, from the service to the buttons, REST and the CLI. */
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { controlTargetOf, livePrinter } from '../../renderer/store/live/live-state.ts';
-import type { Control } from '../../shared/contract/controls.ts';
-import { Requests } from '../../shared/contract/protocol.ts';
-import type { Manifest } from '../../shared/drivers/manifest.ts';
+import { controlTargetOf, livePrinter } from '#renderer/store/live/live-state.ts';
+import type { Control } from '#shared/contract/controls.ts';
+import { Requests } from '#shared/contract/protocol.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
 import { runCli } from '../cli/testing/run-cli.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
@@ -31,13 +31,13 @@ const manifest = vi.hoisted((): Manifest => ({
   traits: { formats: ['gcode'], uniqueIdentity: false },
 }));
 
-vi.mock('../../shared/drivers/manifests.ts', async (original) => {
+vi.mock('#shared/drivers/manifests.ts', async (original) => {
   const actual = await original<{ MANIFESTS: object }>();
   const MANIFESTS = { ...actual.MANIFESTS, example: manifest };
   return { ...actual, MANIFESTS, DRIVER_KINDS: Object.keys(MANIFESTS) };
 });
 
-vi.mock('../../shared/contract/controls.ts', async (original) => {
+vi.mock('#shared/contract/controls.ts', async (original) => {
   const { z } = await import('zod');
   const fan: Control = {
     summary: 'Set the fan.',

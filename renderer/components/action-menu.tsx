@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { MenuContent } from './menu-content.tsx';
-import type { Requirement } from '../../shared/contract/requirements.ts';
+import type { Requirement } from '#shared/contract/requirements.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 
 export type MenuAction = Readonly<{

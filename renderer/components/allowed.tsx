@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import type { Requirement } from '../../shared/contract/requirements.ts';
-import type { Job } from '../../shared/domain/model.ts';
+import type { Requirement } from '#shared/contract/requirements.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 
 type AllowedProps = Readonly<{

@@ -1,7 +1,7 @@
 /** Declares the dialogs that `openDialog` can open. `shell/dialogs.tsx` combines those of all features. */
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
-import type { Entities } from '../../shared/domain/model.ts';
+import type { Entities } from '#shared/domain/model.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { closeDialog } from '../store/ui-store.ts';

@@ -2,7 +2,7 @@ import { Archive, ArchiveRestore, Pencil, Plus } from 'lucide-react';
 import { useRunCommand } from '../store/commands/command-context.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { MenuAction } from './action-menu.tsx';
 
 type RetirableRecord = Readonly<{ id: string; retired: boolean }>;

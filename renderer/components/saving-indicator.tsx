@@ -1,7 +1,7 @@
 import { LoaderCircle } from 'lucide-react';
-import type { CommandInput } from '../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { pendingFor, usePendingCommands } from '../store/commands/pending-store.ts';
 import type { RecordType } from '../store/commands/pending-store.ts';
 

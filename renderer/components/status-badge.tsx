@@ -17,7 +17,7 @@ import {
   WifiOff,
   Wrench,
 } from 'lucide-react';
-import type { JobStatus } from '../../shared/domain/model.ts';
+import type { JobStatus } from '#shared/domain/model.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import type { LiveState } from '../store/live/live-state.ts';
 

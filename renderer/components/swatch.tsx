@@ -1,4 +1,4 @@
-import { colourHex } from '../../shared/domain/filaments/matching.ts';
+import { colourHex } from '#shared/domain/filaments/matching.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 
 type SwatchProps = Readonly<{

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Job, Print } from '../../shared/domain/model.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { aJob, aPrint, aPrinter, aSpool } from '../test/support/records.ts';
 import { stock } from './filament/selectors.ts';
 import { findJobs, jobSections } from './jobs/selectors.ts';

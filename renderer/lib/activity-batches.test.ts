@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Activity } from '../../shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { mayEndMidBatch } from './activity-batches.ts';
 
 const at = (at: number): Activity => ({

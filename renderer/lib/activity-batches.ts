@@ -1,6 +1,6 @@
 /** Collapses the activities of one batch, such as a large import, into a single row. */
-import type { Activity } from '../../shared/domain/model.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Activity } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Batches up to this size are quicker to read than to expand. */
 const MAX_UNGROUPED = 3;

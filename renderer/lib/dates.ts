@@ -1,5 +1,5 @@
 /** Local calendar day helpers. */
-import type { TimeRange } from '../../shared/domain/jobs/search.ts';
+import type { TimeRange } from '#shared/domain/jobs/search.ts';
 
 /**
  * Returns the range from the start of `from` to the end of `to`. Both are local dates such as `2026-11-28`;

@@ -1,13 +1,13 @@
 /** Formats field names and values for the activity log. */
-import type { LoggedTable } from '../../shared/domain/activity/activity.ts';
-import type { JobMaterial, Product } from '../../shared/domain/model.ts';
-import type { OrderLine } from '../../shared/domain/orders/schema.ts';
-import { sumOf } from '../../shared/domain/quantities.ts';
-import { isRemoved } from '../../shared/domain/prints/correction.ts';
-import type { Duration, Figure } from '../../shared/domain/prints/figures.ts';
-import { fields as catalogue } from '../../shared/i18n/en/fields.ts';
-import { forms } from '../../shared/i18n/en/forms.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { LoggedTable } from '#shared/domain/activity/activity.ts';
+import type { JobMaterial, Product } from '#shared/domain/model.ts';
+import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
+import { isRemoved } from '#shared/domain/prints/correction.ts';
+import type { Duration, Figure } from '#shared/domain/prints/figures.ts';
+import { fields as catalogue } from '#shared/i18n/en/fields.ts';
+import { forms } from '#shared/i18n/en/forms.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { formatMaterialNeed, formatPriority } from './format-job.ts';
 import { shopTimeZone } from '../store/replica/time-zone.ts';
 

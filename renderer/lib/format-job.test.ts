@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatCopies, priorityOptions, formatPriority, formatJobWeight } from './format-job.ts';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 
 it('shows copies only if there are several, and failures only if there are any', () => {
   expect(formatCopies(ENGLISH, { copies: 1, done: 0, failed: 0 })).toBe('');

@@ -1,9 +1,9 @@
 /** Short labels for a job's copies, materials, weight and priority. */
-import { formatMaterial } from '../../shared/contract/blocker-messages.ts';
-import type { JobMaterial } from '../../shared/domain/jobs/schema.ts';
-import type { MappedMaterial } from '../../shared/domain/preflight/mapping.ts';
-import type { Job } from '../../shared/domain/model.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import type { JobMaterial } from '#shared/domain/jobs/schema.ts';
+import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
+import type { Job } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Returns `2 of 5` plus any failures; empty for a single copy that never failed. */
 export function formatCopies(

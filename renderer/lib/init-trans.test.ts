@@ -2,7 +2,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { Trans } from 'react-i18next';
 import { afterEach, expect, it, vi } from 'vitest';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { initTrans } from './init-trans.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Bridge } from '../../shared/contract/bridge.ts';
+import type { Bridge } from '#shared/contract/bridge.ts';
 import { getBridge, openBridge } from './bridge.ts';
 
 function fakeBridge() {

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { anIdentity } from '../../shared/contract/testing/identity.ts';
+import { anIdentity } from '#shared/contract/testing/identity.ts';
 import { parseSignInLink, type SessionReply, whenSignedIn } from './browser-session.ts';
 
 it.each([

@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
-import type { CommandInput } from '../../shared/domain/commands.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { aHealth } from '../test/support/records.ts';
 import { RequestFailure } from './transport.ts';
 import { createTransport } from './connection.ts';
 import type { Channel, ChannelListener } from './channel.ts';
-import { anIdentity, aSession } from '../../shared/contract/testing/identity.ts';
+import { anIdentity, aSession } from '#shared/contract/testing/identity.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,13 +1,13 @@
 /** The transport: JSON messages over a channel that reconnects automatically. */
-import { splitIntoChunks } from '../../shared/contract/chunking.ts';
-import { PROTOCOL_VERSION } from '../../shared/contract/protocol.ts';
-import type { Push, Results } from '../../shared/contract/protocol.ts';
+import { splitIntoChunks } from '#shared/contract/chunking.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
+import type { Push, Results } from '#shared/contract/protocol.ts';
 import { createPendingRequests } from './pending-requests.ts';
 import type { OutgoingRequest } from './pending-requests.ts';
 import type { Channel, OpenChannel } from './channel.ts';
 import { parseFrame } from './messages.ts';
 import type { Transport, TransportListener } from './transport.ts';
-import type { SessionState } from '../../shared/contract/access.ts';
+import type { SessionState } from '#shared/contract/access.ts';
 
 const MIN_RETRY_MS = 100;
 const MAX_RETRY_MS = 2_000;

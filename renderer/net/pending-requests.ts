@@ -1,5 +1,5 @@
 /** Tracks requests awaiting a reply, across reconnects. */
-import type { Failure, RequestName } from '../../shared/contract/protocol.ts';
+import type { Failure, RequestName } from '#shared/contract/protocol.ts';
 import { RequestFailure } from './transport.ts';
 
 /** Timeout of an `execute` request. It can still be retried with the same key. */

@@ -1,6 +1,6 @@
 /** The UI's interface to its workstation: a WebSocket in a browser, IPC in the desktop app. */
-import type { ErrorCode, Params, Push, RequestName, Results } from '../../shared/contract/protocol.ts';
-import type { Permission } from '../../shared/domain/access/permissions.ts';
+import type { ErrorCode, Params, Push, RequestName, Results } from '#shared/contract/protocol.ts';
+import type { Permission } from '#shared/domain/access/permissions.ts';
 
 export type TransportListener = Readonly<{
   /** The handshake completed and requests can be sent. Called again after every reconnect. */

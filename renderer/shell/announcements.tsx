@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { Health } from '../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { selectHasRecords, useReplica } from '../store/replica/replica-store.ts';
 import { formatMembershipChanges, toMembershipSnapshot } from '../features/shop/format-membership.ts';

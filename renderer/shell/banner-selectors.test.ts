@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { HealthWarning } from '../../shared/contract/health.ts';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { aHealth } from '../test/support/records.ts';
 import { selectAlerts } from './banner-selectors.ts';
 

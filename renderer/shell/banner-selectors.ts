@@ -1,5 +1,5 @@
 /** An ongoing problem shown in the banner on every screen, with its remedy. */
-import type { HealthWarning, Health } from '../../shared/contract/health.ts';
+import type { HealthWarning, Health } from '#shared/contract/health.ts';
 import {
   canConfirmClock,
   formatHealthWarning,
@@ -7,11 +7,11 @@ import {
   impairedMembers,
   formatNeededWorkstations,
   unwrapWarning,
-} from '../../shared/contract/health-messages.ts';
-import type { Translator } from '../../shared/i18n/translator.ts';
+} from '#shared/contract/health-messages.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Connection, Replica } from '../store/replica/replica-store.ts';
 import { formatHealth } from '../store/replica/format-health.ts';
-import { settingsOf } from '../../shared/domain/settings/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 
 export type BannerAlert = Readonly<{
   key: string;

@@ -2,10 +2,10 @@ import { Command } from 'cmdk';
 import { CornerDownLeft, FileBox, Layers, ListChecks, Package, Printer, Search, Weight } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
-import type { PageActionId } from '../../shared/contract/actions.ts';
-import { MAX_SEARCH } from '../../shared/contract/protocol.ts';
-import { ANY_TIME } from '../../shared/domain/jobs/search.ts';
-import type { Job } from '../../shared/domain/model.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
+import { MAX_SEARCH } from '#shared/contract/protocol.ts';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { MiddleCut } from '../components/middle-cut.tsx';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
 import { openDialog } from '../store/ui-store.ts';
@@ -17,8 +17,8 @@ import type { PaletteSection } from './palette-selectors.ts';
 import type { RecordMatch } from './record-search.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { useAllows } from '../store/access/auth-store.ts';
-import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { joinFacts } from '../../shared/i18n/bidi.ts';
+import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 
 type CommandPaletteProps = Readonly<{
   /** Restricts the palette to picking a spool to weigh. */

@@ -1,7 +1,7 @@
 import { Check, MonitorUp, X } from 'lucide-react';
 import { Trans } from 'react-i18next';
 import { useState } from 'react';
-import type { JoinRequest } from '../../shared/contract/membership.ts';
+import type { JoinRequest } from '#shared/contract/membership.ts';
 import { BusyButton } from '../components/busy-button.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useMembershipAction } from '../store/membership/membership-context.ts';

@@ -1,4 +1,4 @@
-import type { PageAction } from '../../shared/contract/actions.ts';
+import type { PageAction } from '#shared/contract/actions.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useSingleKeys } from './single-keys-store.ts';
 import { getKeyCaps } from './match-shortcut.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
+import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
 import {
   type ShortcutContext,
   type PendingSequence,

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { PageActionId } from '../../shared/contract/actions.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
 import { useExport } from '../features/imports/import-export-menu.tsx';
 import { useUndo } from '../store/commands/command-context.ts';
 import { openDialog } from '../store/ui-store.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { PAGE_ACTIONS } from '../../shared/contract/actions.ts';
-import { ShopTables } from '../../shared/domain/state/tables.ts';
-import { createTranslator, ENGLISH } from '../../shared/i18n/translator.ts';
+import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { aPrinter, aSpool } from '../test/support/records.ts';
 import { searchPalette, getRecordRoute, searchSpools } from './palette-selectors.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { startStopwatch } from '../../shared/testing/stopwatch.ts';
+import { startStopwatch } from '#shared/testing/stopwatch.ts';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
-import { fileRecord } from '../../shared/domain/testing/files.ts';
-import { ShopFixture } from '../../shared/domain/testing/shop-fixture.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 
 const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
   new Map(all.map((record) => [record.id, record]));

@@ -1,7 +1,7 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
-import type { Filament, Job, Printer, Shop, Spool } from '../../shared/domain/model.ts';
-import type { Order } from '../../shared/domain/orders/schema.ts';
-import { productName } from '../../shared/contract/refusal-messages.ts';
+import type { Filament, Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
 import { keywordsOf, sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 

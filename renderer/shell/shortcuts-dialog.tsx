@@ -1,4 +1,4 @@
-import { ACTION_GROUPS, PAGE_ACTIONS } from '../../shared/contract/actions.ts';
+import { ACTION_GROUPS, PAGE_ACTIONS } from '#shared/contract/actions.ts';
 import { CheckBox } from '../components/check-box.tsx';
 import { Modal } from '../components/modal.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';

@@ -1,7 +1,7 @@
 import { CircleCheck, Undo2, X } from 'lucide-react';
 import { createContext, Fragment, useContext, useEffect, useRef, useState } from 'react';
 import { toast, Toaster } from 'sonner';
-import type { Translator } from '../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { TextWithIds } from '../components/text-with-ids.tsx';
 import { useUndo } from '../store/commands/command-context.ts';
 import { dismissToast, useUndoStore } from '../store/undo/undo-store.ts';

@@ -1,6 +1,6 @@
 /** Actions triggered from the desktop app's menu or tray. */
 import { useEffect, useRef } from 'react';
-import type { PageActionId } from '../../shared/contract/actions.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
 import { useRequestedAction } from './requested-action-store.ts';
 
 /** Radix mounts these only while they are open. */

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { PAGE_ACTIONS, type PageActionId, requirementOf } from '../../shared/contract/actions.ts';
+import { PAGE_ACTIONS, type PageActionId, requirementOf } from '#shared/contract/actions.ts';
 import { getBridge } from '../net/bridge.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { useSingleKeys } from './single-keys-store.ts';

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createStore } from 'zustand';
-import { NO_SHOP } from '../../shared/contract/health.ts';
-import { ShopTables } from '../../shared/domain/state/tables.ts';
+import { NO_SHOP } from '#shared/contract/health.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { openDialog, queueNotice, setNotice, useUiStore } from './ui-store.ts';
 import { reportCompleted, useUndoStore } from './undo/undo-store.ts';
 import type { Replica } from './replica/replica-store.ts';

@@ -5,7 +5,7 @@
 import type { z } from 'zod';
 import { create } from 'zustand';
 import { persist, createJSONStorage } from 'zustand/middleware';
-import type { CommandInput } from '../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { newKey } from './commands/command-client.ts';
 
 /** `shell/dialogs.tsx` adds `dialogs` to this interface, because the store imports no feature. */

@@ -2,8 +2,8 @@
 import { cp, mkdir, readdir, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { createProgram } from '../../../electron/platform/flags.ts';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { createProgram } from '#electron/platform/flags.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { runQuietly } from '../../tools/test/run-quietly.ts';
 import { HEADLESS_PACKAGE } from '../deb-files.ts';
 import { buildDeb, readManifest, withStagingTree } from '../deb.ts';

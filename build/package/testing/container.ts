@@ -1,6 +1,6 @@
 /** Boots systemd on a throwaway overlay of /, with its own processes and no network. */
 import { existsSync, readFileSync } from 'node:fs';
-import { RunningProcess } from '../../../electron/test/support/running-process.ts';
+import { RunningProcess } from '#electron/test/support/running-process.ts';
 import { createOverlayRoot } from './overlay-root.ts';
 
 /** Needs root and Debian's systemd-container. */

@@ -2,8 +2,8 @@
 import { mkdtemp, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import { DIST, runEntry } from '../../../electron/test/support/run-entry.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { DIST, runEntry } from '#electron/test/support/run-entry.ts';
 import { type Cluster, ClusterNode } from './cluster.ts';
 
 export async function backup(cluster: Cluster): Promise<Record<string, number>> {

@@ -1,16 +1,16 @@
 /** The workloads. Except during a failover, any failed request aborts the run rather than skewing a result. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { median, quantile } from '../../../electron/test/support/statistics.ts';
-import { history } from '../../../electron/test/support/large-shop/history.ts';
-import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
+import { median, quantile } from '#electron/test/support/statistics.ts';
+import { history } from '#electron/test/support/large-shop/history.ts';
+import { fetchMetrics } from '#electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
 import { dispatch, planning } from './dispatch.ts';
 import { estimate } from './estimate.ts';
 import { metadata } from './metadata.ts';
 import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { replication } from './replication.ts';
 import { usageProfile } from './usage-profile.ts';
 import { backup } from './backup.ts';

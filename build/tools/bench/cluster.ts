@@ -1,7 +1,7 @@
 /** A three-node cluster on loopback, controlled only through command lines, signals and HTTP. */
-import { type Call, Client } from '../../../electron/test/support/load/client.ts';
-import { RunningProcess } from '../../../electron/test/support/running-process.ts';
-import { until } from '../../../electron/test/support/until.ts';
+import { type Call, Client } from '#electron/test/support/load/client.ts';
+import { RunningProcess } from '#electron/test/support/running-process.ts';
+import { until } from '#electron/test/support/until.ts';
 
 /** Writes cycle through this many records. */
 export const RECORDS = 1_000;

@@ -1,14 +1,14 @@
 /** Measures the planner on a large shop, and the time from a plate's confirmation to the upload. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { gcode, sha256 } from '../../../electron/files/library/testing/gcode.ts';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
-import { median } from '../../../electron/test/support/statistics.ts';
-import { until } from '../../../electron/test/support/until.ts';
-import { Printer } from '../../../shared/contract/v2.ts';
-import { agenda, forecast } from '../../../shared/dispatch/forecast.ts';
-import { planDispatch } from '../../../shared/dispatch/planner.ts';
+import { gcode, sha256 } from '#electron/files/library/testing/gcode.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { median } from '#electron/test/support/statistics.ts';
+import { until } from '#electron/test/support/until.ts';
+import { Printer } from '#shared/contract/v2.ts';
+import { agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { planDispatch } from '#shared/dispatch/planner.ts';
 import { planInput } from '../farm/planner.ts';
 import { Farm } from '../farm/farm.ts';
 import { createWorkload, OPENS } from '../farm/workload.ts';

@@ -1,9 +1,9 @@
 /** Measures the delivery estimate of a three-part order, with 500 jobs queued on 40 printers. */
-import { forecast } from '../../../shared/dispatch/forecast.ts';
-import { estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
-import { indexed } from '../../../shared/domain/state/tables.ts';
-import { drain } from '../../../shared/domain/steps.ts';
+import { forecast } from '#shared/dispatch/forecast.ts';
+import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import { indexed } from '#shared/domain/state/tables.ts';
+import { drain } from '#shared/domain/steps.ts';
 import { Farm } from '../farm/farm.ts';
 import { planInput } from '../farm/planner.ts';
 import { createWorkload, DAY, OPENS } from '../farm/workload.ts';

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
 import { Cluster, ClusterNode, type Protocol } from './cluster.ts';
 
 const Status = z.object({ header: z.object({ member_id: z.string() }), leader: z.string().optional() });

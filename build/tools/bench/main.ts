@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Argument, Command, InvalidArgumentError } from 'commander';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { type Benchmark, BENCHMARKS, type Measurements, type Settings } from './benchmarks.ts';
 import type { Cluster } from './cluster.ts';
 import { startEtcd } from './etcd.ts';

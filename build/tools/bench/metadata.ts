@@ -2,9 +2,9 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readSlicedFile } from '../../../electron/files/slicer/sliced-file.ts';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { median } from '../../../electron/test/support/statistics.ts';
+import { readSlicedFile } from '#electron/files/slicer/sliced-file.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { median } from '#electron/test/support/statistics.ts';
 
 const READS = 15;
 

@@ -4,10 +4,10 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import type { Call } from '../../../electron/test/support/load/client.ts';
-import { RunningProcess } from '../../../electron/test/support/running-process.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import type { Call } from '#electron/test/support/load/client.ts';
+import { RunningProcess } from '#electron/test/support/running-process.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { Cluster, ClusterNode, type Protocol, RECORDS, START_TIMEOUT_MS } from './cluster.ts';
 
 /** Keeps a request below the 64 KiB body limit. */

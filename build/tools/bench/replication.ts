@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { z } from 'zod';
-import { gcode } from '../../../electron/files/library/testing/gcode.ts';
-import { fsyncFile } from '../../../electron/platform/files.ts';
-import { fetchMetrics } from '../../../electron/test/support/metrics.ts';
-import { ownerToken } from '../../../electron/test/support/owner.ts';
-import { until } from '../../../electron/test/support/until.ts';
+import { gcode } from '#electron/files/library/testing/gcode.ts';
+import { fsyncFile } from '#electron/platform/files.ts';
+import { fetchMetrics } from '#electron/test/support/metrics.ts';
+import { ownerToken } from '#electron/test/support/owner.ts';
+import { until } from '#electron/test/support/until.ts';
 import { type Cluster, type ClusterNode, START_TIMEOUT_MS } from './cluster.ts';
 
 const FILE_BYTES = 200e6;

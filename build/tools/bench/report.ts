@@ -1,5 +1,5 @@
 /** Formats benchmark results as a Markdown table. */
-import { median } from '../../../electron/test/support/statistics.ts';
+import { median } from '#electron/test/support/statistics.ts';
 import type { Measurements } from './benchmarks.ts';
 
 export type Result = Readonly<{ name: string; rounds: readonly Measurements[] }>;

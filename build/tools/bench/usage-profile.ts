@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { promisify } from 'node:util';
-import { computeProfile } from '../../../electron/files/usage/run-worker.ts';
-import { decodeProfile } from '../../../electron/files/usage/stored.ts';
+import { computeProfile } from '#electron/files/usage/run-worker.ts';
+import { decodeProfile } from '#electron/files/usage/stored.ts';
 import { writeGcode } from './metadata.ts';
 
 export async function usageProfile(): Promise<Record<string, number>> {

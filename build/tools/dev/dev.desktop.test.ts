@@ -3,18 +3,18 @@ import { existsSync } from 'node:fs';
 import { open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { connectToPage } from '../../../electron/desktop/testing/app-page.ts';
-import { showPrinters } from '../../../electron/desktop/testing/solo-app.ts';
+import { connectToPage } from '#electron/desktop/testing/app-page.ts';
+import { showPrinters } from '#electron/desktop/testing/solo-app.ts';
 import {
   killIfRunning,
   Npm,
   debuggableElectron,
   isolatedNodeFlags,
   waitForExit,
-} from '../../../electron/desktop/launch/testing/npm.ts';
-import { copyProject } from '../../../electron/desktop/launch/testing/working-copy.ts';
-import { addPrinterWithRetry } from '../../../electron/test/support/add-printer.ts';
-import { until } from '../../../electron/test/support/until.ts';
+} from '#electron/desktop/launch/testing/npm.ts';
+import { copyProject } from '#electron/desktop/launch/testing/working-copy.ts';
+import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
+import { until } from '#electron/test/support/until.ts';
 
 const dev = (root: string, electron: string, flags: readonly string[]) =>
   new Npm(root, ['run', 'dev', '--', ...flags], electron);

@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { until } from '../../../electron/test/support/until.ts';
+import { until } from '#electron/test/support/until.ts';
 import { createLauncher } from './launcher.ts';
 
 /** Appends its lifecycle events to a file, one per line. */

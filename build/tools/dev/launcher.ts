@@ -2,7 +2,7 @@
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import type { ToApp } from '../../../electron/desktop/launch/messages.ts';
+import type { ToApp } from '#electron/desktop/launch/messages.ts';
 
 export type Launcher = Readonly<{
   /** Starts the app, first stopping it cleanly if it is running. */

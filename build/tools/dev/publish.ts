@@ -5,7 +5,7 @@
 import { mkdir, readdir, rename } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { UserConfig } from 'vite';
-import { retryWhileLocked } from '../../../electron/platform/retry-locked-file.ts';
+import { retryWhileLocked } from '#electron/platform/retry-locked-file.ts';
 
 /**
  * Builds into `stagingDir`, then renames each file into `servedDir`. HTML goes last because it references the

@@ -1,10 +1,10 @@
 /** A shop that the simulation changes through the real rules. */
-import { clearPlate, reportsOf } from '../../../shared/domain/testing/connected.ts';
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema, InternalCommand, isInternalCommand } from '../../../shared/domain/commands.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import { metaOf } from '../../../shared/domain/testing/meta.ts';
+import { clearPlate, reportsOf } from '#shared/domain/testing/connected.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { CommandSchema, InternalCommand, isInternalCommand } from '#shared/domain/commands.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { metaOf } from '#shared/domain/testing/meta.ts';
 import { type Input, MONDAY } from './workload.ts';
 
 export type Policy = Readonly<{

@@ -1,7 +1,7 @@
 /** Measures a simulated week. */
-import { workingTime } from '../../../shared/dispatch/hours.ts';
-import type { Job } from '../../../shared/domain/model.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import { workingTime } from '#shared/dispatch/hours.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import type { Farm, Policy } from './farm.ts';
 import { CLOSES, DAY, END, HOUR, MONDAY, OPENS, type Order } from './workload.ts';
 

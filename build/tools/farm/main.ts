@@ -1,7 +1,7 @@
 /** `npm run sim:farm`: compares dispatch policies. See docs/development/dispatch.md. */
 import { Command, Option } from 'commander';
-import { countOption } from '../../../electron/cli/options.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import { countOption } from '#electron/cli/options.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import type { Policy } from './farm.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
 import type { Result } from './ledger.ts';

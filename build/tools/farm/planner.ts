@@ -1,9 +1,9 @@
-import { agenda, forecast } from '../../../shared/dispatch/forecast.ts';
-import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
-import type { LiveStatus, PlanInput } from '../../../shared/dispatch/model.ts';
-import { planStarts } from '../../../shared/dispatch/planner.ts';
-import { drain } from '../../../shared/domain/steps.ts';
-import { clearPlate } from '../../../shared/domain/testing/connected.ts';
+import { agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
+import type { LiveStatus, PlanInput } from '#shared/dispatch/model.ts';
+import { planStarts } from '#shared/dispatch/planner.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { clearPlate } from '#shared/domain/testing/connected.ts';
 import type { Farm, Policy } from './farm.ts';
 
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };

@@ -1,7 +1,7 @@
 /** Plays a workload through the real rules. Only the policy differs between runs: the operator is always the same. */
-import { unconfirmedReason } from '../../../shared/domain/dispatch/rules.ts';
-import { willEject } from '../../../shared/domain/ejection/rules.ts';
-import { reportsOf } from '../../../shared/domain/testing/connected.ts';
+import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { willEject } from '#shared/domain/ejection/rules.ts';
+import { reportsOf } from '#shared/domain/testing/connected.ts';
 import { Farm, type Policy } from './farm.ts';
 import { Ledger, type Result } from './ledger.ts';
 import { CLOSES, DAY, END, HOUR, type Line, MONDAY, OPENS, type Order, type Workload } from './workload.ts';

@@ -1,9 +1,9 @@
 /** A busy week in a print service. It was fixed before the planner was written: do not adjust it to improve a result. */
-import { Random } from '../../../electron/cluster/raft/testing/random.ts';
-import type { CommandInput, InternalCommand } from '../../../shared/domain/commands.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { Random } from '#electron/cluster/raft/testing/random.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;

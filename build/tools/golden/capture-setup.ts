@@ -2,10 +2,10 @@
 import { appendFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { afterEach, vi } from 'vitest';
-import type * as Rules from '../../../shared/domain/apply.ts';
+import type * as Rules from '#shared/domain/apply.ts';
 import { takeLongestLog } from './command-spy.ts';
 
-vi.mock('../../../shared/domain/apply.ts', async (importOriginal) => {
+vi.mock('#shared/domain/apply.ts', async (importOriginal) => {
   const [rules, { spyOn }] = await Promise.all([importOriginal<typeof Rules>(), import('./command-spy.ts')]);
   return { ...rules, apply: spyOn(rules.apply) };
 });

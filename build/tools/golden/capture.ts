@@ -3,8 +3,8 @@ import { readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startVitest } from 'vitest/node';
-import { type CommandLog, schemaOf } from '../../../electron/test/golden/command-logs.ts';
-import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
+import { type CommandLog, schemaOf } from '#electron/test/golden/command-logs.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 
 const SOURCES = [
   'shared/{domain,transfer}/**/*.test.ts',

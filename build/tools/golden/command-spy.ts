@@ -1,6 +1,6 @@
 /** Collects the commands that each shop is given. It is apart from the setup file, which runs again for each test file. */
-import type { CommandLog } from '../../../electron/test/golden/command-logs.ts';
-import type { apply } from '../../../shared/domain/apply.ts';
+import type { CommandLog } from '#electron/test/golden/command-logs.ts';
+import type { apply } from '#shared/domain/apply.ts';
 
 /** Longer logs test limits rather than rules, and would make the replay slow. */
 const MAX_ENTRIES = 80;

@@ -2,9 +2,9 @@
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'vite';
-import type * as commandLogs from '../../../electron/test/golden/command-logs.ts';
-import type * as goldenData from '../../../electron/test/golden/golden-data.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import type * as commandLogs from '#electron/test/golden/command-logs.ts';
+import type * as goldenData from '#electron/test/golden/golden-data.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { node } from '../../config/vite.ts';
 import { mutate } from '../mutants/run-mutant.ts';
 import type { Mutant } from '../mutants/types.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { runMutant, mutate, readSource } from './run-mutant.ts';
 import { LEVELS } from '../sim/levels.ts';
 import { MUTANTS } from './mutants.ts';

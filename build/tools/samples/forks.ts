@@ -1,5 +1,5 @@
 /** One sample for each printer maker's slicer. These do not run here, so the files are built after their source code. */
-import { forkGcode, type ForkProject } from '../../../electron/files/slicer/testing/forks.ts';
+import { forkGcode, type ForkProject } from '#electron/files/slicer/testing/forks.ts';
 import { type Model, tray } from './models.ts';
 
 const LAYERS = Array.from({ length: 100 }, () => [0]);

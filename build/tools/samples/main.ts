@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { materialProfile, thumbnailComment, zip } from '../../../electron/files/slicer/testing/files.ts';
+import { materialProfile, thumbnailComment, zip } from '#electron/files/slicer/testing/files.ts';
 import { draw, loadRenderer } from '../../icons/draw.ts';
 import { forkSamples } from './forks.ts';
 import { BRACKET, CLIP, copies, LID, type Model, SIGN, SPACER, toAmf, toStl, toSvg, tray } from './models.ts';

@@ -1,7 +1,7 @@
 /** `npm run scenario -- FILE…`: runs Raft scenarios and compares their output with the expected output. */
 import { readFile, writeFile } from 'node:fs/promises';
-import { createProgram } from '../../../electron/platform/flags.ts';
-import { runScenario } from '../../../electron/cluster/raft/testing/scenario/interpreter.ts';
+import { createProgram } from '#electron/platform/flags.ts';
+import { runScenario } from '#electron/cluster/raft/testing/scenario/interpreter.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 

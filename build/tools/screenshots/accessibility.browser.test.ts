@@ -9,7 +9,7 @@ import type { RunOptions } from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { z } from 'zod';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import { findOverlaps } from './overlaps.ts';

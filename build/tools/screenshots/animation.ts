@@ -2,7 +2,7 @@
 import gifenc from 'gifenc';
 import type { Page } from 'playwright-core';
 import { PNG } from 'pngjs';
-import type { DemoPrinter } from '../../../electron/cli/demo/demo-printers.ts';
+import type { DemoPrinter } from '#electron/cli/demo/demo-printers.ts';
 
 const FRAME_MS = 500;
 /** Long enough to read a caption. */

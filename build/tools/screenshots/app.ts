@@ -7,12 +7,12 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { z } from 'zod';
-import { evalInMain, INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
-import { createShop } from '../../../electron/test/support/shop-processes.ts';
-import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
-import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { evalInMain, INSPECT_FLAG } from '#electron/desktop/testing/main-process.ts';
+import { createShop } from '#electron/test/support/shop-processes.ts';
+import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
+import { sampleShop } from '#shared/domain/sample/shop.ts';
 import { runWithElectron } from '../test/electron-runtime.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 
 const OUT = fileURLToPath(new URL('../../../.shots/', import.meta.url));
 const APP = 1;

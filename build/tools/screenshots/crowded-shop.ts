@@ -1,5 +1,5 @@
 /** A large shop with long and unusual names. */
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 
 const UNUSUAL_NAMES = [
   'Gehäuseunterteil_Befestigungsplatte_links_v17_FINAL_final2_wirklich-final (Kopie 3).gcode',

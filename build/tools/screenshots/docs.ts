@@ -2,16 +2,16 @@
 import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import type { Language } from '../../../shared/i18n/language.ts';
-import { prepareDemoData } from '../../../electron/cli/demo/demo-data.ts';
-import { DEFAULT_PRINT_SECONDS } from '../../../electron/cli/demo/demo-options.ts';
+import type { Language } from '#shared/i18n/language.ts';
+import { prepareDemoData } from '#electron/cli/demo/demo-data.ts';
+import { DEFAULT_PRINT_SECONDS } from '#electron/cli/demo/demo-options.ts';
 import {
   connectPrinters,
   type DemoPrinter,
   startDemoPrinters,
   startOpeningPrints,
-} from '../../../electron/cli/demo/demo-printers.ts';
-import { CAPTURE_MINUTE } from '../../../electron/cli/demo/sample-history.ts';
+} from '#electron/cli/demo/demo-printers.ts';
+import { CAPTURE_MINUTE } from '#electron/cli/demo/sample-history.ts';
 import { contactSheet } from '../../icons/sheet.ts';
 import { recordFailover } from './animation.ts';
 import { play } from './play.ts';
@@ -20,7 +20,7 @@ import type { Scene } from './scenes/scene.ts';
 import { SETTLE_MS } from './page-driver.ts';
 import { startUnjoined, startShopWithHistory } from './shop.ts';
 import type { RunningShop, ShopWithHistory } from './shop.ts';
-import { ownerHeaders, signInAsOwner } from '../../../electron/test/support/owner.ts';
+import { ownerHeaders, signInAsOwner } from '#electron/test/support/owner.ts';
 
 type Screenshot = Readonly<{
   /** The scene's name is also the file name. */

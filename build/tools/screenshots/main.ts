@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import type { Browser, Page } from 'playwright-core';
-import { LANGUAGES, type Language } from '../../../shared/i18n/language.ts';
+import { LANGUAGES, type Language } from '#shared/i18n/language.ts';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import { findLowContrast } from './contrast.ts';
 import { findOverlaps } from './overlaps.ts';

@@ -1,6 +1,6 @@
 /** Starts a stage and drives a scene to the state to be captured. */
 import type { Page } from 'playwright-core';
-import { sampleShop } from '../../../shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/domain/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
 import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
@@ -12,12 +12,12 @@ import type { Scene, Stage } from './scenes/scene.ts';
 import { startShop, startShopWithHistory, startUnjoined } from './shop.ts';
 import type { RunningShop } from './shop.ts';
 import { createPageDriver } from './page-driver.ts';
-import { signInAsOwner } from '../../../electron/test/support/owner.ts';
+import { signInAsOwner } from '#electron/test/support/owner.ts';
 import { startConnectedShop } from './connected-shop.ts';
 import { setUpPower } from './power-shop.ts';
 import { setUpDispatch } from './scenes/schedule.ts';
-import { withPastOrders } from '../../../electron/cli/demo/past-orders.ts';
-import { sampleHistory } from '../../../electron/cli/demo/sample-history.ts';
+import { withPastOrders } from '#electron/cli/demo/past-orders.ts';
+import { sampleHistory } from '#electron/cli/demo/sample-history.ts';
 
 export const STAGES: readonly Stage[] = [
   'busy',

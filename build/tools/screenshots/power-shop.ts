@@ -1,13 +1,13 @@
 /** Printers on smart plugs: one switched off, one on, and one whose plug has gone. */
-import { servePlug } from '../../../electron/printers/power/testing/plug-servers.ts';
-import { SimulatedRelay } from '../../../electron/printers/power/testing/simulated-plug.ts';
+import { servePlug } from '#electron/printers/power/testing/plug-servers.ts';
+import { SimulatedRelay } from '#electron/printers/power/testing/simulated-plug.ts';
 import {
   type RunningPrinter,
   startSimulatedPrinter,
-} from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
-import { until } from '../../../electron/test/support/until.ts';
-import { connectPrinter, waitForPrinter } from '../../../renderer/test/support/connected-printers.ts';
+} from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import { until } from '#electron/test/support/until.ts';
+import { connectPrinter, waitForPrinter } from '#renderer/test/support/connected-printers.ts';
 
 export async function setUpPower(url: string, servers: Set<RunningPrinter>): Promise<void> {
   const send = (method: string, path: string, body: object) =>

@@ -7,12 +7,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { setClockOffset } from '../../../electron/cli/demo/clock.ts';
-import { provisionShop } from '../../../electron/cli/demo/provision.ts';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Event } from '../../../electron/cli/demo/sample-history.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { setClockOffset } from '#electron/cli/demo/clock.ts';
+import { provisionShop } from '#electron/cli/demo/provision.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Event } from '#electron/cli/demo/sample-history.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 
 const ENTRY = fileURLToPath(new URL('../../../dist/node/headless.js', import.meta.url));
 const CLOCK_OFFSET_MODULE = fileURLToPath(new URL('../../../dist/node/clock-preload.js', import.meta.url));

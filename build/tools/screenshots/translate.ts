@@ -1,6 +1,6 @@
 /** Translates English UI text so that scenes written in English run in any language. */
-import { CATALOGUE } from '../../../shared/i18n/catalogue.ts';
-import type { Language } from '../../../shared/i18n/language.ts';
+import { CATALOGUE } from '#shared/i18n/catalogue.ts';
+import type { Language } from '#shared/i18n/language.ts';
 
 type Texts = { readonly [key: string]: string | Texts };
 

@@ -1,5 +1,5 @@
 /** The command line of `npm run sim:days`. */
-import { createProgram, integerParser, UsageError } from '../../../electron/platform/flags.ts';
+import { createProgram, integerParser, UsageError } from '#electron/platform/flags.ts';
 import { seedOption } from './options.ts';
 
 export type SimDaysOptions = Readonly<{

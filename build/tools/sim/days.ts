@@ -1,6 +1,6 @@
 /** `npm run sim:days`: simulates a shop over many days and prints one table row per seed. */
-import { type DaysResult, runDays } from '../../../electron/cluster/membership/testing/days/run.ts';
-import { defaultRules } from '../../../electron/cluster/membership/policy/types.ts';
+import { type DaysResult, runDays } from '#electron/cluster/membership/testing/days/run.ts';
+import { defaultRules } from '#electron/cluster/membership/policy/types.ts';
 import { parseSimDays, type SimDaysOptions } from './days-options.ts';
 
 const HOUR = 3_600_000;

@@ -1,8 +1,8 @@
 /** What `npm run sim` simulates: the core alone, the whole shop, or a shop with connected printers. */
-import type { RunOptions } from '../../../electron/cluster/raft/testing/run-options.ts';
-import { runSeed } from '../../../electron/cluster/raft/testing/swarm.ts';
-import { DEFAULT_STEPS, runPrinters } from '../../../electron/test/simulation/printers/run.ts';
-import { runShop } from '../../../electron/test/simulation/run.ts';
+import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
+import { runSeed } from '#electron/cluster/raft/testing/swarm.ts';
+import { DEFAULT_STEPS, runPrinters } from '#electron/test/simulation/printers/run.ts';
+import { runShop } from '#electron/test/simulation/run.ts';
 
 export type LevelName = 'core' | 'shop' | 'printers';
 

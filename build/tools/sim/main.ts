@@ -1,5 +1,5 @@
 /** `npm run sim`: runs the simulators and prints how to reproduce any failure. */
-import type { RunOptions } from '../../../electron/cluster/raft/testing/run-options.ts';
+import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
 import { type RunStats, formatStats, type Level, type LevelName, LEVELS, sumStats } from './levels.ts';
 import { parseSim, type SimOptions } from './options.ts';
 import { shrink } from './shrink.ts';

@@ -1,6 +1,6 @@
 /** The command line of `npm run sim`. */
 import { Option } from 'commander';
-import { createProgram, integerParser } from '../../../electron/platform/flags.ts';
+import { createProgram, integerParser } from '#electron/platform/flags.ts';
 import type { LevelName } from './levels.ts';
 
 export type SimOptions = Readonly<{

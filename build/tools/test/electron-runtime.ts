@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ELECTRON } from '../../../electron/test/support/app-process.ts';
+import { ELECTRON } from '#electron/test/support/app-process.ts';
 import { chooseElectron, electronPaths, NoDesktopError } from './choose-electron.ts';
 import { LAZY_LIBRARY, REQUIRED_COMMANDS, packagesFor, parseUnresolved } from './debian-packages.ts';
 import { stageElectron } from './electron-layout.ts';

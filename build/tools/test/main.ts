@@ -5,7 +5,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, getPriority } from 'node:os';
 import { join } from 'node:path';
 import { Command, Option } from 'commander';
-import { ELECTRON } from '../../../electron/test/support/app-process.ts';
+import { ELECTRON } from '#electron/test/support/app-process.ts';
 import { findBrowser } from './browser.ts';
 import { NoBrowserError } from './choose-browser.ts';
 import { electronPaths, NoDesktopError } from './choose-electron.ts';

@@ -4,8 +4,8 @@ import {
   type BackupFile,
   backupFileName,
   type BackupResult,
-} from '../../../shared/contract/backups.ts';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/backups.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError, type Backups } from '../backups-interface.ts';
 
 type PathRequest = Readonly<{ kind: 'save'; name: string } | { kind: 'folder' | 'backup' }>;

@@ -3,16 +3,16 @@
  * out. Used by both the web UI's WebSocket and the desktop app's IPC.
  */
 import { z } from 'zod';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { Permission } from '../../../shared/domain/access/permissions.ts';
+import type { Permission } from '#shared/domain/access/permissions.ts';
 import type { ClientSession } from '../client-session.ts';
 import { Unavailable } from '../workstation-interface.ts';
-import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
-import { Envelope, PROTOCOL_VERSION, Requests } from '../../../shared/contract/protocol.ts';
-import type { Failure, Reply, RequestName, Results } from '../../../shared/contract/protocol.ts';
-import { MAX_CHANGE_BYTES } from '../../../shared/contract/limits.ts';
-import { batchBytes } from '../../../shared/transfer/import-file.ts';
+import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
+import { Envelope, PROTOCOL_VERSION, Requests } from '#shared/contract/protocol.ts';
+import type { Failure, Reply, RequestName, Results } from '#shared/contract/protocol.ts';
+import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
+import { batchBytes } from '#shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
 import { formatIssues } from './format-issues.ts';
 import { toFailure } from './failures.ts';

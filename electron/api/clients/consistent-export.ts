@@ -1,6 +1,6 @@
-import type { ExportTarget } from '../../../shared/contract/files.ts';
-import type { LiveState } from '../../../shared/domain/model.ts';
-import { type ExportedFile, exportFile } from '../../../shared/transfer/export-file.ts';
+import type { ExportTarget } from '#shared/contract/files.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { type ExportedFile, exportFile } from '#shared/transfer/export-file.ts';
 
 /**
  * Exports from a read snapshot taken when the first part is read, so the file is consistent however long it

@@ -1,5 +1,5 @@
 /** Maps a workstation error to the failure sent to the client. */
-import type { Failure } from '../../../shared/contract/protocol.ts';
+import type { Failure } from '#shared/contract/protocol.ts';
 import { KeyReused, Unavailable, UnknownOutcome } from '../workstation-interface.ts';
 import { Forbidden, Unauthenticated } from '../authorize.ts';
 

@@ -1,10 +1,10 @@
 /** Import and export requests over a client connection. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ImportPreview } from '../../../shared/contract/files.ts';
-import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
-import { splitIntoChunks } from '../../../shared/contract/chunking.ts';
-import { PROTOCOL_VERSION, type RequestName, type Results } from '../../../shared/contract/protocol.ts';
-import { failedFilePlan } from '../../../shared/transfer/import-file.ts';
+import type { ImportPreview } from '#shared/contract/files.ts';
+import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
+import { splitIntoChunks } from '#shared/contract/chunking.ts';
+import { PROTOCOL_VERSION, type RequestName, type Results } from '#shared/contract/protocol.ts';
+import { failedFilePlan } from '#shared/transfer/import-file.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { Solo } from '../../test/support/solo.ts';

@@ -8,21 +8,21 @@ import {
   type PlanParams,
   type SaveResult,
   type SaveParams,
-} from '../../../shared/contract/files.ts';
-import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
-import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
+} from '#shared/contract/files.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
+import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';
-import { detectKindSteps, failedFilePlan } from '../../../shared/transfer/import-file.ts';
-import { PLAIN_ORDERS } from '../../../shared/transfer/orders/layouts.ts';
-import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
-import { mappableColumns } from '../../../shared/transfer/sheets/sheet.ts';
+import { detectKindSteps, failedFilePlan } from '#shared/transfer/import-file.ts';
+import { PLAIN_ORDERS } from '#shared/transfer/orders/layouts.ts';
+import { SHEETS } from '#shared/transfer/sheets/index.ts';
+import { mappableColumns } from '#shared/transfer/sheets/sheet.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { runInSlices } from './time-slices.ts';
-import { downloadName } from '../../../shared/contract/uploads.ts';
+import { downloadName } from '#shared/contract/uploads.ts';
 import { type Library, LibraryError } from '../library-interface.ts';
-import { RECORDING_FILE_NAME } from '../../../shared/contract/recordings.ts';
-import { reportFileName } from '../../../shared/contract/reports.ts';
+import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
+import { reportFileName } from '#shared/contract/reports.ts';
 import { exportReport } from './reports.ts';
 
 /** A default file name and the file's content: text, or bytes that are opened when they are first read. */

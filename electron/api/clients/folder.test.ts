@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { OWNER } from '../../../shared/domain/access/permissions.ts';
-import { token } from '../../../shared/domain/testing/people.ts';
+import { OWNER } from '#shared/domain/access/permissions.ts';
+import { token } from '#shared/domain/testing/people.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { authorize, Forbidden } from '../authorize.ts';
 import { chooseWatchedFolder } from './folder.ts';

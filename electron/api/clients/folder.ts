@@ -1,7 +1,7 @@
 /** Handles the client protocol's `watchFolder` request. */
-import { WatchRequest } from '../../../shared/contract/folder.ts';
-import { accept, refuse } from '../../../shared/domain/handler.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
+import { WatchRequest } from '#shared/contract/folder.ts';
+import { accept, refuse } from '#shared/domain/handler.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import type { PathChooser } from './backups.ts';
 

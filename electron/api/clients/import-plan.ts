@@ -5,9 +5,9 @@ import {
   type ImportOptions,
   type ImportPreview,
   MAX_LISTED,
-} from '../../../shared/contract/files.ts';
-import type { LiveState } from '../../../shared/domain/model.ts';
-import { type FilePlan, planFileSteps } from '../../../shared/transfer/import-file.ts';
+} from '#shared/contract/files.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { type FilePlan, planFileSteps } from '#shared/transfer/import-file.ts';
 import { runInSlices } from './time-slices.ts';
 
 /**

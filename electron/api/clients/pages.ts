@@ -1,7 +1,7 @@
 /** Reads archive pages in slices, so that decompression does not block the event loop. */
 import type { Workstation } from '../workstation-interface.ts';
-import type { Page, Requests } from '../../../shared/contract/protocol.ts';
-import type { Archive, Archived, ArchiveName } from '../../../shared/domain/model.ts';
+import type { Page, Requests } from '#shared/contract/protocol.ts';
+import type { Archive, Archived, ArchiveName } from '#shared/domain/model.ts';
 import type { z } from 'zod';
 import { exclusiveTurn } from './turn-queue.ts';
 

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Requests, Results } from '../../../shared/contract/protocol.ts';
+import type { Requests, Results } from '#shared/contract/protocol.ts';
 import type { Workstation } from '../workstation-interface.ts';
 
 type ReadParams = z.output<(typeof Requests)['read']>;

@@ -1,7 +1,7 @@
 /** Builds reports from a read snapshot, in time slices. */
-import type { Report, ReportQuery, ReportScope } from '../../../shared/contract/reports.ts';
-import { aggregate, selectRows } from '../../../shared/reports/report.ts';
-import { reportCsv } from '../../../shared/transfer/report-csv.ts';
+import type { Report, ReportQuery, ReportScope } from '#shared/contract/reports.ts';
+import { aggregate, selectRows } from '#shared/reports/report.ts';
+import { reportCsv } from '#shared/transfer/report-csv.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { coalesceChunks, runInSlices } from './time-slices.ts';
 

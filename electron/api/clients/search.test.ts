@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 import { SegmentedArchive } from '../../cluster/replica/state-machine/archives.ts';
 import { Digest } from '../../cluster/replica/state-machine/digest.ts';
-import { MemoryArchive } from '../../../shared/domain/state/archive.ts';
-import type { Archive, Job } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import { MemoryArchive } from '#shared/domain/state/archive.ts';
+import type { Archive, Job } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { searchJobs } from './search.ts';
 
 const DAY = 86_400_000;

@@ -3,20 +3,20 @@
  * for a limited time, then returns a cursor from which the client can continue.
  */
 import type { z } from 'zod';
-import type { Page, Requests } from '../../../shared/contract/protocol.ts';
+import type { Page, Requests } from '#shared/contract/protocol.ts';
 import {
   filamentText,
   isCompletedWithin,
   matchesTerms,
   normaliseQuery,
   splitTerms,
-} from '../../../shared/domain/jobs/search.ts';
-import type { Archive, Job, RawBlock } from '../../../shared/domain/model.ts';
+} from '#shared/domain/jobs/search.ts';
+import type { Archive, Job, RawBlock } from '#shared/domain/model.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
-import { fileIdsOf } from '../../../shared/domain/files/handlers.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
+import { fileIdsOf } from '#shared/domain/files/handlers.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;

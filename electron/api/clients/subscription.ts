@@ -2,9 +2,9 @@
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Printers } from '../printers-interface.ts';
-import type { Push, Reply } from '../../../shared/contract/protocol.ts';
-import { PUBLIC_TABLES } from '../../../shared/domain/model.ts';
-import type { Change, Shop } from '../../../shared/domain/model.ts';
+import type { Push, Reply } from '#shared/contract/protocol.ts';
+import { PUBLIC_TABLES } from '#shared/domain/model.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 
 /** The outgoing side of a client connection, with back-pressure. */

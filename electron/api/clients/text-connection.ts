@@ -1,8 +1,8 @@
 /** A client connection over JSON text, for WebSocket and IPC. A message may arrive in several parts. */
-import { hasTooManyValues } from '../../../shared/contract/json-bounds.ts';
-import { maxRequestLength, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
-import { createReassembler } from '../../../shared/contract/chunking.ts';
-import { Envelope } from '../../../shared/contract/protocol.ts';
+import { hasTooManyValues } from '#shared/contract/json-bounds.ts';
+import { maxRequestLength, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
+import { createReassembler } from '#shared/contract/chunking.ts';
+import { Envelope } from '#shared/contract/protocol.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { ClientSession } from '../client-session.ts';
 import { createClientConnection, NO_ID } from './connection.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { z } from 'zod';
-import { CommandSchema, MAX_BATCH, SingleSchema } from '../../../shared/domain/commands.ts';
-import { commandLogs } from '../../../shared/domain/testing/commands.ts';
+import { CommandSchema, MAX_BATCH, SingleSchema } from '#shared/domain/commands.ts';
+import { commandLogs } from '#shared/domain/testing/commands.ts';
 import { truncateCommand, MAX_LIST_DEPTH, MAX_LIST_LENGTH, MAX_NESTED_LENGTH } from './truncate-command.ts';
 
 const many = (count: number, item: unknown): unknown[] => Array<unknown>(count).fill(item);

@@ -2,8 +2,8 @@
  * Truncates an invalid command so that it is cheap to reject. Zod validates every item before an array's
  * length and collects all issues, which for 100,000 items takes seconds and overflows the stack.
  */
-import { type JsonObject, isJsonObject } from '../../../shared/contract/json-object.ts';
-import { MAX_BATCH, SingleSchema } from '../../../shared/domain/commands.ts';
+import { type JsonObject, isJsonObject } from '#shared/contract/json-object.ts';
+import { MAX_BATCH, SingleSchema } from '#shared/domain/commands.ts';
 
 /** Maximum length of any list in a single command. */
 export const MAX_LIST_LENGTH = 200;

@@ -3,12 +3,12 @@
  * that a wrong declaration fails the tests. A client command on the shop's records needs an operator unless it is
  * listed here. The types require a case for every other command.
  */
-import type { MembershipAction } from '../../../shared/contract/membership.ts';
-import { ALL_COMMANDS, type InternalCommand, type SingleInput } from '../../../shared/domain/commands.ts';
-import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { token, user } from '../../../shared/domain/testing/people.ts';
-import { TAG_FIELD } from '../../../shared/domain/testing/spoolman.ts';
-import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
+import type { MembershipAction } from '#shared/contract/membership.ts';
+import { ALL_COMMANDS, type InternalCommand, type SingleInput } from '#shared/domain/commands.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { token, user } from '#shared/domain/testing/people.ts';
+import { TAG_FIELD } from '#shared/domain/testing/spoolman.ts';
+import { WALKTHROUGH_LOG } from '#shared/domain/testing/walkthrough.ts';
 
 const LEVELS = ['viewer', 'submitter', 'operator', 'admin', 'owner', 'nobody'] as const;
 export type Level = (typeof LEVELS)[number];

@@ -1,7 +1,7 @@
 /** `open`, `users`, `tokens` and `lan`: who can use the shop, and from where. */
 import { Argument, type Command, Option } from 'commander';
 import { z } from 'zod';
-import { SignInLink } from '../../../shared/contract/access.ts';
+import { SignInLink } from '#shared/contract/access.ts';
 import {
   DEFAULT_LAN_PORTS,
   formatLanError,
@@ -10,11 +10,11 @@ import {
   type LanChange,
   type LanListener,
   LanStatus,
-} from '../../../shared/contract/lan.ts';
-import { Token, User } from '../../../shared/contract/v2.ts';
-import { isIntegration, type Role, ROLES, Scope } from '../../../shared/domain/access/schema.ts';
-import { sameText } from '../../../shared/domain/text.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/lan.ts';
+import { Token, User } from '#shared/contract/v2.ts';
+import { isIntegration, type Role, ROLES, Scope } from '#shared/domain/access/schema.ts';
+import { sameText } from '#shared/domain/text.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { integerParser } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { escapeText, formatTable, formatTime } from '../format.ts';

@@ -1,6 +1,6 @@
 /** `jobs add`, from a sliced file, from the library or without a file. */
 import type { Command } from 'commander';
-import { Job } from '../../../shared/contract/v2.ts';
+import { Job } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';

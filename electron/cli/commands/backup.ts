@@ -9,8 +9,8 @@ import {
   BackupStatus,
   type BackupSummary,
   MAX_KEPT_BACKUPS,
-} from '../../../shared/contract/backups.ts';
-import { errorDetail, toErrorReport } from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/backups.ts';
+import { errorDetail, toErrorReport } from '#shared/contract/system-errors.ts';
 import { matchesChecksum } from '../../node/backup/checksum.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';

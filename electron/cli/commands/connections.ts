@@ -2,24 +2,24 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Argument, type Command, InvalidArgumentError } from 'commander';
 import { z } from 'zod';
-import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS, PrintObjects } from '../../../shared/contract/printer-control.ts';
+import { type ControlAction, CONTROLS } from '#shared/contract/controls.ts';
+import { CONTROL_ACTIONS, PrintObjects } from '#shared/contract/printer-control.ts';
 import {
   formatBusyWith,
   formatPrinterFault,
   formatPrinterProblem,
   formatReportedProblems,
-} from '../../../shared/contract/printer-messages.ts';
-import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-messages.ts';
+import { PrinterStatus } from '#shared/contract/printer-status.ts';
 import {
   DEFAULT_RECORDING_SECONDS,
   RECORDING_FILE_NAME,
   RecordingStatus,
-} from '../../../shared/contract/recordings.ts';
-import { Print, Printer } from '../../../shared/contract/v2.ts';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import { optionFor, resolveStartOptions } from '../../../shared/drivers/start-options.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/recordings.ts';
+import { Print, Printer } from '#shared/contract/v2.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { writeExportFile } from '../files.ts';

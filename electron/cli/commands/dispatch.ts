@@ -1,7 +1,7 @@
 /** `dispatch`: automatic starts. */
 import { type Command, Option } from 'commander';
-import { Printer, Settings } from '../../../shared/contract/v2.ts';
-import { WeeklyHours } from '../../../shared/domain/dispatch/schema.ts';
+import { Printer, Settings } from '#shared/contract/v2.ts';
+import { WeeklyHours } from '#shared/domain/dispatch/schema.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { formatList } from '../format.ts';

@@ -2,7 +2,7 @@
 import { text } from 'node:stream/consumers';
 import { Argument, type Command } from 'commander';
 import type { z } from 'zod';
-import { Printer } from '../../../shared/contract/v2.ts';
+import { Printer } from '#shared/contract/v2.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { openUpload } from '../files.ts';
 import { countOption } from '../options.ts';

@@ -1,10 +1,10 @@
 /** `filaments` (products) and `spools`. Weight options are parsed to milligrams. */
 import { type Command, Option } from 'commander';
 import { z } from 'zod';
-import { productName } from '../../../shared/contract/refusal-messages.ts';
-import { Filament, Printer, Spool } from '../../../shared/contract/v2.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
-import { getSpoolState, SPOOL_STATES } from '../../../shared/domain/spools/warning.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import { Filament, Printer, Spool } from '#shared/contract/v2.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
+import { getSpoolState, SPOOL_STATES } from '#shared/domain/spools/warning.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { formatGrams, formatList, NONE } from '../format.ts';

@@ -1,9 +1,9 @@
 /** `folder`: watches a folder for exported plates. */
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { FOLDER_PATH, FolderStatus } from '../../../shared/contract/folder.ts';
-import { Settings } from '../../../shared/contract/v2.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { FOLDER_PATH, FolderStatus } from '#shared/contract/folder.ts';
+import { Settings } from '#shared/contract/v2.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { CliContext } from '../context.ts';
 import { escapeText } from '../format.ts';
 

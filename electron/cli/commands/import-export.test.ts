@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportResponse } from '../../../shared/contract/imports.ts';
+import type { ImportResponse } from '#shared/contract/imports.ts';
 import { formatFileErrors, formatImport } from './import-export.ts';
 
 const EMPTY: ImportResponse = {

@@ -7,8 +7,8 @@ import {
   EXPORTS,
   FILE_KINDS,
   type FileKind,
-} from '../../../shared/contract/files.ts';
-import { formatErrorCount, type ImportResponse, problemErrors } from '../../../shared/contract/imports.ts';
+} from '#shared/contract/files.ts';
+import { formatErrorCount, type ImportResponse, problemErrors } from '#shared/contract/imports.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { ImportSettings } from '../api.ts';
 import { type CliContext, keyOption } from '../context.ts';

@@ -1,12 +1,12 @@
 /** `jobs` and `queue`. Weight options are parsed to milligrams. */
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { Job, Print, Printer } from '../../../shared/contract/v2.ts';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
-import { variantFor } from '../../../shared/domain/jobs/variants.ts';
-import type * as model from '../../../shared/domain/model.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
-import { formatZonedTime } from '../../../shared/i18n/zoned-time.ts';
+import { Job, Print, Printer } from '#shared/contract/v2.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { variantFor } from '#shared/domain/jobs/variants.ts';
+import type * as model from '#shared/domain/model.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
+import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';

@@ -1,6 +1,6 @@
 /** What the CLI says about the kinds of printer. */
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 
 const WIDTH = Math.max(...DRIVER_KINDS.map(({ length }) => length)) + 2;
 

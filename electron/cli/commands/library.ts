@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, win32 } from 'node:path';
 import { Argument, type Command } from 'commander';
 import { z } from 'zod';
-import { LibraryFile } from '../../../shared/contract/v2.ts';
+import { LibraryFile } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';

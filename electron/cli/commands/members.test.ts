@@ -1,9 +1,9 @@
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { NO_SHOP } from '../../../shared/contract/health.ts';
-import type { UnjoinedState } from '../../../shared/contract/membership.ts';
-import { type MembershipResponse, toMembershipResponse } from '../../../shared/contract/membership-rest.ts';
+import { NO_SHOP } from '#shared/contract/health.ts';
+import type { UnjoinedState } from '#shared/contract/membership.ts';
+import { type MembershipResponse, toMembershipResponse } from '#shared/contract/membership-rest.ts';
 import { listen, runCli } from '../testing/run-cli.ts';
 
 const member = (id: string, name: string) => ({

@@ -2,11 +2,11 @@
 import { open, rm } from 'node:fs/promises';
 import type { Command } from 'commander';
 import { renderUnicodeCompact } from 'uqr';
-import { formatAddress } from '../../../shared/contract/address.ts';
-import type { Member } from '../../../shared/contract/health.ts';
-import type { JoinRequest, NewInvitation, OpenInvitation } from '../../../shared/contract/membership.ts';
-import type { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import type { Member } from '#shared/contract/health.ts';
+import type { JoinRequest, NewInvitation, OpenInvitation } from '#shared/contract/membership.ts';
+import type { MembershipResponse } from '#shared/contract/membership-rest.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { integerParser, UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';

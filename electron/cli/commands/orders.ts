@@ -1,10 +1,10 @@
 /** `orders`. */
 import { type Command, Option } from 'commander';
 import type { z } from 'zod';
-import { OrderFigures } from '../../../shared/contract/orders.ts';
-import { Order as StoredOrder } from '../../../shared/contract/v2.ts';
-import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '../../../shared/domain/orders/schema.ts';
-import { formatZonedTime } from '../../../shared/i18n/zoned-time.ts';
+import { OrderFigures } from '#shared/contract/orders.ts';
+import { Order as StoredOrder } from '#shared/contract/v2.ts';
+import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/schema.ts';
+import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { escapeText, formatList, formatPrice, formatTable, NONE } from '../format.ts';
 import { dueOption, parseDue, PRIORITIES, priorityOption } from '../options.ts';

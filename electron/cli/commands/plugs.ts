@@ -1,8 +1,8 @@
 /** The `printers` commands that set up a smart plug. `set-power` switches it. */
 import { Argument, type Command } from 'commander';
 import { z } from 'zod';
-import { Printer } from '../../../shared/contract/v2.ts';
-import { DEFAULT_AUTO_OFF, PLUG_KINDS } from '../../../shared/domain/power/schema.ts';
+import { Printer } from '#shared/contract/v2.ts';
+import { DEFAULT_AUTO_OFF, PLUG_KINDS } from '#shared/domain/power/schema.ts';
 import type { CliContext } from '../context.ts';
 
 type PlugOptions = Readonly<{

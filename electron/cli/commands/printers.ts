@@ -1,8 +1,8 @@
 /** `printers`. A printer can be given by name or id. */
 import { Argument, type Command, Option } from 'commander';
-import { Print, Printer } from '../../../shared/contract/v2.ts';
-import { getPrinterState } from '../../../shared/domain/printers/state.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { Print, Printer } from '#shared/contract/v2.ts';
+import { getPrinterState } from '#shared/domain/printers/state.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { formatList, NONE } from '../format.ts';
 import { aliasOf, countOption, millimetresOption } from '../options.ts';

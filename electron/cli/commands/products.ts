@@ -1,7 +1,7 @@
 /** `products`. */
 import type { Command } from 'commander';
 import type { z } from 'zod';
-import { RECORDS } from '../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { escapeText, formatList, formatPrice, formatTable, NONE } from '../format.ts';

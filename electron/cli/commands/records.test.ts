@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { fileRecord } from '../../../shared/domain/testing/files.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { serveSolo, type TestServer } from '../../test/support/http.ts';

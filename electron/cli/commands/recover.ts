@@ -1,8 +1,8 @@
 /** `recover`: continue without lost workstations, or return to a shop that has done so. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
-import type { RecoveryPlan } from '../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { RecoveryPlan } from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import type { ShopApi } from '../api.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';

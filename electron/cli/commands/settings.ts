@@ -1,6 +1,6 @@
 /** `settings`: the settings that all workstations share. */
 import { type Command, Option } from 'commander';
-import { Settings } from '../../../shared/contract/v2.ts';
+import { Settings } from '#shared/contract/v2.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { escapeText } from '../format.ts';
 

@@ -5,8 +5,8 @@ import {
   type Address,
   formatAddress,
   parsePeerAddress as tryParsePeerAddress,
-} from '../../../shared/contract/address.ts';
-import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
+} from '#shared/contract/address.ts';
+import type { MembershipAction, UnjoinedState } from '#shared/contract/membership.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';

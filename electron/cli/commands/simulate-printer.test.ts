@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
-import { normaliseAddress } from '../../../shared/drivers/address.ts';
-import { DEFAULT_KIND } from '../../../shared/drivers/manifests.ts';
+import { normaliseAddress } from '#shared/drivers/address.ts';
+import { DEFAULT_KIND } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import { run } from '../run.ts';
 import { runCli } from '../testing/run-cli.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Member } from '../../../shared/contract/health.ts';
+import type { Member } from '#shared/contract/health.ts';
 import { formatStatus } from './status.ts';
 
 const at = (port: number) => ({ host: '127.0.0.1', port });

@@ -1,7 +1,7 @@
 /** The demo's content: the sample history, followed by sliced files and jobs made from them. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { OPERATOR, type Target, uploadFile } from './demo-api.ts';
 import { MACHINES } from './demo-printers.ts';
 import { type Event, sampleHistory } from './sample-history.ts';

@@ -1,5 +1,5 @@
 /** Makes a simulated printer physically what the shop's records say it is. */
-import { RECORDS } from '../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { mgPerMm } from '../../http/integrations/spoolman/views.ts';
 import { newSpool, type SimulatedPrinter, type Spool } from '../../printers/simulator/printer.ts';
 import { type Target, callApi } from './demo-api.ts';

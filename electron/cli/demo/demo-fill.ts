@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 
 const Reply = z.union([
   z.object({ id: z.number(), result: z.unknown() }),

@@ -1,8 +1,8 @@
 /** The demo's simulated printers. They run in the demo's own process, so they outlive every workstation. */
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { cameraPicture } from '../../printers/simulator/camera.ts';
 import { SimulatedPrinter } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';

@@ -1,5 +1,5 @@
 /** Prices and four weeks of finished orders, so that the demo has something to report. */
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { Event } from './sample-history.ts';
 
 const HOUR = 3_600_000;

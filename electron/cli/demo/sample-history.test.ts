@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import { metaOf } from '../../../shared/domain/testing/meta.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { metaOf } from '#shared/domain/testing/meta.ts';
 import { sampleHistory } from './sample-history.ts';
 import { withPastOrders } from './past-orders.ts';
 

@@ -1,7 +1,7 @@
 import { DNSPacket } from 'dns-js';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { checkPacket } from './packet-check.ts';
 import { announcementPacket, foreignPacket, header, name, queryPacket, record } from './testing/packets.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, CoreView, Progress } from '../raft/types.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { MembershipChange } from './policy/types.ts';
 import { EMPTY_PRESENCE, addSample } from './roster/presence.ts';
 import { EMPTY_ROSTER, type MemberRow, type Roster } from './roster/types.ts';

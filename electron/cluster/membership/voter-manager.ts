@@ -6,8 +6,8 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import { PeerReach } from './peer-reach.ts';
 import { nextChange } from './policy/next-change.ts';
-import { type MembershipMessage, membershipMessage } from '../../../shared/contract/membership-messages.ts';
-import type { Reason } from '../../../shared/contract/membership-reasons.ts';
+import { type MembershipMessage, membershipMessage } from '#shared/contract/membership-messages.ts';
+import type { Reason } from '#shared/contract/membership-reasons.ts';
 import {
   caughtUpSince,
   initialStability,
@@ -17,7 +17,7 @@ import {
 } from './policy/stability.ts';
 import { defaultRules, type PolicyInput, type MembershipChange, type PolicyRules } from './policy/types.ts';
 import { presenceOf } from './roster/presence.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { planUpgrade } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 

@@ -1,7 +1,7 @@
 /** Malformed or hostile messages must not crash or corrupt a node. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { anyMessage, invalidValue, validMessages } from './testing/arbitrary.ts';
 import { CoreHarness } from './testing/core-harness.ts';
 import { validateMessage, MAX_TERM, MAX_TERM_STEP } from './messages.ts';

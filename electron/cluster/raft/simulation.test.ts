@@ -3,8 +3,8 @@
  * `PRINTRAFT_SIM_FROM=17 PRINTRAFT_SIM_SEEDS=1` replays one.
  */
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { runSeed } from './testing/swarm.ts';
 
 const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);

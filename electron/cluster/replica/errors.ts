@@ -1,5 +1,5 @@
 /** Errors for failed reads and writes, and fatal replica errors. */
-import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 
 /** The request was definitely not applied. */
 export class NotApplied extends Error {

@@ -5,9 +5,9 @@
  * new rules version (see `RULES_VERSION`).
  */
 import { expect, it } from 'vitest';
-import { canonical } from '../../../shared/domain/state/canonical.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { encodeEnvelope, type Proposal } from './state-machine/envelope.ts';
 import { StateMachine } from './state-machine/state-machine.ts';
 import { firstEntry } from './testing/node.ts';

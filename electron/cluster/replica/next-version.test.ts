@@ -1,6 +1,6 @@
 /** The version gate, exercised with a second copy of the program that supports one more rules version. */
 import { expect, it, vi } from 'vitest';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { NewerEntryError, NewerSnapshotError } from './errors.ts';
 import { StateMachine } from './state-machine/state-machine.ts';
 import { addPrinter, firstEntry } from './testing/node.ts';
@@ -8,7 +8,7 @@ import { addPrinter, firstEntry } from './testing/node.ts';
 const NEXT = RULES_VERSION + 1;
 
 vi.resetModules();
-vi.doMock('../../../shared/domain/versions.ts', async (original) => ({
+vi.doMock('#shared/domain/versions.ts', async (original) => ({
   ...(await original<object>()),
   RULES_VERSION: NEXT,
 }));

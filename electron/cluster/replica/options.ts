@@ -1,4 +1,4 @@
-import type { Change, ArchiveAppend } from '../../../shared/domain/model.ts';
+import type { Change, ArchiveAppend } from '#shared/domain/model.ts';
 import type { Hello, Transport, RejectionCode } from '../transport/types.ts';
 import type { Configuration, CoreOptions, Index, NodeId, RestoredState } from '../raft/types.ts';
 import type { Roster } from '../membership/roster/types.ts';

@@ -1,4 +1,4 @@
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { describe, expect, it } from 'vitest';
 import { encodeEnvelope } from './state-machine/envelope.ts';
 import { KeyReusedError, NewerEntryError, NotApplied, OutcomeUnknown } from './errors.ts';

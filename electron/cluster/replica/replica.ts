@@ -10,9 +10,9 @@
  * - `status/` tracks the leader, peers, lag and divergence.
  * If any component fails, the replica rejects pending requests, disconnects and reports the cause.
  */
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import type { LiveState } from '../../../shared/domain/model.ts';
-import { forVersion, requiredVersion, type ShopCommand } from '../../../shared/domain/command-versions.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { forVersion, requiredVersion, type ShopCommand } from '#shared/domain/command-versions.ts';
 import { planUpgrade } from '../membership/upgrade.ts';
 import type { Address } from '../transport/types.ts';
 import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../transport/frames.ts';
-import { commandLogs } from '../../../shared/domain/testing/commands.ts';
-import { omitDefaults } from '../../../shared/domain/omit-defaults.ts';
+import { commandLogs } from '#shared/domain/testing/commands.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { FORWARD_WRITES, splitIntoMessages, parseWire, rejectionFor } from './wire.ts';
 
 const type = fc.constantFrom('raft', 'open', 'forward', 'refused', 'status', 'other');

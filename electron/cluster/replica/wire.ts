@@ -11,7 +11,7 @@ import {
   type Proposal,
   SessionId,
 } from './state-machine/envelope.ts';
-import { Principal } from '../../../shared/domain/access/permissions.ts';
+import { Principal } from '#shared/domain/access/permissions.ts';
 
 /** A write forwarded to the leader. `attempt` distinguishes resends. */
 const ForwardedWrite = z.object({

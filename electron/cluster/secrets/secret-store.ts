@@ -1,18 +1,18 @@
 /** Encrypts and decrypts secrets, and exchanges the shop key with peers. See docs/development/secrets.md. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { SHOP_KEY_MISSING } from '../../../shared/domain/secrets/handlers.ts';
-import { KeyId, type Secret, shopKeyId } from '../../../shared/domain/secrets/schema.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { SHOP_KEY_MISSING } from '#shared/domain/secrets/handlers.ts';
+import { KeyId, type Secret, shopKeyId } from '#shared/domain/secrets/schema.ts';
 import { type ChangeBatch, Unavailable } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
 import { type KeyFiles, keyIdOf } from './key-files.ts';
-import type { PlugSettings } from '../../../shared/domain/power/handlers.ts';
-import type { ConnectionSettings } from '../../../shared/domain/printers/connection-handlers.ts';
+import type { PlugSettings } from '#shared/domain/power/handlers.ts';
+import type { ConnectionSettings } from '#shared/domain/printers/connection-handlers.ts';
 
 const PEER_TIMEOUT_MS = 3_000;
 /** How often to ask for a missing key, in case a message was lost. */

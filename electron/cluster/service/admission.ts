@@ -12,7 +12,7 @@ import { type Consent, Roster, type RosterAnswer, type RosterCommand } from '../
 import { BootstrapRecord } from '../replica/state-machine/envelope.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { loadX509 } from '../../platform/x509.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 
 /** Sent to a joiner so that it can authenticate peers before it has the log. */
 export const Welcome = z.strictObject({ bootstrap: BootstrapRecord, roster: Roster });

@@ -2,14 +2,14 @@
  * Joins a shop. A join by code is tried once, since each try gives a man in the middle another guess. A join
  * with a secret retries all candidate members in rounds until it succeeds or is permanently refused.
  */
-import { formatAddress } from '../../../shared/contract/address.ts';
-import type { JoinProgress } from '../../../shared/contract/membership.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import type { JoinProgress } from '#shared/contract/membership.ts';
 import {
   type MembershipMessage,
   type LocalMembershipMessage,
   membershipMessage,
-} from '../../../shared/contract/membership-messages.ts';
-import { thrownToReport } from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/membership-messages.ts';
+import { thrownToReport } from '#shared/contract/system-errors.ts';
 import type { DiscoveredPeer } from '../discovery/types.ts';
 import { JoinDialError } from '../transport/join-socket.ts';
 import type { Address } from '../transport/types.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MembershipAction } from '../../../shared/contract/membership.ts';
+import type { MembershipAction } from '#shared/contract/membership.ts';
 import { manageMember } from './member-actions.ts';
 import { EMPTY_ROSTER, RosterCommand } from '../membership/roster/types.ts';
 

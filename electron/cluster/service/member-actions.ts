@@ -1,13 +1,13 @@
 /** Handles a member's membership actions: approve, invite, rename, find, remove and leave. */
-import { formatAddress } from '../../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import {
   type MembershipAction,
   DONE,
   type MembershipResult,
   type NewInvitation,
   membershipRefusal,
-} from '../../../shared/contract/membership.ts';
-import { membershipMessage, toMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership.ts';
+import { membershipMessage, toMembershipMessage } from '#shared/contract/membership-messages.ts';
 import type { Address } from '../transport/types.ts';
 import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { findMember } from '../membership/roster/roster.ts';

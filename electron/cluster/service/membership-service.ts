@@ -2,12 +2,12 @@
  * Wires up the membership tasks that run next to a replica: announcing addresses, admitting joiners, rotating
  * the CA, managing voters and shutting down gracefully.
  */
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   type MembershipAction,
   type MembershipResult,
   type Membership,
-} from '../../../shared/contract/membership.ts';
+} from '#shared/contract/membership.ts';
 import { admit } from './admission.ts';
 import { createInvitation } from './invitations.ts';
 import type { Channel } from '../transport/channel.ts';
@@ -30,7 +30,7 @@ import { TokenBuckets } from '../../platform/rate-limit/token-buckets.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WireMessage } from '../replica/wire.ts';
 import { PeerLocator, type PeerLocatorOptions } from './peer-locator.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 
 export type MembershipServiceOptions = PeerLocatorOptions &
   Pick<JoinServerPorts, 'answerOther'> &

@@ -1,7 +1,7 @@
 /** Tracks the addresses of this node and its peers, using mDNS, the log, user input and dial-back checks. */
 import { once } from 'node:events';
 import { networkInterfaces } from 'node:os';
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import type { Discovery } from '../discovery/types.ts';
 import type { TlsTransport } from '../transport/tls-transport.ts';
 import type { Address, Peer } from '../transport/types.ts';
@@ -15,7 +15,7 @@ import { LostAddressTracker, isLoopback, ownAddresses } from '../../platform/own
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WireMessage } from '../replica/wire.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 
 /** How often to check that the roster has this node's current addresses. */
 const REGISTER_INTERVAL_MS = 2_000;

@@ -1,7 +1,7 @@
 /** Lets workstations restart one at a time, using a lock in the roster. See docs/development/updates.md. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Health } from '../../../shared/contract/health.ts';
-import type { RestartBlocker } from '../../../shared/contract/updates.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { RestartBlocker } from '#shared/contract/updates.ts';
 import type { RestartOptions } from '../../api/restart-interface.ts';
 import { restartingMember } from '../membership/roster/roster.ts';
 import type { Roster, RosterCommand } from '../membership/roster/types.ts';

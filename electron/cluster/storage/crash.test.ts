@@ -4,10 +4,10 @@
  */
 import { checkAllCrashPoints, recordWorkload } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { DataLossError } from './testing/crash/check.ts';
 import type { Sync } from './testing/crash/disk.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 /** To run more: `PRINTRAFT_CRASH_SEEDS=100 npm test -- electron/cluster/storage/crash`. */
 const SEEDS = Array.from(

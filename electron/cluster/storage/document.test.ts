@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
 import { withChecksum, parseChecksummed } from './checksum.ts';
 import { readLine, toDocument, toDocuments, toLine } from './document.ts';

@@ -1,6 +1,6 @@
 /** Storage errors. Each message is one sentence suitable for showing to users. */
-import { errorMessage } from '../../../shared/contract/error-message.ts';
-import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 
 /** Any failure of the data directory. `cause` is the underlying system or NeDB error. */

@@ -6,7 +6,7 @@ import {
   type RecordedWorkload,
 } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { Random } from '../raft/testing/random.ts';
 import { afterCrash, KEEP_ALL, type Files } from './testing/crash/disk.ts';
 import { expectationAt, possibleStates, toOpenedState } from './testing/crash/model.ts';
@@ -16,7 +16,7 @@ import { crashStates } from './testing/crash/states.ts';
 import { FullError, StorageError, VoteLostError } from './errors.ts';
 import { openStorage } from './open.ts';
 import type { Opened, Storage } from './types.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const SEED = 3;
 const STEPS = 14;

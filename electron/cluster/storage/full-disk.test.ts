@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { appendEach, emptyDirectory, entries, withStorage } from './storage.fixture.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const FILLER = fileURLToPath(new URL('./testing/fill-disk.ts', import.meta.url));
 

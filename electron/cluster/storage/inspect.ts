@@ -1,5 +1,5 @@
 /** Reports the contents of a data directory and any damage, without modifying it. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { readDamageMarker, type Inspection } from './repair.ts';
 import { VoteLostError } from './errors.ts';
 import { storagePaths } from './paths.ts';

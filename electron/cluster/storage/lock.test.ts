@@ -10,7 +10,7 @@ import { lockDirectory } from './lock.ts';
 import { lockPipe } from './pipe-lock.ts';
 import { bootId, startTime } from './process-identity.ts';
 import { emptyDirectory } from './storage.fixture.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url));
 

@@ -1,5 +1,5 @@
 /** Keeps a second process out of a data directory. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { randomUUID } from 'node:crypto';
 import { link, rename, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

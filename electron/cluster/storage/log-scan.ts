@@ -2,7 +2,7 @@
  * A read-only integrity scan of the log. It must run before NeDB loads a file, because NeDB silently drops
  * bad lines and rewrites the file, destroying the evidence.
  */
-import { type ErrorDetail, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';

@@ -1,5 +1,5 @@
 /** The segmented log: appends to the newest segment, rolls over when it is full, and drops old ones. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
 import { readDocument, toDocuments, toLine } from './document.ts';
 import { StorageError } from './errors.ts';

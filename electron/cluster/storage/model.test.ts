@@ -1,7 +1,7 @@
 /** Checks random operation sequences against a simple model. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Entry, HardState, Index, SnapshotMeta, Term } from '../raft/types.ts';
 import { openStorage } from './open.ts';
 import { emptyDirectory, meta, recordsOf, SMALL_SEGMENTS, takeSnapshot } from './storage.fixture.ts';

@@ -1,5 +1,5 @@
 /** Opens a node's data directory, repairing it if needed. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { repair, type Inspection } from './repair.ts';
 import { FullError, StorageError, toStorageError } from './errors.ts';
 import { makeDirectory } from '../../platform/files.ts';

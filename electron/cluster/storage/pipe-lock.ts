@@ -1,5 +1,5 @@
 /** The Windows lock: a named pipe, which the system releases when its holder exits. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { createHash } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
 import { connect, createServer } from 'node:net';

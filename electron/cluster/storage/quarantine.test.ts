@@ -1,5 +1,5 @@
-import { errorDetail, formatErrorDetail } from '../../../shared/contract/system-errors.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { errorDetail, formatErrorDetail } from '#shared/contract/system-errors.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,5 +1,5 @@
 /** Quarantines data that is intact on disk but known to be wrong. */
-import { type ErrorDetail, errorDetail, toErrorReport } from '../../../shared/contract/system-errors.ts';
+import { type ErrorDetail, errorDetail, toErrorReport } from '#shared/contract/system-errors.ts';
 import { mkdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeDamageMarker } from './repair.ts';

@@ -5,13 +5,13 @@
 import { copyFile, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
-import { MessageCode } from '../../../shared/contract/message-code.ts';
+import { MessageCode } from '#shared/contract/message-code.ts';
 import {
   errorDetail,
   toErrorReport,
   type ErrorReport,
   type ErrorDetail,
-} from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/system-errors.ts';
 import type { Entry, HardState, Index } from '../raft/types.ts';
 import { withChecksum, parseChecksummed } from './checksum.ts';
 import { padWriteNumber, toDocument, toLine } from './document.ts';

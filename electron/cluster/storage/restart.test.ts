@@ -8,7 +8,7 @@ import { segmentPath } from './log-scan.ts';
 import { entries, hardStateOf, withStorage } from './storage.fixture.ts';
 import { afterCrash, KEEP_NONE } from './testing/crash/disk.ts';
 import { writeFiles, Recording } from './testing/crash/recording.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 it.runIf(isPosix).each([
   { segment: 'is reopened', segmentBytes: 64 * 1024 },

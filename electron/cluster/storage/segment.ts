@@ -6,7 +6,7 @@ import { open, readFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import Datastore from 'nedb-promises';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { StorageError } from './errors.ts';
 import { errorCode } from '../../platform/fs-errors.ts';

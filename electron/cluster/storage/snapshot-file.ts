@@ -2,7 +2,7 @@
  * The snapshot file format: a checksummed header line, one line per record, and a trailer with the SHA-256 of
  * everything before it. Files are written and read in slices.
  */
-import { type ErrorDetail, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';

@@ -1,5 +1,5 @@
 /** The snapshot directory: the newest durable snapshot, one being written, one being received. */
-import { type ErrorDetail, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /** Implements `Storage` for an open data directory, and rejects further use after a failed write. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { Index, SnapshotMeta } from '../raft/types.ts';
 import { removeDamageMarker } from './repair.ts';

@@ -1,4 +1,4 @@
-import type { ErrorReport } from '../../../shared/contract/system-errors.ts';
+import type { ErrorReport } from '#shared/contract/system-errors.ts';
 import type { Entry, HardState, Index, SnapshotMeta } from '../raft/types.ts';
 
 /** The contents of one group commit. */

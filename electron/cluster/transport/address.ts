@@ -1,6 +1,6 @@
 /** Validates the addresses that the transport listens on and dials. */
-import { formatAddress } from '../../../shared/contract/address.ts';
-import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import type { Address } from './types.ts';
 
 /** The address is invalid. The message is shown to the user. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { decodeBody, encodeFrame, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
 import { MAX_DEPTH, MAX_VALUES } from './msgpack-check.ts';
 

@@ -2,12 +2,12 @@
  * Both ends of a join connection (`printraft-join/1`): short-lived, with small frames over TLS. The protocol
  * itself is in `membership/joining/`. Each side gets both certificates, for channel binding.
  */
-import { formatAddress } from '../../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import {
   type MembershipMessage,
   membershipMessage,
   type ConnectFailureCode,
-} from '../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership-messages.ts';
 import type { TLSSocket } from 'node:tls';
 import { assertTransportAddress, normaliseHost } from './address.ts';
 import { Connection, type ConnectionFault, type ConnectionHandlers } from './connection.ts';

@@ -4,7 +4,7 @@
  * with its own or a rejection. Messages follow.
  */
 import type { TLSSocket } from 'node:tls';
-import { formatAddress } from '../../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { ThrottledStream } from '../../platform/rate-limit/throttled-stream.ts';
 import { normaliseHost } from './address.ts';

@@ -3,7 +3,7 @@
  * side may dial, and connections are bidirectional.
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import type { NodeId } from '../raft/types.ts';
 import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../platform/rate-limit/throttled-stream.ts';
 import { TokenBuckets } from '../../platform/rate-limit/token-buckets.ts';

@@ -1,4 +1,4 @@
-import type { Address } from '../../../shared/contract/address.ts';
+import type { Address } from '#shared/contract/address.ts';
 import type { NodeId } from '../raft/types.ts';
 import type { BootId } from './boot.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { HashRoute } from '../../../shared/contract/desktop.ts';
+import { HashRoute } from '#shared/contract/desktop.ts';
 import { findDeepLink, routeForLink } from './join-link.ts';
 
 const INVITATION = 'PR1-0K3ZQ-7XW2M-0000A';

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { DEFAULT_SETTINGS, DesktopParams } from '../../../shared/contract/desktop.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { DEFAULT_SETTINGS, DesktopParams } from '#shared/contract/desktop.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createDesktopHandler, OsError } from './desktop-handler.ts';
 

@@ -1,13 +1,13 @@
 /** Handles renderer requests for desktop settings, start at login, updates, logs and diagnostics. */
-import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { LoginItem } from '../login-item/login-item.ts';
 import type { Settings } from '../settings/settings.ts';
 import { InvalidFeedError, type UpdateService } from '../updates/service.ts';
 import { describeFsError } from '../../platform/fs-errors.ts';
-import type { Permission } from '../../../shared/domain/access/permissions.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import type { Permission } from '#shared/domain/access/permissions.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 
 export type DesktopHandlerOptions = Readonly<{
   settings: Settings;

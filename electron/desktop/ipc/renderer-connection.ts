@@ -1,11 +1,11 @@
 /** Serves the client protocol to the renderer over IPC. */
 import type { WebContents } from 'electron';
 import { z } from 'zod';
-import type { DesktopParams, DesktopStatus } from '../../../shared/contract/desktop.ts';
-import { CHANNELS } from '../../../shared/contract/bridge.ts';
-import { type PageActionId, picksFiles } from '../../../shared/contract/actions.ts';
-import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
-import type { Push } from '../../../shared/contract/protocol.ts';
+import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
+import { CHANNELS } from '#shared/contract/bridge.ts';
+import { type PageActionId, picksFiles } from '#shared/contract/actions.ts';
+import { MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
+import type { Push } from '#shared/contract/protocol.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Saver } from '../../api/clients/files.ts';
 import { createTextConnection } from '../../api/clients/text-connection.ts';
@@ -14,7 +14,7 @@ import type { WindowSession } from '../../api/client-session.ts';
 import { createIpcGuard } from './guard.ts';
 import type { IpcGuardCallbacks } from './guard.ts';
 import { createFlowControl } from './flow-control.ts';
-import { UploadStep } from '../../../shared/contract/uploads.ts';
+import { UploadStep } from '#shared/contract/uploads.ts';
 import { createUploadReceiver } from './upload-receiver.ts';
 import type { PathChooser } from '../../api/clients/backups.ts';
 

@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { expect, it, vi } from 'vitest';
-import type { UploadReply, UploadStep } from '../../../shared/contract/uploads.ts';
-import { fileId, fileRecord } from '../../../shared/domain/testing/files.ts';
+import type { UploadReply, UploadStep } from '#shared/contract/uploads.ts';
+import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createUploadReceiver } from './upload-receiver.ts';

@@ -4,7 +4,7 @@
  */
 import { PassThrough } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { UploadReply, UploadResult, UploadStep } from '../../../shared/contract/uploads.ts';
+import type { UploadReply, UploadResult, UploadStep } from '#shared/contract/uploads.ts';
 import { toFailure } from '../../api/clients/failures.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';

@@ -2,11 +2,11 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { createXdgAutostart, autostartPaths } from './xdg-autostart.ts';
 import { unavailableLoginItem } from './login-item.ts';
 import { createNativeLoginItem } from './native.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const isOn = async (login: ReturnType<typeof createXdgAutostart>) => (await login.getStatus(ENGLISH)).on;
 

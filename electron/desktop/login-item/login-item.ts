@@ -1,6 +1,6 @@
 /** Start at login. The state is always read from the OS, because it can be changed outside the app. */
-import type { StartAtLogin } from '../../../shared/contract/desktop.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { StartAtLogin } from '#shared/contract/desktop.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** A platform's start-at-login mechanism. */
 export type LoginItem = Readonly<{

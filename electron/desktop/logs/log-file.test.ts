@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { createLogFile } from './log-file.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 let folder = '';
 beforeEach(async () => {

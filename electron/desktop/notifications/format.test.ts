@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Job, Spool } from '../../../shared/domain/model.ts';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
+import type { Job, Spool } from '#shared/domain/model.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 import { aHealth, jobChange, members, spoolChange } from '../testing/fake-workstation.ts';
 import type { AppNotification } from './types.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { formatNotification } from './format.ts';
 
 const black = makeRecord('filaments', {

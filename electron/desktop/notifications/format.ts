@@ -1,15 +1,15 @@
 /** Formats notification titles and bodies. */
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import { formatItem } from '../../../shared/attention/messages.ts';
-import { productName } from '../../../shared/contract/refusal-messages.ts';
-import { formatShopHealth } from '../../../shared/contract/health-messages.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { formatItem } from '#shared/attention/messages.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import { formatShopHealth } from '#shared/contract/health-messages.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
 import type { AppNotification } from './types.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
-import { printName } from '../../../shared/domain/prints/names.ts';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
+import { printName } from '#shared/domain/prints/names.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { formatLine } from '../attention.ts';
 
 export type NotificationText = Readonly<{ title: string; body: string }>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JoinRequest } from '../../../shared/contract/membership.ts';
+import type { JoinRequest } from '#shared/contract/membership.ts';
 import { observeJoinRequests, NO_REQUESTS } from './join-requests.ts';
 
 const healthWith = (...ids: readonly string[]) => ({

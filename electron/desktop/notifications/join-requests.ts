@@ -1,5 +1,5 @@
 /** Join requests are reported immediately, because they expire within minutes. */
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import type { JoinNotification } from './types.ts';
 
 /** Minimum interval between notifications, across all joiners. */

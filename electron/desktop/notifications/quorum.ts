@@ -1,5 +1,5 @@
 /** Notifies when quorum is lost or regained, backing off if it flaps. */
-import type { Health, Mode } from '../../../shared/contract/health.ts';
+import type { Health, Mode } from '#shared/contract/health.ts';
 import type { QuorumNotification } from './types.ts';
 
 /** Minimum time a change must persist before it is reported. */

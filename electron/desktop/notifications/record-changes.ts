@@ -1,7 +1,7 @@
 /** Detects finished jobs, outside prints that end, and spools that run low. */
-import type { Change, Job, Print, Shop, Spool } from '../../../shared/domain/model.ts';
-import { isLow } from '../../../shared/domain/filaments/stock.ts';
-import { isNews } from '../../../shared/domain/notifications/outbox.ts';
+import type { Change, Job, Print, Shop, Spool } from '#shared/domain/model.ts';
+import { isLow } from '#shared/domain/filaments/stock.ts';
+import { isNews } from '#shared/domain/notifications/outbox.ts';
 import type { RecordNotification } from './types.ts';
 
 /** Tracks running jobs and spools above the low threshold, so that each transition is reported once. */

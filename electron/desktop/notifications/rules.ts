@@ -1,7 +1,7 @@
 /** Combines the notification rules: takes timestamped events and returns the notifications that are due. */
-import type { NoticeKind } from '../../../shared/contract/desktop.ts';
-import type { Health } from '../../../shared/contract/health.ts';
-import type { Change, Shop } from '../../../shared/domain/model.ts';
+import type { NoticeKind } from '#shared/contract/desktop.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
 import { dueAt as batchDueAt, addToBatch, EMPTY_BATCH, summarise } from './batching.ts';
 import { dueAt as quorumDueAt, observeHealth, takeDue, INITIAL_QUORUM_STATE } from './quorum.ts';
 import { type JoinNotification, settingFor, type AppNotification } from './types.ts';

@@ -1,8 +1,8 @@
 /** The events that can produce a notification. */
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import type { NoticeKind } from '../../../shared/contract/desktop.ts';
-import type { Health } from '../../../shared/contract/health.ts';
-import type { Job, Print, Spool } from '../../../shared/domain/model.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import type { NoticeKind } from '#shared/contract/desktop.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { Job, Print, Spool } from '#shared/domain/model.ts';
 
 export type RecordNotification =
   | Readonly<{ kind: 'finished'; job: Job; /** The one that made the last copy. */ printer: string | null }>

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { aHealth, FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
-import type { NoticeKind } from '../../../shared/contract/desktop.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { NoticeKind } from '#shared/contract/desktop.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './watcher.ts';
 
 const HOUR = 3_600_000;

@@ -1,6 +1,6 @@
 /** Feeds workstation changes to the notification rules and shows the results. */
-import type { NoticeKind } from '../../../shared/contract/desktop.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { NoticeKind } from '#shared/contract/desktop.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { NotificationRules } from './rules.ts';
 import { formatNotification, type NotificationText } from './format.ts';

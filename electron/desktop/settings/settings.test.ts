@@ -2,7 +2,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
+import { DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { openSettings } from './settings.ts';
 
 let folder = '';

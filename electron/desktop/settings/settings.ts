@@ -1,6 +1,6 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
 import { readFileSync } from 'node:fs';
-import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
+import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { writeFileAtomic } from '../../platform/atomic-write.ts';
 
 /** The page cannot change the update settings directly. */

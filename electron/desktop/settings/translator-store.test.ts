@@ -3,7 +3,7 @@ import {
   type DesktopSettings,
   type SettingsChange,
   DEFAULT_SETTINGS,
-} from '../../../shared/contract/desktop.ts';
+} from '#shared/contract/desktop.ts';
 import { applyChange } from './settings.ts';
 import { createTranslatorStore } from './translator-store.ts';
 

@@ -1,6 +1,6 @@
 /** Provides the main process with a translator for the chosen language, or the system's. */
-import { resolveLocale } from '../../../shared/i18n/language.ts';
-import { createTranslator, type Translator } from '../../../shared/i18n/translator.ts';
+import { resolveLocale } from '#shared/i18n/language.ts';
+import { createTranslator, type Translator } from '#shared/i18n/translator.ts';
 import type { Settings } from './settings.ts';
 
 export type TranslatorStore = Readonly<{

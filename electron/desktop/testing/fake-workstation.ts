@@ -1,10 +1,10 @@
 /** A workstation whose tables and health are set by the test. */
-import { NO_SHOP, type Health, type Member } from '../../../shared/contract/health.ts';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import type { Change, Job, Spool } from '../../../shared/domain/model.ts';
+import { NO_SHOP, type Health, type Member } from '#shared/contract/health.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import type { Change, Job, Spool } from '#shared/domain/model.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
-import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 
 export class FakeWorkstation {
   shop = new Tables();

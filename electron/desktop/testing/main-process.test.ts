@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { RunningProcess } from '../../test/support/running-process.ts';
 import { evalInMain, INSPECT_FLAG } from './main-process.ts';
 

@@ -1,7 +1,7 @@
 /** Starts single-workstation apps for tests and waits for their screens. */
 import type { Page } from 'playwright-core';
 import { onTestFinished } from 'vitest';
-import { goTo } from '../../../renderer/test/support/pages.ts';
+import { goTo } from '#renderer/test/support/pages.ts';
 import { RunningApp, runApp } from '../../test/support/app-process.ts';
 import type { AppOptions } from '../../test/support/app-process.ts';
 import { freePorts } from '../../test/support/free-ports.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { JOB_STATUSES } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import { JOB_STATUSES } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
 import { watchJobCounts } from './counts.ts';
 

@@ -1,5 +1,5 @@
 /** Counts running and queued jobs incrementally. */
-import type { Change, Shop } from '../../../shared/domain/model.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 
 export type JobCounts = Readonly<{ printing: number; waiting: number }>;

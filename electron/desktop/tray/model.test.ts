@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { workstationItems } from '../../../shared/attention/workstations.ts';
-import { Mode, NO_SHOP } from '../../../shared/contract/health.ts';
-import type { Health } from '../../../shared/contract/health.ts';
+import { workstationItems } from '#shared/attention/workstations.ts';
+import { Mode, NO_SHOP } from '#shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { aHealth, members } from '../testing/fake-workstation.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { failedView, startingView, trayView, type TrayView } from './model.ts';
 
 const noJobs = { printing: 0, waiting: 0 };

@@ -1,17 +1,17 @@
 /** The tray's view model, a pure function of health, job counts and what needs a person. */
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import { requirementOf, type TrayActionId } from '../../../shared/contract/actions.ts';
-import type { Health, Mode } from '../../../shared/contract/health.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { requirementOf, type TrayActionId } from '#shared/contract/actions.ts';
+import type { Health, Mode } from '#shared/contract/health.ts';
 import {
   formatShopHealth,
   formatNeededWorkstations,
   quittingStopsWrites,
-} from '../../../shared/contract/health-messages.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/health-messages.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { escapeMenuLabel, sanitiseLine } from '../native-text.ts';
 import type { JobCounts } from './counts.ts';
 import type { TrayState } from './icon-files.ts';
-import type { Allows } from '../../../shared/contract/requirements.ts';
+import type { Allows } from '#shared/contract/requirements.ts';
 import { formatLine } from '../attention.ts';
 
 export type TrayAction = TrayActionId;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { awaitPanel } from './panel.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const NEVER_MS = 60_000;
 

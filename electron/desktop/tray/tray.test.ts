@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Menu, MenuItemConstructorOptions, NativeImage } from 'electron';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { aHealth, FakeWorkstation, jobChange, members } from '../testing/fake-workstation.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { syncTray } from './watcher.ts';
 import { trayView } from './model.ts';
 import type { PanelCallbacks } from './panel.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Menu, MenuItemConstructorOptions, NativeImage, Tray } from 'electron';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { colourIcon, templateIcon } from './icon-files.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { startingView, type TrayAction, type TrayItem, type TrayView } from './model.ts';
 import { awaitPanel, type PanelCallbacks } from './panel.ts';
 

@@ -1,11 +1,11 @@
 /** Keeps the tray in sync with the workstation. */
 import type { Workstation } from '../../api/workstation-interface.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { watchJobCounts } from './counts.ts';
 import { trayView } from './model.ts';
 import type { TrayHandle } from './tray.ts';
-import type { Allows } from '../../../shared/contract/requirements.ts';
-import type { AttentionItem } from '../../../shared/attention/item.ts';
+import type { Allows } from '#shared/contract/requirements.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
 import type { LiveSource } from '../../api/live-input.ts';
 import { watchItems } from '../attention.ts';
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { findAppImage } from '../app-image.ts';
 import { notifierAdapter } from '../electron-adapters.ts';

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir, readTree } from '../../test/support/fixtures.ts';

@@ -5,7 +5,7 @@ import {
   type UpdateAction,
   type UpdateSettings,
   type UpdateState,
-} from '../../../shared/contract/updates.ts';
+} from '#shared/contract/updates.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Settings } from '../settings/settings.ts';

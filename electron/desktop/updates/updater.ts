@@ -26,7 +26,7 @@ import type { AppAdapter } from 'electron-updater/out/AppAdapter.js';
 import { ElectronAppAdapter } from 'electron-updater/out/ElectronAppAdapter.js';
 import { ElectronHttpExecutor } from 'electron-updater/out/electronHttpExecutor.js';
 import type { ProviderRuntimeOptions } from 'electron-updater/out/providers/Provider.js';
-import { isSecureSource } from '../../../shared/contract/updates.ts';
+import { isSecureSource } from '#shared/contract/updates.ts';
 import { canInstall } from './installation.ts';
 import { MANIFEST_FILE, MAX_MANIFEST_BYTES, type Package, type PackageType } from './manifest.ts';
 import { CHECKSUM_MISMATCH, type Updater } from './service.ts';

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { lstat, open, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { MAX_LIBRARY_FILE_BYTES } from '../../../shared/contract/library.ts';
-import type { FolderProblem } from '../../../shared/domain/folder/schema.ts';
+import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import type { FolderProblem } from '#shared/domain/folder/schema.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
 
 /** Leaves out hidden files and lock files. Temporary files end in something else, such as `.tmp` or `.part`. */

@@ -1,10 +1,10 @@
 /** Takes one file from a watched folder into the library and the queue. Every step can be repeated. */
-import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import type { RejectedFile } from '../../../shared/domain/folder/schema.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
-import type { LibraryFile, State } from '../../../shared/domain/model.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
+import type { LibraryErrorCode } from '#shared/contract/library.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { RejectedFile } from '#shared/domain/folder/schema.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { LibraryFile, State } from '#shared/domain/model.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { jobFieldsFromName } from '../../api/uploaded-job.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';

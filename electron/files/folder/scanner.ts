@@ -1,6 +1,6 @@
 /** Decides when each file of one folder is looked at. What it remembers only saves work: the log knows what is imported. */
-import { MAX_LIBRARY_FILE_BYTES } from '../../../shared/contract/library.ts';
-import { MAX_REJECTED_FILES, type RejectedFile, skipKey } from '../../../shared/domain/folder/schema.ts';
+import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import { MAX_REJECTED_FILES, type RejectedFile, skipKey } from '#shared/domain/folder/schema.ts';
 import { type Entry, fallbackId, hashEntry } from './directory.ts';
 import { importEntry, type ImportPorts, type Outcome } from './importer.ts';
 

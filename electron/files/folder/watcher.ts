@@ -1,12 +1,12 @@
 /** Polls this workstation's watched folder, which also works on network shares. See docs/development/watched-folder.md. */
 import { isAbsolute, resolve } from 'node:path';
-import type { WatchRequest } from '../../../shared/contract/folder.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
-import { MAX_SKIPPED_FILES } from '../../../shared/domain/folder/handlers.ts';
-import type { WatchedFolder } from '../../../shared/domain/folder/schema.ts';
-import { refuse } from '../../../shared/domain/handler.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { isSameValue } from '../../../shared/domain/state/canonical.ts';
+import type { WatchRequest } from '#shared/contract/folder.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import { MAX_SKIPPED_FILES } from '#shared/domain/folder/handlers.ts';
+import type { WatchedFolder } from '#shared/domain/folder/schema.ts';
+import { refuse } from '#shared/domain/handler.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from './directory.ts';
 import { isShopBusy } from './importer.ts';

@@ -3,7 +3,7 @@
  * SHA-256 hash, so the contents are named `ID` and a thumbnail `ID-HASH`.
  */
 import { z } from 'zod';
-import type { LibraryFile, Thumbnail } from '../../../shared/domain/files/schema.ts';
+import type { LibraryFile, Thumbnail } from '#shared/domain/files/schema.ts';
 
 const HASH_LENGTH = 64;
 

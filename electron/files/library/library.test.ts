@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { samplePath } from '../slicer/testing/files.ts';
 import { CHUNK_BYTES } from './peers.ts';

@@ -2,11 +2,11 @@
  * One workstation's copies of the library's files. A copy is on disk before the log lists it, and the log stops listing
  * it before it is deleted. See docs/development/library.md.
  */
-import { InternalCommand } from '../../../shared/domain/commands.ts';
-import { MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
-import type { LibraryFile, Thumbnail } from '../../../shared/domain/files/schema.ts';
-import type { State } from '../../../shared/domain/model.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
+import { InternalCommand } from '#shared/domain/commands.ts';
+import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import type { LibraryFile, Thumbnail } from '#shared/domain/files/schema.ts';
+import type { State } from '#shared/domain/model.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import {
   type AddedFile,
   type AddOptions,
@@ -29,7 +29,7 @@ import { openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
 import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
 
 export type LibraryPorts = Readonly<{

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileId, fileRecord } from '../../../shared/domain/testing/files.ts';
+import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
 import { plan, type Situation } from './plan.ts';
 
 /** Plans for workstation `a`. Files have 1,000 bytes and are given oldest first, with one letter for each holder. */

@@ -1,6 +1,6 @@
 /** Decides what a workstation should fetch and delete. Pure. */
-import { MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
+import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { fileIdOf, thumbnailBlob } from './blobs.ts';
 
 export type Situation = Readonly<{

@@ -1,6 +1,6 @@
 /** The library's background work: carries out the `plan`, and looks for damaged copies. */
-import { fileIdsOf, MAX_HOLDER_FILES, MIN_COPIES } from '../../../shared/domain/files/handlers.ts';
-import type { Change, LibraryFile } from '../../../shared/domain/model.ts';
+import { fileIdsOf, MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import type { Change, LibraryFile } from '#shared/domain/model.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { FileLibrary, LibraryPorts } from './library.ts';

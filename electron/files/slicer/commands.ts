@@ -1,5 +1,5 @@
 /** What the commands of a program say, whichever slicer wrote it. Every pattern must run in linear time. */
-import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
 import { positive, unanimous } from './fields.ts';
 
 export const MOVE = /^[ \t]{0,16}(?:N\d{1,9} ?)?G(?:0?[0-3][ \t]{0,8}[XYZEF][-+.\d]|28\b)/im;

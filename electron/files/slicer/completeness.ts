@@ -1,6 +1,6 @@
 /** Whether a file has been written to its end. It is stricter than parsing, for files that no sender vouches for. */
 import { open } from 'node:fs/promises';
-import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/metadata.ts';
 import { Archive } from './archive.ts';
 import { decodeBgcode, type ReadAt, readerOf } from './bgcode.ts';
 import { reachesEnd } from './ending.ts';

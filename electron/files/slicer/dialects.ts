@@ -1,6 +1,6 @@
 /** How each family of slicers describes a print in G-code comments. */
-import { MAX_TOOLS } from '../../../shared/domain/files/metadata.ts';
-import { typicalDensity } from '../../../shared/domain/files/weight.ts';
+import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { typicalDensity } from '#shared/domain/files/weight.ts';
 import { orcaColour, prusaColour } from './colours.ts';
 import { duration, Fields, perTool, positive, unanimous } from './fields.ts';
 import { flushingOf } from './flush.ts';

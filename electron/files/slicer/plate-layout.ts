@@ -6,8 +6,8 @@ import {
   MAX_OUTLINE_POINTS,
   type PlateLayout,
   type PlateObject,
-} from '../../../shared/contract/printer-control.ts';
-import { MAX_STATUS_TEXT } from '../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-control.ts';
+import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 import { Archive } from './archive.ts';
 import { readJson, readObjects } from './three-mf.ts';
 import { MAX_IMAGE_BYTES } from './thumbnails.ts';

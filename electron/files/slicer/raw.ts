@@ -1,10 +1,10 @@
 /** Values as a parser found them, and their conversion to valid metadata. Implausible values become null. */
 import type { z } from 'zod';
-import { isColourless } from '../../../shared/domain/filaments/matching.ts';
-import { refineMaterial } from '../../../shared/domain/filaments/materials.ts';
-import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
-import { crossSection, weightOf } from '../../../shared/domain/files/weight.ts';
-import { Density, Diameter } from '../../../shared/domain/quantities.ts';
+import { isColourless } from '#shared/domain/filaments/matching.ts';
+import { refineMaterial } from '#shared/domain/filaments/materials.ts';
+import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
+import { Density, Diameter } from '#shared/domain/quantities.ts';
 import type { Thumbnail } from './thumbnails.ts';
 import { type Box, volumes } from './volume.ts';
 

@@ -1,6 +1,6 @@
 /** Makes a profile from what the G-code does and what the slicer states. Pure. */
-import type { PlateFilament } from '../../../shared/domain/files/metadata.ts';
-import { crossSection, FALLBACK_DENSITY, typicalDensity } from '../../../shared/domain/files/weight.ts';
+import type { PlateFilament } from '#shared/domain/files/metadata.ts';
+import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/files/weight.ts';
 import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';
 import type { LayerRange } from '../slicer/three-mf.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';

@@ -1,6 +1,6 @@
 /** A profile as it is kept beside its file. Null is kept too, so that a damaged file is read only once. */
 import { z } from 'zod';
-import { PlateFilament } from '../../../shared/domain/files/metadata.ts';
+import { PlateFilament } from '#shared/domain/files/metadata.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 
 /** Raise this whenever the same file would get another profile. Stored ones are then computed again. */

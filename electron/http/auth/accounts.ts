@@ -4,9 +4,9 @@ import {
   type AccessResult,
   type AuthFailure,
   Pin,
-} from '../../../shared/contract/access.ts';
-import { principalId } from '../../../shared/domain/access/permissions.ts';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
+} from '#shared/contract/access.ts';
+import { principalId } from '#shared/domain/access/permissions.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 import { authorize, type AuthorizedWorkstation, Unauthenticated } from '../../api/authorize.ts';
 import type { Authenticator, Caller } from './authenticator.ts';
 import { digest, randomToken } from './hashing.ts';

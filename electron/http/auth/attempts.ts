@@ -1,5 +1,5 @@
 /** Slows down the guessing of passwords and PINs, account by account. */
-import type { AuthErrorCode, AuthFailure } from '../../../shared/contract/access.ts';
+import type { AuthErrorCode, AuthFailure } from '#shared/contract/access.ts';
 
 /** Consecutive failures before the first delay. Each further failure doubles it. */
 export const FREE_ATTEMPTS = 5;

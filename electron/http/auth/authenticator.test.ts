@@ -1,7 +1,7 @@
 import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import type { BrowserSignIn } from '../../../shared/contract/access.ts';
+import type { BrowserSignIn } from '#shared/contract/access.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';

@@ -6,7 +6,7 @@ import {
   type Push,
   type Reply,
   type RequestName,
-} from '../../../shared/contract/protocol.ts';
+} from '#shared/contract/protocol.ts';
 import { createClientConnection } from '../../api/clients/connection.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';

@@ -1,13 +1,13 @@
 /** The sessions behind the client protocol: one per WebSocket, and one for the app window. */
-import type { Identity, SessionState } from '../../../shared/contract/access.ts';
+import type { Identity, SessionState } from '#shared/contract/access.ts';
 import {
   hasPeople,
   nameOf,
   permissionsOf,
   type Principal,
   roleOf,
-} from '../../../shared/domain/access/permissions.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
+} from '#shared/domain/access/permissions.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { Unauthenticated } from '../../api/authorize.ts';
 import type { ClientSession, WindowSession } from '../../api/client-session.ts';
 import { runAccessAction, workstationFor } from './accounts.ts';

@@ -1,7 +1,7 @@
 /** The owner's token, which proves that a client can read the data directory. */
 import { chmod } from 'node:fs/promises';
 import { join } from 'node:path';
-import { OWNER_TOKEN_FILE } from '../../../shared/contract/access.ts';
+import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
 import { randomToken } from './hashing.ts';
 

@@ -1,7 +1,7 @@
 /** Browser sessions. They are local to this workstation, so signing in needs no majority. */
 import { join } from 'node:path';
 import { z } from 'zod';
-import { Principal, principalId } from '../../../shared/domain/access/permissions.ts';
+import { Principal, principalId } from '#shared/domain/access/permissions.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
 

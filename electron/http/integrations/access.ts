@@ -1,7 +1,7 @@
 /** Authenticates slicers and Spoolman clients. They use neither cookies nor `Authorization`. */
 import type { FastifyReply } from 'fastify';
-import { scopeOf } from '../../../shared/domain/access/permissions.ts';
-import type { Integration } from '../../../shared/domain/access/schema.ts';
+import { scopeOf } from '#shared/domain/access/permissions.ts';
+import type { Integration } from '#shared/domain/access/schema.ts';
 import { workstationFor } from '../auth/accounts.ts';
 import { type Authenticator, type Caller, ownerCaller } from '../auth/authenticator.ts';
 import type { Listener } from '../auth/session-store.ts';

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { SESSION_PATH } from '../../../shared/contract/access.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
+import { SESSION_PATH } from '#shared/contract/access.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';

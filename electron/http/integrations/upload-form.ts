@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { finished } from 'node:stream';
 import { Busboy } from '@fastify/busboy';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { type Library, LibraryError } from '../../api/library-interface.ts';
 import { HttpError } from '../errors.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { CertificateError, fingerprintOf, createSelfSignedSource } from './certificate.ts';
 import { machineNames } from './addresses.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 let directory: string;
 let file: string;

@@ -7,7 +7,7 @@ import { chmod } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
 import { loadX509 } from '../../platform/x509.ts';
 import type { MachineNames } from './addresses.ts';

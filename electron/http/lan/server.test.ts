@@ -9,7 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
 import { callLan, pair, serveLan } from '../../test/support/lan-server.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';

@@ -6,15 +6,15 @@ import type { IncomingMessage } from 'node:http';
 import type { Server as TlsServer, ServerOptions } from 'node:https';
 import type { FastifyInstance } from 'fastify';
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { LanEndpoint } from '../../../shared/contract/lan.ts';
+import type { LanEndpoint } from '#shared/contract/lan.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from '../app.ts';
 import { registerWebUi } from '../plugins/static-files.ts';
 import { registerAuthentication } from '../plugins/authentication.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import type { ClientSession } from '../../api/client-session.ts';
-import { membershipRefusal } from '../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
+import { membershipRefusal } from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import {
   UI_PATHS,
   requestHeadOf,

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { WebSocket } from 'ws';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { CHUNK_BYTES } from './sliced-reader.ts';
-import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 import { SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { serveWebSockets } from './websocket.ts';

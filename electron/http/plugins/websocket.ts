@@ -8,7 +8,7 @@ import { pathOf } from './security.ts';
 import { readInSlices } from './sliced-reader.ts';
 import { rawErrorResponse, unknownRoute } from '../errors.ts';
 import { createTextConnection, type TextPort } from '../../api/clients/text-connection.ts';
-import { MAX_MESSAGE_LENGTH } from '../../../shared/contract/limits.ts';
+import { MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
 import { toHttpError } from '../error-handler.ts';
 
 const SOCKET_PATH = '/console';

@@ -1,9 +1,9 @@
 /** Maps refusals to the statuses and messages of the original API. */
 import type { FastifyRequest } from 'fastify';
-import { isJsonObject } from '../../../shared/contract/json-object.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
-import type { Kind, Refusal } from '../../../shared/domain/results.ts';
+import { isJsonObject } from '#shared/contract/json-object.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import type { Kind, Refusal } from '#shared/domain/results.ts';
 import { formatIssues, formatIssue } from '../../api/clients/format-issues.ts';
 import { type ValidationFailure, validationFailure } from '../plugins/validation.ts';
 import { HttpError } from '../errors.ts';

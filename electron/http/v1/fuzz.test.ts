@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { call, dumpRecords, serveSolo, type TestServer } from '../../test/support/http.ts';
 
 let served: TestServer;

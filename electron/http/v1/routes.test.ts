@@ -7,7 +7,7 @@ import {
   type TestResponse,
   type TestServer,
 } from '../../test/support/http.ts';
-import { JobList } from '../../../shared/contract/v1.ts';
+import { JobList } from '#shared/contract/v1.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
 let served: TestServer;

@@ -1,10 +1,10 @@
 /** `/api/v1` and the welcome server's endpoints. Frozen: clients of the original system depend on them. */
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { z } from 'zod';
-import type { Health, Member } from '../../../shared/contract/health.ts';
-import type { Leader, Peer } from '../../../shared/contract/v1.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Job, JobStatus, State } from '../../../shared/domain/model.ts';
+import type { Health, Member } from '#shared/contract/health.ts';
+import type { Leader, Peer } from '#shared/contract/v1.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Job, JobStatus, State } from '#shared/domain/model.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
 import { HttpError } from '../errors.ts';
@@ -15,7 +15,7 @@ import type { ZodApp } from '../plugins/validation.ts';
 import { streamBody, sendJson } from '../responses.ts';
 import { toGrams, legacyValidationErrors, refusalToHttpError } from './errors.ts';
 import { serialiseRows, oldestFirst, type Rows, rows } from './json-list.ts';
-import * as answers from '../../../shared/contract/v1.ts';
+import * as answers from '#shared/contract/v1.ts';
 import * as schemas from './schemas.ts';
 import { setAccess } from '../plugins/authentication.ts';
 

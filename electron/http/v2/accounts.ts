@@ -8,9 +8,9 @@ import {
   PasswordChange,
   PinChange,
   UserEdit,
-} from '../../../shared/contract/access.ts';
-import { pageSchema, Token, User } from '../../../shared/contract/v2.ts';
-import { byId } from '../../../shared/domain/text.ts';
+} from '#shared/contract/access.ts';
+import { pageSchema, Token, User } from '#shared/contract/v2.ts';
+import { byId } from '#shared/domain/text.ts';
 import { runAccessAction } from '../auth/accounts.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import { awaitConsistency } from '../consistency.ts';

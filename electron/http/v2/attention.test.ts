@@ -1,8 +1,8 @@
 /** The rules themselves are tested in shared/attention. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { AttentionList } from '../../../shared/attention/response.ts';
-import * as planner from '../../../shared/dispatch/forecast.ts';
-import { CONNECTED_SETUP, fileJob } from '../../../shared/domain/testing/connected.ts';
+import { AttentionList } from '#shared/attention/response.ts';
+import * as planner from '#shared/dispatch/forecast.ts';
+import { CONNECTED_SETUP, fileJob } from '#shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { call, serveSolo } from '../../test/support/http.ts';
 

@@ -1,10 +1,10 @@
 /** `GET /api/v2/attention`: everything that needs a person. */
-import { attentionItems } from '../../../shared/attention/items.ts';
-import { formatHeadline, formatItem } from '../../../shared/attention/messages.ts';
-import { attentionPlan, findLateness, type Lateness } from '../../../shared/attention/plan.ts';
-import type { AttentionList } from '../../../shared/attention/response.ts';
-import type { PlanInput } from '../../../shared/dispatch/model.ts';
-import { can } from '../../../shared/domain/access/permissions.ts';
+import { attentionItems } from '#shared/attention/items.ts';
+import { formatHeadline, formatItem } from '#shared/attention/messages.ts';
+import { attentionPlan, findLateness, type Lateness } from '#shared/attention/plan.ts';
+import type { AttentionList } from '#shared/attention/response.ts';
+import type { PlanInput } from '#shared/dispatch/model.ts';
+import { can } from '#shared/domain/access/permissions.ts';
 import type { AuthorizedWorkstation } from '../../api/authorize.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';

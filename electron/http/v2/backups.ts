@@ -11,8 +11,8 @@ import {
   BackupSettings,
   BackupStatus,
   RestoreRequest,
-} from '../../../shared/contract/backups.ts';
-import type { SystemErrorCode } from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/backups.ts';
+import type { SystemErrorCode } from '#shared/contract/system-errors.ts';
 import { BackupError, type PreparedBackup } from '../../api/backups-interface.ts';
 import { HttpError } from '../errors.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
 import { type Frame, ChangeBuffer, DEFAULT_BUFFER_LIMITS } from './change-buffer.ts';

@@ -2,7 +2,7 @@
  * Buffers recent changes, so that an event stream can resume after a short disconnect. Batches are serialised
  * lazily, because most workstations have no stream clients.
  */
-import { drain } from '../../../shared/domain/steps.ts';
+import { drain } from '#shared/domain/steps.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { ChangeBatch, Workstation } from '../../api/workstation-interface.ts';
 

@@ -1,9 +1,9 @@
 /** `/api/v2/channels`. No route returns an address or a credential. */
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { type ChannelAction, ChannelInput, ChannelView } from '../../../shared/contract/channels.ts';
-import { pageSchema } from '../../../shared/contract/v2.ts';
-import { ChannelId, DeliveryProblem } from '../../../shared/domain/notifications/schema.ts';
+import { type ChannelAction, ChannelInput, ChannelView } from '#shared/contract/channels.ts';
+import { pageSchema } from '#shared/contract/v2.ts';
+import { ChannelId, DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { refusalToHttpError } from './errors.ts';

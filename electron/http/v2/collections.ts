@@ -1,14 +1,14 @@
 /** The collections of `/api/v2` and record lookup. */
-import type { KindName } from '../../../shared/contract/v2.ts';
-import type { Kind } from '../../../shared/domain/results.ts';
-import type { Activity, Entities, State } from '../../../shared/domain/model.ts';
-import { isDue } from '../../../shared/domain/maintenance/due.ts';
-import { getPrinterState } from '../../../shared/domain/printers/state.ts';
-import { worstSource } from '../../../shared/domain/prints/figures.ts';
-import { printName } from '../../../shared/domain/prints/names.ts';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
-import { jobOf } from '../../../shared/reports/report.ts';
-import { getSpoolState } from '../../../shared/domain/spools/warning.ts';
+import type { KindName } from '#shared/contract/v2.ts';
+import type { Kind } from '#shared/domain/results.ts';
+import type { Activity, Entities, State } from '#shared/domain/model.ts';
+import { isDue } from '#shared/domain/maintenance/due.ts';
+import { getPrinterState } from '#shared/domain/printers/state.ts';
+import { worstSource } from '#shared/domain/prints/figures.ts';
+import { printName } from '#shared/domain/prints/names.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { jobOf } from '#shared/reports/report.ts';
+import { getSpoolState } from '#shared/domain/spools/warning.ts';
 
 /** The record type of each collection. */
 export type Records = Pick<Entities, Exclude<KindName, 'activity'>> & Readonly<{ activity: Activity }>;

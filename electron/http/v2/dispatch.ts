@@ -1,11 +1,11 @@
 /** `GET /api/v2/dispatch` says why printers and jobs do not start automatically, and `/forecast` when jobs end. */
-import type { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
-import { toReason } from '../../../shared/contract/preflight.ts';
-import { forecast } from '../../../shared/dispatch/forecast.ts';
-import { formatObstacle, formatWait } from '../../../shared/dispatch/messages.ts';
-import { type Plan, planDispatch } from '../../../shared/dispatch/planner.ts';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
+import { toReason } from '#shared/contract/preflight.ts';
+import { forecast } from '#shared/dispatch/forecast.ts';
+import { formatObstacle, formatWait } from '#shared/dispatch/messages.ts';
+import { type Plan, planDispatch } from '#shared/dispatch/planner.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';

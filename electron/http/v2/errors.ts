@@ -1,12 +1,12 @@
 /** Maps refusals to problem details that include the refusal's code and parameters. */
-import { toReason } from '../../../shared/contract/preflight.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH, type Translator, withNames } from '../../../shared/i18n/translator.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
-import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
+import { toReason } from '#shared/contract/preflight.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import { ENGLISH, type Translator, withNames } from '#shared/i18n/translator.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import type { Refusal, RefusalCode } from '#shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
 
 /** Conflicts with existing state are 409. Unlisted codes are 422. */
 const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {

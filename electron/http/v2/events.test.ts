@@ -1,7 +1,7 @@
 /** `GET /api/v2/events` over HTTP. */
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { call, rawRequest, SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
 import type { ChangeBatch } from '../../api/workstation-interface.ts';
 import { MAX_STREAMS } from './events.ts';

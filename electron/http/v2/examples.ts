@@ -1,6 +1,6 @@
 /** The OpenAPI examples. Responses come from the real command handlers, so they stay current. */
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
 import {
   ADD_FILE,
   commandOf,
@@ -9,10 +9,10 @@ import {
   type StockStep,
   type UploadStep,
   WALKTHROUGH,
-} from '../../../shared/domain/sample/walkthrough.ts';
-import type { Meta } from '../../../shared/domain/results.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+} from '#shared/domain/sample/walkthrough.ts';
+import type { Meta } from '#shared/domain/results.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';
 import { refusalToHttpError } from './errors.ts';

@@ -1,9 +1,9 @@
 /** `GET /api/v2/export…` streams a table as CSV or all data as JSON, without blocking the event loop. */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type ExportTarget, SHEET_NAMES } from '../../../shared/contract/files.ts';
-import { Id } from '../../../shared/domain/text.ts';
-import type { ExportedFile } from '../../../shared/transfer/export-file.ts';
+import { type ExportTarget, SHEET_NAMES } from '#shared/contract/files.ts';
+import { Id } from '#shared/domain/text.ts';
+import type { ExportedFile } from '#shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';
 import { coalesceChunks } from '../../api/clients/time-slices.ts';
 import { streamBody, abortWhenStalled, onResponseClosed } from '../responses.ts';

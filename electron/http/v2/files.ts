@@ -2,10 +2,10 @@
 import type { IncomingMessage } from 'node:http';
 import contentDisposition from 'content-disposition';
 import { z } from 'zod';
-import type { LibraryErrorCode } from '../../../shared/contract/library.ts';
-import { downloadName } from '../../../shared/contract/uploads.ts';
-import { LibraryFile } from '../../../shared/contract/v2.ts';
-import { Tags } from '../../../shared/domain/text.ts';
+import type { LibraryErrorCode } from '#shared/contract/library.ts';
+import { downloadName } from '#shared/contract/uploads.ts';
+import { LibraryFile } from '#shared/contract/v2.ts';
+import { Tags } from '#shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { HttpError } from '../errors.ts';

@@ -1,6 +1,6 @@
 /** `/api/v2/folder`: watched folders. The routes of `folder.*` commands are generated. */
-import { FOLDER_PATH, FolderStatus, WatchRequest } from '../../../shared/contract/folder.ts';
-import { byId } from '../../../shared/domain/text.ts';
+import { FOLDER_PATH, FolderStatus, WatchRequest } from '#shared/contract/folder.ts';
+import { byId } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ZodApp } from '../plugins/validation.ts';

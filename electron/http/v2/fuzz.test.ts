@@ -1,9 +1,9 @@
 /** Fuzzes the `/api/v2` write routes and cursors. */
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { Problem } from '../../../shared/contract/problem.ts';
-import { Commands } from '../../../shared/domain/commands.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import { Problem } from '#shared/contract/problem.ts';
+import { Commands } from '#shared/domain/commands.ts';
 import { call, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { COMMAND_TYPES, routeFor } from './writes.ts';
 

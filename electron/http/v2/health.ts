@@ -1,8 +1,8 @@
 /** `GET /api/v2/health`, for uptime monitors and for scripts that wait until the shop accepts changes. */
 import { z } from 'zod';
-import { formatShopHealth, listWarnings } from '../../../shared/contract/health-messages.ts';
-import { Health } from '../../../shared/contract/health.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { formatShopHealth, listWarnings } from '#shared/contract/health-messages.ts';
+import { Health } from '#shared/contract/health.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';

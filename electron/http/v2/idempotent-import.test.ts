@@ -1,6 +1,6 @@
 /** Retrying an import with the same key applies it once and returns the original result. */
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 

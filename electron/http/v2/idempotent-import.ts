@@ -6,19 +6,19 @@ import {
   type ImportOptions,
   isSheet,
   MAX_LISTED,
-} from '../../../shared/contract/files.ts';
-import { formatErrorCount, problemErrors } from '../../../shared/contract/imports.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { type State, TABLES } from '../../../shared/domain/model.ts';
-import { parseCsv } from '../../../shared/transfer/csv.ts';
+} from '#shared/contract/files.ts';
+import { formatErrorCount, problemErrors } from '#shared/contract/imports.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { type State, TABLES } from '#shared/domain/model.ts';
+import { parseCsv } from '#shared/transfer/csv.ts';
 import {
   decodeFileSteps,
   type FilePlan,
   planFileSteps,
   failedFilePlan,
-} from '../../../shared/transfer/import-file.ts';
-import { readRows } from '../../../shared/transfer/rows.ts';
-import { SHEETS } from '../../../shared/transfer/sheets/index.ts';
+} from '#shared/transfer/import-file.ts';
+import { readRows } from '#shared/transfer/rows.ts';
+import { SHEETS } from '#shared/transfer/sheets/index.ts';
 import { planFile } from '../../api/clients/import-plan.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { exclusiveTurn } from '../../api/clients/turn-queue.ts';

@@ -1,6 +1,6 @@
 /** Import and export over REST, including atomicity and dry runs. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { etsyCsv, PRIVATE, shopifyCsv } from '../../../shared/transfer/testing/order-files.ts';
+import { etsyCsv, PRIVATE, shopifyCsv } from '#shared/transfer/testing/order-files.ts';
 import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
 
 let served: TestServer;

@@ -2,9 +2,9 @@
 import { request } from 'node:http';
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
-import { Problem } from '../../../shared/contract/problem.ts';
-import { DryRun } from '../../../shared/transfer/dry-run.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import { Problem } from '#shared/contract/problem.ts';
+import { DryRun } from '#shared/transfer/dry-run.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { call, rawRequest, type TestServer, serveSolo } from '../../test/support/http.ts';
 import { createConcurrencyLimit, MAX_IMPORTS } from '../concurrency-limit.ts';

@@ -1,7 +1,7 @@
 /** Import results are derived from the activity log and unaffected by later entries. */
 import { describe, expect, it } from 'vitest';
-import type { Activity, Archive } from '../../../shared/domain/model.ts';
-import { drain } from '../../../shared/domain/steps.ts';
+import type { Activity, Archive } from '#shared/domain/model.ts';
+import { drain } from '#shared/domain/steps.ts';
 import { importResultSteps } from './import-result.ts';
 
 const resultOf = (...args: Parameters<typeof importResultSteps>) => drain(importResultSteps(...args));

@@ -1,7 +1,7 @@
 /** Derives an import's actual result from the activity log rather than from its plan. */
-import type { FilePosition, FileRow } from '../../../shared/contract/files.ts';
-import type { Activity, Archive } from '../../../shared/domain/model.ts';
-import type { Id } from '../../../shared/domain/text.ts';
+import type { FilePosition, FileRow } from '#shared/contract/files.ts';
+import type { Activity, Archive } from '#shared/domain/model.ts';
+import type { Id } from '#shared/domain/text.ts';
 
 /** A row of the file. `id` is absent if the row has none. */
 export type SourceRow = Readonly<{ position: FilePosition; id?: Id }>;

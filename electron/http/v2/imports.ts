@@ -4,10 +4,10 @@
 import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '../../../shared/contract/files.ts';
-import { ImportResponse } from '../../../shared/contract/imports.ts';
-import { MAX_UPLOAD_BYTES } from '../../../shared/contract/limits.ts';
-import { detectKindSteps } from '../../../shared/transfer/import-file.ts';
+import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '#shared/contract/files.ts';
+import { ImportResponse } from '#shared/contract/imports.ts';
+import { MAX_UPLOAD_BYTES } from '#shared/contract/limits.ts';
+import { detectKindSteps } from '#shared/transfer/import-file.ts';
 import { planFile, toApiSummary } from '../../api/clients/import-plan.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { onResponseClosed } from '../responses.ts';

@@ -6,8 +6,8 @@ import {
   type LanListener,
   type LanResult,
   LanStatus,
-} from '../../../shared/contract/lan.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/lan.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';

@@ -1,8 +1,8 @@
 /** `/api/v2/membership` on loopback. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { MembershipResult } from '../../../shared/contract/membership.ts';
-import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
-import { Problem } from '../../../shared/contract/problem.ts';
+import { MembershipResult } from '#shared/contract/membership.ts';
+import { MembershipResponse } from '#shared/contract/membership-rest.ts';
+import { Problem } from '#shared/contract/problem.ts';
 import { rawRequest, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { fakeUnjoined, fakeMembership } from '../../test/support/fake-membership.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';

@@ -2,8 +2,8 @@
  * `/api/v2/membership` reads and changes the shop's membership. It is served on
  * loopback only.
  */
-import { MembershipAction, type MembershipResult } from '../../../shared/contract/membership.ts';
-import { type MembershipResponse, toMembershipResponse } from '../../../shared/contract/membership-rest.ts';
+import { MembershipAction, type MembershipResult } from '#shared/contract/membership.ts';
+import { type MembershipResponse, toMembershipResponse } from '#shared/contract/membership-rest.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { OperatorHeaders } from './schemas.ts';
 import { HttpError } from '../errors.ts';

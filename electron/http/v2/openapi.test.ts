@@ -1,7 +1,7 @@
 /** Checks the `/api/v2` OpenAPI document and runs all of its examples. */
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import { Commands } from '../../../shared/domain/commands.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import { Commands } from '#shared/domain/commands.ts';
 import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 import { routeFor } from './writes.ts';
 

@@ -1,6 +1,6 @@
 /** Taking orders over `/api/v2`. Their rules are tested in the domain. */
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { exportShop } from '../../../shared/transfer/export.ts';
+import { exportShop } from '#shared/transfer/export.ts';
 import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
 let served: TestServer;

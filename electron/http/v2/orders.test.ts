@@ -1,9 +1,9 @@
 /** An order's figures and estimate in the API. The rules are tested in `shared/dispatch`. */
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { EstimateResponse } from '../../../shared/contract/orders.ts';
-import { Order } from '../../../shared/contract/v2.ts';
-import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { EstimateResponse } from '#shared/contract/orders.ts';
+import { Order } from '#shared/contract/v2.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
 const HOUR = 3_600_000;

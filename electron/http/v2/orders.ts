@@ -1,17 +1,17 @@
 /** Adds the expected finish, progress and money to the orders that are read, and estimates unsaved ones. */
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod';
-import { EstimateResponse, type OrderFigures } from '../../../shared/contract/orders.ts';
-import { toReason } from '../../../shared/contract/preflight.ts';
-import { forecast } from '../../../shared/dispatch/forecast.ts';
-import { formatOrderObstacle } from '../../../shared/dispatch/messages.ts';
-import { estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
-import { type JobOutlooks, type OrderOutlook, orderOutlook } from '../../../shared/dispatch/order-outlook.ts';
-import { COMMANDS } from '../../../shared/domain/commands.ts';
-import type { State } from '../../../shared/domain/model.ts';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
-import { type OrderSummary, summariseOrder } from '../../../shared/domain/orders/summary.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts';
+import { toReason } from '#shared/contract/preflight.ts';
+import { forecast } from '#shared/dispatch/forecast.ts';
+import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
+import { type JobOutlooks, type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { COMMANDS } from '#shared/domain/commands.ts';
+import type { State } from '#shared/domain/model.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';

@@ -1,7 +1,7 @@
 /** A printer's smart plug. It is switched with the control `set-power`, and its state is in the printer's status. */
 import type { FastifyRequest } from 'fastify';
-import { type PlugAction, PlugInput, PlugTest } from '../../../shared/contract/plugs.ts';
-import { RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
+import { type PlugAction, PlugInput, PlugTest } from '#shared/contract/plugs.ts';
+import { RECORDS, writeResponseSchema } from '#shared/contract/v2.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problemToHttpError, requirePrinter, toResponse } from './printers.ts';
 import { IdParams, OperatorHeaders, problems } from './schemas.ts';

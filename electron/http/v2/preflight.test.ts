@@ -1,10 +1,10 @@
 /** Blockers in the API. The rules themselves are tested in the domain. */
 import { randomUUID } from 'node:crypto';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { JobForecasts } from '../../../shared/contract/dispatch.ts';
-import { JobPreflight } from '../../../shared/contract/preflight.ts';
-import { CONNECTED_SETUP, fileJob, nozzle } from '../../../shared/domain/testing/connected.ts';
-import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { JobForecasts } from '#shared/contract/dispatch.ts';
+import { JobPreflight } from '#shared/contract/preflight.ts';
+import { CONNECTED_SETUP, fileJob, nozzle } from '#shared/domain/testing/connected.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 
 let served: TestServer;

@@ -1,18 +1,18 @@
 /** `GET /api/v2/jobs/:id/preflight` says what a start would do on each printer. */
-import { dispatchHalt, plausibleTime } from '../../../shared/contract/health-messages.ts';
-import { type JobPreflight, toReason } from '../../../shared/contract/preflight.ts';
-import { formatWait } from '../../../shared/dispatch/messages.ts';
-import { printerWait, shopWait, type Wait } from '../../../shared/dispatch/planner.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { jobBlock } from '../../../shared/domain/dispatch/rules.ts';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
-import type { Blocker } from '../../../shared/domain/preflight/blockers.ts';
-import { ShopFacts, type Statuses } from '../../../shared/domain/preflight/facts.ts';
-import { jobBlockers } from '../../../shared/domain/preflight/job-blockers.ts';
-import { preflight } from '../../../shared/domain/preflight/preflight.ts';
-import { checkStart, choicesOf, startJob } from '../../../shared/domain/prints/start.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { byId } from '../../../shared/domain/text.ts';
+import { dispatchHalt, plausibleTime } from '#shared/contract/health-messages.ts';
+import { type JobPreflight, toReason } from '#shared/contract/preflight.ts';
+import { formatWait } from '#shared/dispatch/messages.ts';
+import { printerWait, shopWait, type Wait } from '#shared/dispatch/planner.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { jobBlock } from '#shared/domain/dispatch/rules.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
+import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import { ShopFacts, type Statuses } from '#shared/domain/preflight/facts.ts';
+import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
+import { preflight } from '#shared/domain/preflight/preflight.ts';
+import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { byId } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 

@@ -1,8 +1,8 @@
 /** The pictures and files of prints. Their records have the same routes as any other collection. */
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { formatLibraryError } from '../../../shared/contract/library.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { formatLibraryError } from '#shared/contract/library.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { findRecord } from './collections.ts';

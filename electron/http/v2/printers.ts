@@ -9,27 +9,27 @@ import {
   ControlRequest,
   PrintObjects,
   TemperatureSample,
-} from '../../../shared/contract/printer-control.ts';
-import { CAMERA_STALE_MS, formatCameraProblem } from '../../../shared/contract/camera.ts';
-import { type ControlAction, CONTROLS } from '../../../shared/contract/controls.ts';
-import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
-import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
+} from '#shared/contract/printer-control.ts';
+import { CAMERA_STALE_MS, formatCameraProblem } from '#shared/contract/camera.ts';
+import { type ControlAction, CONTROLS } from '#shared/contract/controls.ts';
+import { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
 import {
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterProblem,
   PrinterStatus,
-} from '../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import {
   RECORDING_FILE_NAME,
   type RecordingAction,
   RecordingSeconds,
   RecordingStatus,
-} from '../../../shared/contract/recordings.ts';
-import { RECORDS, writeResponseSchema } from '../../../shared/contract/v2.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { Id } from '../../../shared/domain/text.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/recordings.ts';
+import { RECORDS, writeResponseSchema } from '#shared/contract/v2.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { Id } from '#shared/domain/text.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';

@@ -1,6 +1,6 @@
 /** `GET /api/v2/queue`. The rules for matching jobs to printers are tested in the domain. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 import { readQueue, WaitingJob } from './queue.ts';
 import { JobFixture } from './testing/tables.ts';

@@ -1,6 +1,6 @@
 /** `/api/v2` lists, filters and lookups over HTTP. */
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 
 let served: TestServer;

@@ -1,11 +1,11 @@
 /** The read routes: a list and a lookup for each collection, the queue and the stock. */
 import { z } from 'zod';
-import { AttentionList } from '../../../shared/attention/response.ts';
-import { DispatchStatus, JobForecasts } from '../../../shared/contract/dispatch.ts';
-import { JobPreflight } from '../../../shared/contract/preflight.ts';
-import { type KindName, pageSchema, RECORDS, Settings } from '../../../shared/contract/v2.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import type { State } from '../../../shared/domain/model.ts';
+import { AttentionList } from '#shared/attention/response.ts';
+import { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
+import { JobPreflight } from '#shared/contract/preflight.ts';
+import { type KindName, pageSchema, RECORDS, Settings } from '#shared/contract/v2.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import type { State } from '#shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import type { ZodApp } from '../plugins/validation.ts';

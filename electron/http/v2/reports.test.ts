@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { Readable } from 'node:stream';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { fileToSave } from '../../api/clients/files.ts';
 import { call, serveSolo, type TestServer } from '../../test/support/http.ts';
 

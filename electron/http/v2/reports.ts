@@ -1,6 +1,6 @@
 /** `GET /api/v2/reports`, as JSON and as CSV. */
 import type { FastifyReply } from 'fastify';
-import { Report, reportFileName, ReportQuery, ReportScope } from '../../../shared/contract/reports.ts';
+import { Report, reportFileName, ReportQuery, ReportScope } from '#shared/contract/reports.ts';
 import { exportReport, readReport } from '../../api/clients/reports.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';

@@ -1,6 +1,6 @@
 /** Registers `/api/v2`: reads, writes, events, imports, exports and the OpenAPI document. */
 import type { FastifyInstance } from 'fastify';
-import { OWNER } from '../../../shared/domain/access/permissions.ts';
+import { OWNER } from '#shared/domain/access/permissions.ts';
 import { authorize } from '../../api/authorize.ts';
 import type { HttpAuth } from '../plugins/authentication.ts';
 import { disableCaching } from '../plugins/security.ts';

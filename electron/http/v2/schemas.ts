@@ -1,7 +1,7 @@
 /** Request and response schemas that the `/api/v2` routes share. */
 import { z } from 'zod';
-import { Problem } from '../../../shared/contract/problem.ts';
-import { Id, line } from '../../../shared/domain/text.ts';
+import { Problem } from '#shared/contract/problem.ts';
+import { Id, line } from '#shared/domain/text.ts';
 import { Consistency } from '../consistency.ts';
 import { HttpError } from '../errors.ts';
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { MAX_SECRET_LENGTH } from '../../../shared/domain/secrets/schema.ts';
+import { MAX_SECRET_LENGTH } from '#shared/domain/secrets/schema.ts';
 import { authorize, Forbidden } from '../../api/authorize.ts';
 import { digest } from '../auth/hashing.ts';
 import { call, serveSolo, type TestServer } from '../../test/support/http.ts';

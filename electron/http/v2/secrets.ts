@@ -1,9 +1,9 @@
 /** `/api/v2/secrets`. No route returns a value. */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { pageSchema } from '../../../shared/contract/v2.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { MAX_SECRET_LENGTH, SecretName } from '../../../shared/domain/secrets/schema.ts';
+import { pageSchema } from '#shared/contract/v2.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { MAX_SECRET_LENGTH, SecretName } from '#shared/domain/secrets/schema.ts';
 import { awaitConsistency } from '../consistency.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { refusalToHttpError } from './errors.ts';

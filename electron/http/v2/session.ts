@@ -1,7 +1,7 @@
 /** Signing a browser in and out. */
 import rateLimit from '@fastify/rate-limit';
-import { BrowserSignIn, Session, SESSION_PATH, SignInLink } from '../../../shared/contract/access.ts';
-import { hasPeople, type Principal } from '../../../shared/domain/access/permissions.ts';
+import { BrowserSignIn, Session, SESSION_PATH, SignInLink } from '#shared/contract/access.ts';
+import { hasPeople, type Principal } from '#shared/domain/access/permissions.ts';
 import { identityOf } from '../auth/client-sessions.ts';
 import { authError, type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';

@@ -1,7 +1,7 @@
 /** The routes and their bodies come from the OpenAPI document, so new ones are covered automatically. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { MembershipAction } from '../../../shared/contract/membership.ts';
+import { MembershipAction } from '#shared/contract/membership.ts';
 import { call, dumpRecords, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
 type Schema = {

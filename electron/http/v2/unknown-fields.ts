@@ -4,9 +4,9 @@
  */
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import type { JsonObject } from '../../../shared/contract/json-object.ts';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import { COMMANDS, type CommandType } from '../../../shared/domain/commands.ts';
+import type { JsonObject } from '#shared/contract/json-object.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import { COMMANDS, type CommandType } from '#shared/domain/commands.ts';
 import type { HttpError } from '../errors.ts';
 import { invalidRequest, MAX_ISSUES } from '../plugins/validation.ts';
 import { COMMAND_TYPES, kindOf, routeFor } from './writes.ts';

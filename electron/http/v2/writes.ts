@@ -5,10 +5,10 @@
  */
 import type { FastifyReply, preValidationHookHandler } from 'fastify';
 import { z } from 'zod';
-import { isJsonObject } from '../../../shared/contract/json-object.ts';
-import { type KindName, RECORDS, Settings, writeResponseSchema } from '../../../shared/contract/v2.ts';
-import type { Statuses } from '../../../shared/domain/preflight/facts.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
+import { isJsonObject } from '#shared/contract/json-object.ts';
+import { type KindName, RECORDS, Settings, writeResponseSchema } from '#shared/contract/v2.ts';
+import type { Statuses } from '#shared/domain/preflight/facts.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import {
   COMMANDS,
   type CommandInput,
@@ -16,10 +16,10 @@ import {
   type CommandType,
   idField,
   toCommand,
-} from '../../../shared/domain/commands.ts';
-import type { State } from '../../../shared/domain/model.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { isTimeZone, knownZone, parseZonedTime } from '../../../shared/i18n/zoned-time.ts';
+} from '#shared/domain/commands.ts';
+import type { State } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { isTimeZone, knownZone, parseZonedTime } from '#shared/i18n/zoned-time.ts';
 import { truncateCommand } from '../../api/clients/truncate-command.ts';
 import { invalidRequest, type ZodApp } from '../plugins/validation.ts';
 import { locationOf, PATH_OF, findRecord } from './collections.ts';

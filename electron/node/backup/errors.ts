@@ -1,6 +1,6 @@
 /** Turns file system errors into messages about a backup's file or folder. */
-import { errorMessage } from '../../../shared/contract/error-message.ts';
-import { errorDetail, SystemError } from '../../../shared/contract/system-errors.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { errorDetail, SystemError } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';

@@ -1,8 +1,8 @@
 /** One workstation's automatic backups of one shop: an archive per backup, and one copy of each library file. */
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BackupFile, backupFileName } from '../../../shared/contract/backups.ts';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { type BackupFile, backupFileName } from '#shared/contract/backups.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { BlobStore, type DiskSpace } from '../../files/library/blob-store.ts';

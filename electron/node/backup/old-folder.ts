@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { BackupFile, OldData } from '../../../shared/contract/backups.ts';
-import { type ErrorDetail, errorDetail } from '../../../shared/contract/system-errors.ts';
+import type { BackupFile, OldData } from '#shared/contract/backups.ts';
+import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { ARCHIVE_NAME, shopFolderName } from './folder.ts';
 import { readManifest } from './restore.ts';

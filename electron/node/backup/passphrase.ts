@@ -1,7 +1,7 @@
 /** Encrypts the shop key with a passphrase. */
 import { randomBytes, scrypt } from 'node:crypto';
 import { z } from 'zod';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 

@@ -1,8 +1,8 @@
 /** Verifies a backup and turns it into a data directory. Every function rejects with BackupError. */
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { BackupFile, RestoreRequest } from '../../../shared/contract/backups.ts';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import type { BackupFile, RestoreRequest } from '#shared/contract/backups.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import type { InitialMember } from '../../cluster/service/bootstrap.ts';
 import { filesDir, shopKeysDir } from '../data-dir/access.ts';

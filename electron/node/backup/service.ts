@@ -1,8 +1,8 @@
 /** Implements `Backups` for a data directory, whether or not it holds a shop. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BackupOptions, OldData } from '../../../shared/contract/backups.ts';
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import type { BackupOptions, OldData } from '#shared/contract/backups.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError, type Backups } from '../../api/backups-interface.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
 import { saveArchive } from './archive.ts';

@@ -1,5 +1,5 @@
 /** Decides which workstations' clocks can be believed. Pure. See docs/development/clocks.md. Times are epoch ms. */
-import type { ClockProblem } from '../../../shared/contract/health.ts';
+import type { ClockProblem } from '#shared/contract/health.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -1,5 +1,5 @@
 /** The time that this workstation puts into records, and whether its own clock can be believed. */
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import { ClockJumpDetector } from '../../cluster/replica/status/clock-jump-detector.ts';
 import type { Clock } from '../../cluster/replica/timestamper.ts';
 import { EARLIEST, judgeClocks, TOLERANCE_MS, type Verdict } from './judge.ts';

@@ -1,7 +1,7 @@
 /** A cluster file lists a shop's initial members. Each derives the same first log entry from it. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { errorMessage } from '../../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 
 /** 1 to 3 were pre-release formats. */

@@ -4,7 +4,7 @@ import {
   type ErrorDetail,
   SystemError,
   errorDetail,
-} from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/system-errors.ts';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';

@@ -1,8 +1,8 @@
 /** Reads a stopped workstation's records, so that they can be reviewed after it has given them up. */
 import { copyFile, link } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { exportShop } from '../../../shared/transfer/export.ts';
-import { writeActivity } from '../../../shared/transfer/sheets/activity.ts';
+import { exportShop } from '#shared/transfer/export.ts';
+import { writeActivity } from '#shared/transfer/sheets/activity.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
 import { loadSnapshot } from '../../cluster/replica/snapshots/snapshots.ts';
 import { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';

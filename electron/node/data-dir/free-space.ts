@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 import { freeBytes, type FreeBytes } from '../../cluster/storage/reserve.ts';
 

@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { saveIdentity } from '../../cluster/service/bootstrap.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createKeyStore } from '../../cluster/membership/identity/key-store.ts';

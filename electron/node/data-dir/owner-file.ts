@@ -2,7 +2,7 @@
  * `owner.json` ties a log to its node. The log holds that node's votes, so running it under another ID could
  * invent votes or allow double voting.
  */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { withChecksum, parseChecksummed } from '../../cluster/storage/checksum.ts';

@@ -1,5 +1,5 @@
 /** Prepares a diverged workstation to resync from its peers. */
-import { errorDetail } from '../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import { type MembershipRecord, writeShopFile } from './shop-file.ts';
 import { withStorageErrors, recordsDir } from './access.ts';
 import { exportDivergedRecords } from './diverged-exports.ts';

@@ -1,5 +1,5 @@
 /** `shop.json`, which records the shop that a data directory belongs to. */
-import { SystemError, errorDetail } from '../../../shared/contract/system-errors.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

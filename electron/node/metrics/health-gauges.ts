@@ -1,7 +1,7 @@
 /** Gauges derived from the workstation's health report. */
 import { Counter, Gauge, type Registry } from 'prom-client';
-import { warningsByWorkstation } from '../../../shared/contract/health-messages.ts';
-import { type Health, Mode } from '../../../shared/contract/health.ts';
+import { warningsByWorkstation } from '#shared/contract/health-messages.ts';
+import { type Health, Mode } from '#shared/contract/health.ts';
 
 const MS_PER_SECOND = 1_000;
 

@@ -1,5 +1,5 @@
 /** Median and maximum latency over a sliding window. */
-import type { Latency } from '../../../shared/contract/health.ts';
+import type { Latency } from '#shared/contract/health.ts';
 
 const WINDOW_MS = 60_000;
 /** Number of recent samples used for the median. */

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type Health, NO_SHOP } from '../../../shared/contract/health.ts';
+import { type Health, NO_SHOP } from '#shared/contract/health.ts';
 import { Metrics } from './metrics.ts';
 import { residentBytes } from './process-gauges.ts';
 

@@ -3,7 +3,7 @@
  * read at scrape time.
  */
 import { Counter, Histogram, Registry } from 'prom-client';
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { type ReplicaMetrics, WRITE_FAILURES, type WriteFailure } from '../../cluster/replica/metrics.ts';
 import { registerHealthGauges } from './health-gauges.ts';
 import { registerProcessGauges } from './process-gauges.ts';

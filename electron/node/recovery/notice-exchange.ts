@@ -1,9 +1,9 @@
 /** Delivers and remembers notices. Either side may dial; each then sends the notice that it has for the other's key. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { formatAddress } from '../../../shared/contract/address.ts';
-import { formatHealthWarning } from '../../../shared/contract/health-messages.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import { formatHealthWarning } from '#shared/contract/health-messages.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Discovery } from '../../cluster/discovery/types.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { NodeIdentity } from '../../cluster/membership/identity/key-store.ts';

@@ -2,7 +2,7 @@
  * Looks for the workstations of the shop that a backup was made in. They are not told about the restore: they could
  * not verify it, and trying out a backup must not disturb a working shop.
  */
-import { formatAddress } from '../../../shared/contract/address.ts';
+import { formatAddress } from '#shared/contract/address.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import type { Original } from './notice.ts';
 

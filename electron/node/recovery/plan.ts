@@ -1,6 +1,6 @@
 /** Decides whether a shop may be recovered, and from whose log. Pure. */
 import { z } from 'zod';
-import type { RecoveryPlan } from '../../../shared/contract/membership.ts';
+import type { RecoveryPlan } from '#shared/contract/membership.ts';
 import { MemberRow } from '../../cluster/membership/roster/types.ts';
 import { isQuorum } from '../../cluster/raft/configuration.ts';
 

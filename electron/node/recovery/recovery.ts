@@ -1,14 +1,14 @@
 /** Lets a running member continue without a lost majority. See docs/development/recovery.md. */
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   DONE,
   type MembershipAction,
   membershipRefusal,
   type MembershipResult,
-} from '../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
-import { SystemError } from '../../../shared/contract/system-errors.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+} from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
+import { SystemError } from '#shared/contract/system-errors.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { discardEpoch } from '../data-dir/new-epoch.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';

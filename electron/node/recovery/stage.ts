@@ -1,7 +1,7 @@
 /** Prepares a survivor's data directory for the new epoch. Survivors keep their IDs, keys and library files. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 import { randomEpoch, saveIdentity } from '../../cluster/service/bootstrap.ts';
 import { shopKeysDir, withStorageErrors } from '../data-dir/access.ts';
 import { stageEpoch } from '../data-dir/new-epoch.ts';

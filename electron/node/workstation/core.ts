@@ -1,6 +1,6 @@
 /** The parts of a workstation that keep the log. */
 import { randomBytes } from 'node:crypto';
-import { systemTimeZone } from '../../../shared/i18n/zoned-time.ts';
+import { systemTimeZone } from '#shared/i18n/zoned-time.ts';
 import { ShopClock } from '../clock/shop-clock.ts';
 import type { ServiceList } from '../service-list.ts';
 import { createTlsTransport } from '../../cluster/transport/tls-transport.ts';

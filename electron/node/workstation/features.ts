@@ -1,5 +1,5 @@
 /** The services that use the log: files, secrets, printers and notifications. */
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import type { ServiceList } from '../service-list.ts';
 import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
 import { freeBytes } from '../../cluster/storage/reserve.ts';

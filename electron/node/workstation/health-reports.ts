@@ -1,5 +1,5 @@
 /** Gathers a workstation's health, and reports its changes. */
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { channelWarnings, computeHealth, observeSync, warningsToReport } from '../health.ts';
 import { MemberWarnings } from '../member-warnings.ts';
 import type { ServiceList } from '../service-list.ts';

@@ -1,5 +1,5 @@
 /** What a member's workstation is started with. */
-import type { HealthWarning } from '../../../shared/contract/health.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import type { SyncTracker } from '../sync-tracker.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import type { Quotas } from '../config/quotas.ts';

@@ -1,8 +1,8 @@
 /** Composes storage, transport, replica and services into a running workstation. Independent of Electron. */
-import type { Health } from '../../../shared/contract/health.ts';
-import { DONE } from '../../../shared/contract/membership.ts';
-import type { CommandInput, InternalCommand } from '../../../shared/domain/commands.ts';
-import { NO_PARAMS, refuse } from '../../../shared/domain/handler.ts';
+import type { Health } from '#shared/contract/health.ts';
+import { DONE } from '#shared/contract/membership.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import { NO_PARAMS, refuse } from '#shared/domain/handler.ts';
 import { ServiceList } from '../service-list.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { checkLiveStart } from '../../printers/live-preflight.ts';

@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { redactSecrets, anonymise } from './scrub.ts';
 
 const bytes = fc.uint8Array({ minLength: 18, maxLength: 64 }).map((all) => Buffer.from(all));

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { fuzzRuns } from '../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { createCredentials, acceptTls, dialTls } from '../../cluster/transport/tls-socket.ts';
 import { TestShop } from '../../cluster/transport/testing/shop.ts';
 import { MAX_HANDSHAKE_BYTES, MAX_UNAUTHENTICATED_BYTES, ThrottledStream } from './throttled-stream.ts';

@@ -4,7 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { CameraProblem, CameraSize, CameraView } from '../../../shared/contract/camera.ts';
+import type { CameraProblem, CameraSize, CameraView } from '#shared/contract/camera.ts';
 import { networkError } from '../drivers/address.ts';
 import { type CameraSource, DriverError } from '../drivers/driver.ts';
 import { Decoder } from './decoder.ts';

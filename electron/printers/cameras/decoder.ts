@@ -1,7 +1,7 @@
 /** Turns the keyframes of all video streams into JPEG images, in one thread and within a share of one core. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { CameraSize } from '../../../shared/contract/camera.ts';
+import type { CameraSize } from '#shared/contract/camera.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { Keyframe } from './h264/keyframe.ts';
 import { WORKER_SCRIPT } from './worker-script.ts';

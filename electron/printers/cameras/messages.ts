@@ -1,6 +1,6 @@
 /** Camera messages between workstations. A lost one is made up for by the viewer's next request. */
 import { z } from 'zod';
-import { CameraProblem, CameraSize } from '../../../shared/contract/camera.ts';
+import { CameraProblem, CameraSize } from '#shared/contract/camera.ts';
 import { MAX_FRAME_BYTES } from './jpeg.ts';
 
 /** Small, so that Raft messages never wait behind a whole image. */

@@ -1,14 +1,14 @@
 /** Carries out people's controls on one connected printer. */
-import { CONTROLS } from '../../../shared/contract/controls.ts';
+import { CONTROLS } from '#shared/contract/controls.ts';
 import {
   type ControlRequest,
   PlateLayout,
   type PrintObjects,
-} from '../../../shared/contract/printer-control.ts';
-import { faultDetail, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { MAX_UNOBSERVED_MS } from '../../../shared/domain/dispatch/rules.ts';
-import { isConnected } from '../../../shared/domain/printers/connected.ts';
-import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
+} from '#shared/contract/printer-control.ts';
+import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import { isConnected } from '#shared/domain/printers/connected.ts';
+import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { within } from '../../platform/deadline.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';

@@ -1,10 +1,10 @@
 /** Three services on one state and one simulated printer, with an in-memory network and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { ControlRequest } from '../../../shared/contract/printer-control.ts';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { statusBlockers } from '../../../shared/domain/preflight/availability.ts';
-import { PREHEAT_MS } from '../../../shared/domain/printers/preheat.ts';
-import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { ControlRequest } from '#shared/contract/printer-control.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { statusBlockers } from '#shared/domain/preflight/availability.ts';
+import { PREHEAT_MS } from '#shared/domain/printers/preheat.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';

@@ -1,19 +1,19 @@
 /** Takes a person's control to the workstation that is connected to the printer, and logs it. */
 import { z } from 'zod';
-import { CONTROLS } from '../../../shared/contract/controls.ts';
+import { CONTROLS } from '#shared/contract/controls.ts';
 import {
   ControlRequest,
   type ControlResult,
   type ObjectsResult,
   PrintObjects,
-} from '../../../shared/contract/printer-control.ts';
-import { MAX_STATUS_TEXT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
-import type { CommandInput, InternalCommand } from '../../../shared/domain/commands.ts';
-import type { Connection } from '../../../shared/domain/printers/connection.ts';
-import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+} from '#shared/contract/printer-control.ts';
+import { MAX_STATUS_TEXT, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { sleep, within } from '../../platform/deadline.ts';
 import type { ControlJournal } from '../control-journal.ts';
 import { DriverError } from '../drivers/driver.ts';

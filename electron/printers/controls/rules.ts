@@ -1,11 +1,11 @@
 /** When a control may be sent, and when it has worked. Pure. See docs/development/printers.md. */
-import { CONTROLS } from '../../../shared/contract/controls.ts';
-import type { ControlRequest, PlateObject } from '../../../shared/contract/printer-control.ts';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
-import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
-import { standingFault } from '../../../shared/domain/printers/machine.ts';
-import type { AttemptedPrint } from '../../../shared/domain/prints/schema.ts';
+import { CONTROLS } from '#shared/contract/controls.ts';
+import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import { standingFault } from '#shared/domain/printers/machine.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { isRunning, matchesKey, mayBeSameRun } from '../runs.ts';
 
 type Refusal = readonly [code: PrinterProblemCode, detail?: string];

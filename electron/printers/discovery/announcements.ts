@@ -1,7 +1,7 @@
 /** Builds the queries for printers, and reads the answers. Pure; never throws on network input. */
 import { type Answer, decode, encode } from 'dns-packet';
-import { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
-import { hostOf } from '../../../shared/drivers/address.ts';
+import { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import { hostOf } from '#shared/drivers/address.ts';
 import { checkPacket } from '../../cluster/discovery/packet-check.ts';
 import { type Discovery, httpUrl } from '../drivers/discovery.ts';
 import { DRIVERS } from '../drivers/drivers.ts';

@@ -1,7 +1,7 @@
 /** Finds printers on the local network. Its sockets are open only during a search. */
 import { networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import {
   isInSubnet,
   type NetworkInterface,

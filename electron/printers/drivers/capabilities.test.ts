@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { Capability, Manifest } from '../../../shared/drivers/manifest.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { Capability, Manifest } from '#shared/drivers/manifest.ts';
+import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { startSimulatedPrinter } from '../simulator/simulated-printers.ts';
 import { DRIVERS } from './drivers.ts';
 import { eventually, openDriver, problemOf, testUpload } from './testing/contract.ts';

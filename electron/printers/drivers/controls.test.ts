@@ -1,7 +1,7 @@
 /** Each driver's controls, judged by what its simulated printer then does. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { zipSync } from 'fflate';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { newSpool, SimulatedPrinter } from '../simulator/printer.ts';
 import { storeUpload } from '../simulator/server.ts';
 import { type SimulationOptions, startSimulatedPrinter } from '../simulator/simulated-printers.ts';

@@ -1,5 +1,5 @@
 /** How a driver's printers announce themselves. `electron/printers/discovery/` sends the queries and validates the results. */
-import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 
 /** TXT entries or SSDP headers, with keys in lower case. They come from the network, unchecked. */
 type Fields = ReadonlyMap<string, string>;

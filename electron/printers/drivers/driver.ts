@@ -1,12 +1,12 @@
 /** The interface of all printer drivers. A driver speaks one protocol and knows nothing of Raft, jobs or spools. */
 import type { Socket } from 'node:net';
 import type { Readable } from 'node:stream';
-import type { ControlAction, ControlParams } from '../../../shared/contract/controls.ts';
-import type { PlateLayout } from '../../../shared/contract/printer-control.ts';
-import type { PrinterFault, PrinterInfo, PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { FileMetadata, PlateFilament } from '../../../shared/domain/files/metadata.ts';
-import type { PrinterProblemCode } from '../../../shared/domain/printers/connection.ts';
-import type { StartChoices } from '../../../shared/drivers/start-options.ts';
+import type { ControlAction, ControlParams } from '#shared/contract/controls.ts';
+import type { PlateLayout } from '#shared/contract/printer-control.ts';
+import type { PrinterFault, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
+import type { FileMetadata, PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { StartChoices } from '#shared/drivers/start-options.ts';
 import type { OnTraffic, Traffic } from './traffic.ts';
 
 /** The only error that drivers reject with. `detail` is the printer's own text, and never contains the secret. */

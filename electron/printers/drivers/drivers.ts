@@ -1,5 +1,5 @@
-import type { Manifest } from '../../../shared/drivers/manifest.ts';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { bambuDiscovery } from './bambu/discovery.ts';
 import { crealityDiscovery } from './creality/discovery.ts';
 import type { Discovery } from './discovery.ts';

@@ -1,6 +1,6 @@
 /** Schemas for values that a printer may omit or garble. Each yields null rather than failing the whole report. */
 import { z } from 'zod';
-import { MAX_STATUS_TEXT } from '../../../shared/contract/printer-status.ts';
+import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 
 export const orNull = <T>(schema: z.ZodType<T>) => schema.nullable().default(null).catch(null);
 

@@ -1,7 +1,7 @@
 /** What the drivers for printers that take plain G-code share. See reprap.org/wiki/G-code. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ControlParams } from '../../../shared/contract/controls.ts';
-import type { PlateObject } from '../../../shared/contract/printer-control.ts';
+import type { ControlParams } from '#shared/contract/controls.ts';
+import type { PlateObject } from '#shared/contract/printer-control.ts';
 
 const RESTORE_MS = 1000;
 

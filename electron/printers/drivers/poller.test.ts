@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { Poller } from './poller.ts';
 
 it('skips only the reads that nobody asked for, and takes none of those for a sign of life', async () => {

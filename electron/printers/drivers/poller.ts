@@ -1,6 +1,6 @@
 /** The lifetime of a connection to a printer that is read over HTTP. */
 import { isDeepStrictEqual } from 'node:util';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { networkError } from './address.ts';
 import type { ConnectOptions, Driver } from './driver.ts';
 

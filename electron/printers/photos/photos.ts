@@ -3,9 +3,9 @@
  * exists; the others then fetch a copy. Nothing waits for any of this.
  */
 import { z } from 'zod';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import type { Print, Shop } from '../../../shared/domain/model.ts';
-import { Id } from '../../../shared/domain/text.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { Print, Shop } from '#shared/domain/model.ts';
+import { Id } from '#shared/domain/text.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import { isJpegFrame, MAX_FRAME_BYTES } from '../cameras/jpeg.ts';
 import { Chunk, CHUNK_BYTES } from '../cameras/messages.ts';

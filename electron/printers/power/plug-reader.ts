@@ -1,8 +1,8 @@
 /** Keeps a client for one printer's plug, and tells what the plug says. */
 import { isDeepStrictEqual } from 'node:util';
-import type { PlugReading } from '../../../shared/contract/printer-status.ts';
-import type { Plug } from '../../../shared/domain/power/schema.ts';
-import type { Connection } from '../../../shared/domain/printers/connection.ts';
+import type { PlugReading } from '#shared/contract/printer-status.ts';
+import type { Plug } from '#shared/domain/power/schema.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { toProblem } from '../supervisor.ts';
 import type { PlugClient, Relay } from './plugs/plug.ts';

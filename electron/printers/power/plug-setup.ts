@@ -4,13 +4,13 @@ import {
   type PlugAction,
   type PlugInput,
   type PlugResult,
-} from '../../../shared/contract/plugs.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
-import type { PlugSettings } from '../../../shared/domain/power/handlers.ts';
-import type { Plug } from '../../../shared/domain/power/schema.ts';
-import type { Connection } from '../../../shared/domain/printers/connection.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
-import { HTTP_ADDRESS, normaliseAddress } from '../../../shared/drivers/address.ts';
+} from '#shared/contract/plugs.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
+import type { PlugSettings } from '#shared/domain/power/handlers.ts';
+import type { Plug } from '#shared/domain/power/schema.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
+import { HTTP_ADDRESS, normaliseAddress } from '#shared/drivers/address.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { DialerPorts } from '../dialer.ts';
 import { DriverError } from '../drivers/driver.ts';

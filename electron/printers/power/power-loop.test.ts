@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { printerItems } from '../../../shared/attention/printers.ts';
-import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { measure, printingSpan } from '../../../shared/domain/prints/cost.ts';
-import { fileId } from '../../../shared/domain/testing/files.ts';
+import { printerItems } from '#shared/attention/printers.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { measure, printingSpan } from '#shared/domain/prints/cost.ts';
+import { fileId } from '#shared/domain/testing/files.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { type Host, PowerFixture } from './testing/power-fixture.ts';

@@ -1,10 +1,10 @@
 /** Reads and switches one printer's plug while this workstation is its owner. It has no timers and no I/O of its own. */
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { meteredPrint } from '../../../shared/domain/power/energy.ts';
-import type { PowerEvent } from '../../../shared/domain/power/handlers.ts';
-import { DEFAULT_AUTO_OFF, type Plug } from '../../../shared/domain/power/schema.ts';
-import { type ConnectedPrinter, isConnected } from '../../../shared/domain/printers/connected.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { meteredPrint } from '#shared/domain/power/energy.ts';
+import type { PowerEvent } from '#shared/domain/power/handlers.ts';
+import { DEFAULT_AUTO_OFF, type Plug } from '#shared/domain/power/schema.ts';
+import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { LoopPorts } from '../loop-ports.ts';
 import { type CheckedRelay, PlugReader, type ReaderPorts } from './plug-reader.ts';

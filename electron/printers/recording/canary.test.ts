@@ -1,6 +1,6 @@
 /** Plants private values wherever a printer may have them, and looks for them in the recording. */
 import { describe, expect, it } from 'vitest';
-import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind } from '#shared/drivers/manifests.ts';
 import { readJson } from '../../platform/json.ts';
 import { eventually } from '../drivers/testing/contract.ts';
 import type { Traffic } from '../drivers/traffic.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { Dial } from '../supervisor.ts';
 import { Recorder } from './recorder.ts';

@@ -8,8 +8,8 @@ import {
   type RecordingAction,
   type RecordingResult,
   RecordingStatus,
-} from '../../../shared/contract/recordings.ts';
-import { Id } from '../../../shared/domain/text.ts';
+} from '#shared/contract/recordings.ts';
+import { Id } from '#shared/domain/text.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';

@@ -2,7 +2,7 @@
  * Removes what is private from a printer's messages. It has to be safe for fields that nobody has seen, so it keeps
  * only what it recognises: the names of fields, small numbers, known words, and the values of fields such as `state`.
  */
-import { drain } from '../../../shared/domain/steps.ts';
+import { drain } from '#shared/domain/steps.ts';
 import { describeField, type FieldKind } from './field-kinds.ts';
 import { type Match, Placeholders } from './placeholders.ts';
 import { isGeneric, partsOf } from './vocabulary.ts';

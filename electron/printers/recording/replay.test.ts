@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
-import { DRIVER_KINDS, type DriverKind } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind } from '#shared/drivers/manifests.ts';
 import { newSpool, SimulatedPrinter } from '../simulator/printer.ts';
 import { connectRecorder } from './testing/record.ts';
 import { formatStates, parseRecording, replay } from './testing/replay.ts';

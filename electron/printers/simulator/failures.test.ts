@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import { eventually, openDriver, problemOf, testUpload } from '../drivers/testing/contract.ts';
 import { performAction } from './actions.ts';

@@ -1,5 +1,5 @@
 /** A printer without a protocol. It is deterministic: time passes only in `advance`, and it does no I/O. */
-import type { BusyWith, PrinterFault } from '../../../shared/contract/printer-status.ts';
+import type { BusyWith, PrinterFault } from '#shared/contract/printer-status.ts';
 import { interpret } from './interpreter.ts';
 import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, totalMm } from './program.ts';
 import { unpackGcode } from './unpack.ts';

@@ -1,6 +1,6 @@
 /** Starts simulated printers that speak the real protocols. */
 import { randomBytes } from 'node:crypto';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { serveBambu } from '../drivers/bambu/simulator/bambu.ts';
 import { serveCreality } from '../drivers/creality/simulator/creality.ts';
 import { serveElegooMqtt } from '../drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';

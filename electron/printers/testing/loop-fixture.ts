@@ -1,12 +1,12 @@
 /** Real print loops and real shop rules around one simulated printer, on a virtual clock. */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import type { FileMetadata } from '../../../shared/domain/files/metadata.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import type { Driver, StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';

@@ -1,9 +1,9 @@
 /** A driver that calls a simulated printer directly, and tells as little as a real printer of its kind does. */
 import { Readable } from 'node:stream';
-import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { lacks } from '../../../shared/drivers/manifest.ts';
-import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import { fileRecord } from '../../../shared/domain/testing/files.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
 import { LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import { type Driver, DriverError, type HistoryEntry } from '../drivers/driver.ts';
 import type { Run, SimulatedPrinter, StartResult } from '../simulator/printer.ts';

@@ -1,11 +1,11 @@
 /** Real print loops, drivers and shop rules around one protocol simulator. Only the loops' clock is virtual. */
 import { Readable } from 'node:stream';
 import { expect, onTestFinished } from 'vitest';
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import { file, fileId, fileRecord } from '../../../shared/domain/testing/files.ts';
-import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
-import { type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { file, fileId, fileRecord } from '#shared/domain/testing/files.ts';
+import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { type Driver, DriverError, type StartRequest } from '../drivers/driver.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import { eventually } from '../drivers/testing/contract.ts';

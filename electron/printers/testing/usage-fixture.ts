@@ -1,10 +1,10 @@
 /** A `LoopFixture` whose printer runs real G-code from real spools, so that the books can be compared with the truth. */
 import { buffer } from 'node:stream/consumers';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
-import { file, plate } from '../../../shared/domain/testing/files.ts';
-import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
-import { unknownTray } from '../../../shared/contract/printer-status.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { file, plate } from '#shared/domain/testing/files.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
+import { unknownTray } from '#shared/contract/printer-status.ts';
 import { buildProfile } from '../../files/usage/profile.ts';
 import { newSpool } from '../simulator/printer.ts';
 import { LoopFixture } from './loop-fixture.ts';

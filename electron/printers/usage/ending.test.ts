@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { durationOf, stopOf } from './ending.ts';
 import { NO_PLAN } from './plan.ts';
 import { follow, NEW_TRACK } from './track.ts';

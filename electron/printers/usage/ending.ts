@@ -1,6 +1,6 @@
 /** Works out where in its file a run ended, and how long it took. Pure. */
-import type { Duration, Source } from '../../../shared/domain/prints/figures.ts';
-import type { Mark, Track } from '../../../shared/domain/prints/track.ts';
+import type { Duration, Source } from '#shared/domain/prints/figures.ts';
+import type { Mark, Track } from '#shared/domain/prints/track.ts';
 import { flowAt, locate } from '../../files/usage/profile.ts';
 import { extruded, type Plan } from './plan.ts';
 import { shareOf } from './track.ts';

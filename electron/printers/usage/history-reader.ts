@@ -1,10 +1,10 @@
 /** Records the runs that only a printer's history knows of, and what it adds to the others. */
-import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
-import type { Connection } from '../../../shared/domain/printers/connection.ts';
-import { HISTORY_KEYS } from '../../../shared/domain/prints/history.ts';
-import { hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
-import { printOfRun } from '../../../shared/domain/prints/sightings.ts';
-import { isSameValue } from '../../../shared/domain/state/canonical.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
+import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import { printOfRun } from '#shared/domain/prints/sightings.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
@@ -22,8 +22,8 @@ import { ignoreProblem, type Plans } from './plans.ts';
 import { finalReading } from './reading.ts';
 import { Task, type TaskPorts } from './task.ts';
 import { NEW_TRACK } from './track.ts';
-import { reportedMachine } from '../../../shared/domain/printers/machine.ts';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
+import { reportedMachine } from '#shared/domain/printers/machine.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isBlank, isInProgress } from '../runs.ts';
 
 const RETRY_MS = 15_000;

@@ -1,10 +1,10 @@
 /** Follows one run for as long as this process sees it. It has no effects. */
-import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { Print } from '../../../shared/domain/model.ts';
-import type { Reading } from '../../../shared/domain/prints/figures.ts';
-import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
-import type { Stretch } from '../../../shared/domain/prints/track.ts';
-import { isSameValue } from '../../../shared/domain/state/canonical.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import type { Print } from '#shared/domain/model.ts';
+import type { Reading } from '#shared/domain/prints/figures.ts';
+import type { Sighting } from '#shared/domain/prints/sightings.ts';
+import type { Stretch } from '#shared/domain/prints/track.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
 import type { Run } from '../runs.ts';
 import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 

@@ -1,5 +1,5 @@
 /** Finds the plans of one printer's runs, in the background. Nothing waits for it but the printer's history. */
-import type { LiveState, Print } from '../../../shared/domain/model.ts';
+import type { LiveState, Print } from '#shared/domain/model.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';

@@ -1,6 +1,6 @@
 /** Turns the track of a run and the plan of its file into figures. Pure. See docs/development/usage.md. */
-import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
-import type { LiveState, Printer } from '../../../shared/domain/model.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
+import type { LiveState, Printer } from '#shared/domain/model.ts';
 import {
   type Figure,
   isUncertain,
@@ -8,9 +8,9 @@ import {
   type Reading,
   type Source,
   worstSource,
-} from '../../../shared/domain/prints/figures.ts';
-import type { Stretch, Track } from '../../../shared/domain/prints/track.ts';
-import { MAX_MG } from '../../../shared/domain/quantities.ts';
+} from '#shared/domain/prints/figures.ts';
+import type { Stretch, Track } from '#shared/domain/prints/track.ts';
+import { MAX_MG } from '#shared/domain/quantities.ts';
 import { flowAt, knownObjects } from '../../files/usage/profile.ts';
 import { countedMm, durationOf, measure, placeOf, type Stop, stopOf, sum } from './ending.ts';
 import { type Feed, feedsOf, slotsOf } from './feeds.ts';

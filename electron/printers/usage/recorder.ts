@@ -2,16 +2,16 @@
  * Meters one printer's runs for its print loop. Checkpoints, files and the history are handled in the background, so they
  * never delay the loop. See docs/development/usage.md.
  */
-import { OFFLINE_REPORT, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { Print } from '../../../shared/domain/model.ts';
-import type { ConnectedPrinter } from '../../../shared/domain/printers/connected.ts';
-import { type Machine, reportedMachine } from '../../../shared/domain/printers/machine.ts';
-import type { Reading } from '../../../shared/domain/prints/figures.ts';
-import { type AttemptedPrint, hasLiveAttempt } from '../../../shared/domain/prints/schema.ts';
-import type { Sighting } from '../../../shared/domain/prints/sightings.ts';
-import type { Stretch, Track } from '../../../shared/domain/prints/track.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
-import { byId } from '../../../shared/domain/text.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
+import type { Print } from '#shared/domain/model.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import { type Machine, reportedMachine } from '#shared/domain/printers/machine.ts';
+import type { Reading } from '#shared/domain/prints/figures.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import type { Sighting } from '#shared/domain/prints/sightings.ts';
+import type { Stretch, Track } from '#shared/domain/prints/track.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
+import { byId } from '#shared/domain/text.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import { type EmptiedTray, withEmptied } from '../emptied-trays.ts';

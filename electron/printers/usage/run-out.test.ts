@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runOutFeed } from '../../../shared/contract/run-out.ts';
-import { spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { runOutFeed } from '#shared/contract/run-out.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { newSpool } from '../simulator/printer.ts';
 import { IMITATED_KINDS, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';

@@ -1,4 +1,4 @@
-import type { InternalCommand } from '../../../shared/domain/commands.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { commit, NotCommitted, notCommitted, type ShopAccess } from '../journal.ts';
 

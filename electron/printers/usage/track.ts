@@ -1,8 +1,8 @@
 /** Adds a printer's reports to the track of a run. Pure. See docs/development/usage.md. */
-import { MAX_SKIPPED, type PrinterReport } from '../../../shared/contract/printer-status.ts';
-import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '../../../shared/domain/prints/track.ts';
-import { isSameValue } from '../../../shared/domain/state/canonical.ts';
-import { unique } from '../../../shared/domain/text.ts';
+import { MAX_SKIPPED, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '#shared/domain/prints/track.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { unique } from '#shared/domain/text.ts';
 
 /** A position may go back by this share of the file, as after a power cut, without meaning a restart. */
 const SLACK = 0.03;

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PrinterReport } from '../../../shared/contract/printer-status.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { connect, reportsOf } from '../../../shared/domain/testing/connected.ts';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { connect, reportsOf } from '#shared/domain/testing/connected.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { newSpool } from '../simulator/printer.ts';

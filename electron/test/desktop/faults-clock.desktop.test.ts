@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { printerOf } from '../../../renderer/test/support/pages.ts';
+import { printerOf } from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';

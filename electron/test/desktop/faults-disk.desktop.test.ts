@@ -4,7 +4,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { printerOf } from '../../../renderer/test/support/pages.ts';
+import { printerOf } from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { stallableDisk } from '../support/stallable-disk.ts';
 import { createTempDir } from '../support/fixtures.ts';

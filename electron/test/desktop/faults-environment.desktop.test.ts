@@ -2,7 +2,7 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { goTo, noticeOf, printerOf, expectText } from '../../../renderer/test/support/pages.ts';
+import { goTo, noticeOf, printerOf, expectText } from '#renderer/test/support/pages.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
 import { fillDisk, freeDisk, canMount, mount } from '../support/disks.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';

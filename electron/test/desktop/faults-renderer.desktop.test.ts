@@ -11,7 +11,7 @@ import {
   printerOf,
   submit,
   valuesOf,
-} from '../../../renderer/test/support/pages.ts';
+} from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';

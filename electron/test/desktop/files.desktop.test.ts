@@ -12,7 +12,7 @@ import { samplePath } from '../../files/slicer/testing/files.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
-import { dropFiles } from '../../../renderer/test/support/drop-files.ts';
+import { dropFiles } from '#renderer/test/support/drop-files.ts';
 
 const MEGABYTES = 200;
 const TIMEOUT_MS = 90_000;

@@ -1,7 +1,7 @@
 /** Application menu items trigger their actions in the UI. */
 import { expect, it } from 'vitest';
-import { hasFocus } from '../../../renderer/test/support/keyboard.ts';
-import { button, dialogOf } from '../../../renderer/test/support/pages.ts';
+import { hasFocus } from '#renderer/test/support/keyboard.ts';
+import { button, dialogOf } from '#renderer/test/support/pages.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';

@@ -1,6 +1,6 @@
 /** Notifications received over D-Bus while the app's window is closed. */
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { todayRow } from '../../../renderer/test/support/pages.ts';
+import { todayRow } from '#renderer/test/support/pages.ts';
 import { createShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';

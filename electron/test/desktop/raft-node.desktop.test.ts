@@ -2,9 +2,9 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { createDesktopDriver } from '../../../renderer/test/support/desktop-driver.ts';
-import type { UiDriver } from '../../../renderer/test/support/ui-driver.ts';
-import { printerOf } from '../../../renderer/test/support/pages.ts';
+import { createDesktopDriver } from '#renderer/test/support/desktop-driver.ts';
+import type { UiDriver } from '#renderer/test/support/ui-driver.ts';
+import { printerOf } from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RunningApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
-import { openSettings } from '../../../renderer/test/support/pages.ts';
+import { openSettings } from '#renderer/test/support/pages.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { closeWindow, evalInMain } from '../../desktop/testing/main-process.ts';

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { simulatePowerLoss } from '../support/power-loss.ts';
 import { rounds, timeoutForRounds } from './rounds.ts';
 import { startLoadedShop } from './loaded-shop.ts';
-import { isPosix } from '../../../shared/testing/platform.ts';
+import { isPosix } from '#shared/testing/platform.ts';
 
 const ROUNDS = rounds(2);
 const RECORDER = new URL('../support/unsynced.mjs', import.meta.url).href;

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { checkReaders } from './check-readers.ts';
 import { TARGETS } from './targets.ts';

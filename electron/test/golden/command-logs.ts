@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema, InternalCommand, isInternalCommand } from '../../../shared/domain/commands.ts';
-import { ARCHIVES, TABLES } from '../../../shared/domain/model.ts';
-import type { Meta } from '../../../shared/domain/results.ts';
-import { canonical } from '../../../shared/domain/state/canonical.ts';
-import { toStored } from '../../../shared/domain/state/stored-form.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { CommandSchema, InternalCommand, isInternalCommand } from '#shared/domain/commands.ts';
+import { ARCHIVES, TABLES } from '#shared/domain/model.ts';
+import type { Meta } from '#shared/domain/results.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import { toStored } from '#shared/domain/state/stored-form.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { goldenDir } from './golden-data.ts';
 
 export type CommandLog = Readonly<{

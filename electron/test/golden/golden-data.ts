@@ -1,6 +1,6 @@
 /** Shared by the generator of the golden data directories and their tests. */
 import { fileURLToPath } from 'node:url';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { recordsDir } from '../../node/data-dir/access.ts';
 import { loadSnapshot } from '../../cluster/replica/snapshots/snapshots.ts';
 import { encodeEnvelope } from '../../cluster/replica/state-machine/envelope.ts';

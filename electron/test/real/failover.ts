@@ -1,6 +1,6 @@
 /** One whole print on a real program, through three built workstations. */
 import { expect } from 'vitest';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { type TestPrinter, sha1 } from '../../printers/drivers/testing/test-printer.ts';
 import { PATIENT, openPrinterShop } from '../support/printer-shop.ts';
 

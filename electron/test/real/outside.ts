@@ -1,8 +1,8 @@
 /** Prints that PrintRaft did not start, on a real program and a built workstation. */
 import { expect } from 'vitest';
 import { z } from 'zod';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import type { TestPrinter } from '../../printers/drivers/testing/test-printer.ts';
 import { PATIENT, SPOOL_MG, openPrinterShop } from '../support/printer-shop.ts';
 

@@ -1,4 +1,4 @@
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Configuration, Entry, NodeId } from '../../cluster/raft/types.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { SimWorkstation, type SimEnvironment } from './workstation.ts';

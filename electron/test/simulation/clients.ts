@@ -3,7 +3,7 @@
  * that must exist only once, run jobs, and retry failed requests elsewhere with the same idempotency key.
  */
 import type { Random } from '../../cluster/raft/testing/random.ts';
-import { CommandSchema, type Command } from '../../../shared/domain/commands.ts';
+import { CommandSchema, type Command } from '#shared/domain/commands.ts';
 import { KeyReusedError, NotApplied } from '../../cluster/replica/errors.ts';
 import { Recorder } from '../support/linearizability/history.ts';
 import type { RegisterInput, RegisterOutput } from '../support/linearizability/model.ts';

@@ -3,7 +3,7 @@
  * reproduce one with `npm run sim -- --level shop --seed 17`.
  */
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { runShop, type ShopRunResult } from './run.ts';
 import { Timeline } from './timeline.ts';
 

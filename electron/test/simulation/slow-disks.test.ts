@@ -3,8 +3,8 @@
  * simulated time, so results do not depend on the machine.
  */
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
 import { defaultRules } from '../../cluster/membership/policy/types.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import { bootstrapShop } from './bootstrap.ts';

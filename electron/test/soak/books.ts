@@ -1,9 +1,9 @@
 /** Compares PrintRaft's records with what the machines did. Each function returns what is wrong. */
-import type { Job, Order, Part, Print, Spool } from '../../../shared/domain/model.ts';
-import { isUndoneStart } from '../../../shared/domain/prints/lookup.ts';
-import { usageBySpool } from '../../../shared/domain/prints/usage.ts';
-import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
-import { lacks } from '../../../shared/drivers/manifest.ts';
+import type { Job, Order, Part, Print, Spool } from '#shared/domain/model.ts';
+import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
+import { usageBySpool } from '#shared/domain/prints/usage.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
 import type { Run } from '../../printers/simulator/printer.ts';
 import type { Design } from './catalogue.ts';
 import type { Client } from './client.ts';

@@ -1,6 +1,6 @@
 /** The soak test's 20 printers, and the files that they print. */
 import { createHash } from 'node:crypto';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { cycle, type Filament, FILAMENTS, type Slice } from '../../cli/demo/farm/catalogue.ts';
 import { writeSlicedFile } from '../../cli/demo/farm/slicer.ts';
 

@@ -2,7 +2,7 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
+import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
 import type { Random } from '../../cluster/raft/testing/random.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';

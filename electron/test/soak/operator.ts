@@ -1,8 +1,8 @@
 /** A person who does what Today asks and nothing else, and answers from what the machine shows. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { AttentionItem, ItemOf } from '../../../shared/attention/item.ts';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
-import type { Print, Printer } from '../../../shared/domain/model.ts';
+import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import type { Print, Printer } from '#shared/domain/model.ts';
 import type { Filament } from '../../cli/demo/farm/catalogue.ts';
 import { STOCKED } from './catalogue.ts';
 import type { Client } from './client.ts';

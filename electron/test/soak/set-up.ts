@@ -1,5 +1,5 @@
 /** Enters the farm into an empty shop. */
-import type { SingleInput } from '../../../shared/domain/commands.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import { DENSITY } from '../../cli/demo/farm/slicer.ts';
 import { type Design, DESIGNS, STOCKED } from './catalogue.ts';
 import type { Client } from './client.ts';

@@ -1,8 +1,8 @@
 /** A week in one run. See docs/development/testing.md. */
 import { randomInt } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
-import { DRIVER_KINDS } from '../../../shared/drivers/manifests.ts';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { checkGrams, checkParts, checkStarts, leftoverUploads, readBooks } from './books.ts';

@@ -1,7 +1,7 @@
 /** Runs the sales, the operator, the faults and the measurements side by side, until every order is delivered. */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Manifest } from '../../../shared/drivers/manifest.ts';
-import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
 import type { Design } from './catalogue.ts';

@@ -3,7 +3,7 @@
  * without any cluster.
  */
 import { renderSVG } from 'uqr';
-import type { Health, Member } from '../../../shared/contract/health.ts';
+import type { Health, Member } from '#shared/contract/health.ts';
 import {
   type MembershipAction,
   DONE,
@@ -12,8 +12,8 @@ import {
   type MembershipResult,
   type Membership,
   membershipRefusal,
-} from '../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import type { Solo } from './solo.ts';
 
 const INVITATION = 'PR2-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-HVNE2-PRAZJ-6YB8C-G5FSU';

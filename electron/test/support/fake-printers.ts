@@ -1,5 +1,5 @@
 /** Printers whose statuses a test sets by hand. Use `vi.spyOn` to observe or change the other methods. */
-import { OFFLINE_REPORT, type PrinterStatus } from '../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printers, StatusListener } from '../../api/printers-interface.ts';
 
 export type FakePrinters = Printers &

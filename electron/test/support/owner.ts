@@ -1,6 +1,6 @@
 /** Acts as the owner of any workstation that a test or tool has started, given only a URL on it. */
 import type { BrowserContext } from 'playwright-core';
-import { SESSION_PATH } from '../../../shared/contract/access.ts';
+import { SESSION_PATH } from '#shared/contract/access.ts';
 import { seedShop } from '../../cli/demo/demo-fill.ts';
 import { readOwnerToken, registeredDirectories } from '../../platform/local-workstations.ts';
 

@@ -2,9 +2,9 @@
 import { randomUUID } from 'node:crypto';
 import { expect, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import { PrinterStatus } from '#shared/contract/printer-status.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { fetchAsOwner } from './owner.ts';
 import { type ShopOptions, startShop } from './shop-processes.ts';
 import { until } from './until.ts';

@@ -9,21 +9,21 @@ import { createFakePrinters, type FakePrinters } from './fake-printers.ts';
 import type { Library } from '../../api/library-interface.ts';
 import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import { keyIdOf } from '../../cluster/secrets/key-files.ts';
-import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
+import { type MembershipAction, DONE, type MembershipResult } from '#shared/contract/membership.ts';
 import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
-import { apply } from '../../../shared/domain/apply.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import type { CommandResult } from '../../../shared/domain/results.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import {
   type CommandInput,
   CommandSchema,
   InternalCommand,
   isInternalCommand,
-} from '../../../shared/domain/commands.ts';
-import { type Health, type Member, NO_SHOP } from '../../../shared/contract/health.ts';
-import type { Author } from '../../../shared/domain/access/permissions.ts';
+} from '#shared/domain/commands.ts';
+import { type Health, type Member, NO_SHOP } from '#shared/contract/health.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 
 export type Solo = Workstation & {
   /**

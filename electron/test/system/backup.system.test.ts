@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { BackupFile, BackupStatus } from '../../../shared/contract/backups.ts';
+import { BackupFile, BackupStatus } from '#shared/contract/backups.ts';
 import { encodeArchive, type Manifest, saveArchive, withArchive } from '../../node/backup/archive.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { CANARIES, findLeaks, readKeyFile, sendAsOwner } from '../support/canary.ts';

@@ -1,6 +1,6 @@
 /** Camera pictures through real workstations, from Debian's ustreamer and from simulated printers. */
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
+import type { ConnectionInput } from '#shared/contract/printer-control.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
 import { lacksServer, startRealServer } from '../support/real-server.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { openPrinterShop, PATIENT } from '../support/printer-shop.ts';
 

@@ -1,7 +1,7 @@
 /** A real workstation and a simulated AD5X, which follows the slot map of the upload. */
 import { expect, it } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import { crossSection } from '../../../shared/domain/files/weight.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import { crossSection } from '#shared/domain/files/weight.ts';
 import { forkGcode } from '../../files/slicer/testing/forks.ts';
 import { simulate } from '../../printers/drivers/flashforge/testing/session.ts';
 import { newSpool, SimulatedPrinter } from '../../printers/simulator/printer.ts';

@@ -3,7 +3,7 @@ import { readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { LanStatus } from '../../../shared/contract/lan.ts';
+import { LanStatus } from '#shared/contract/lan.ts';
 import { runCli } from '../../cli/testing/run-cli.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';

@@ -3,7 +3,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { request } from 'node:http';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { LibraryFile } from '../../../shared/contract/v2.ts';
+import { LibraryFile } from '#shared/contract/v2.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
 import { profileName } from '../../files/library/blobs.ts';

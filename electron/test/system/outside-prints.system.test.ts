@@ -1,7 +1,7 @@
 /** Real workstations, and a simulated Bambu Lab printer that prints straight from the slicer. */
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { serveBambu } from '../../printers/drivers/bambu/simulator/bambu.ts';
 import { newSpool } from '../../printers/simulator/printer.ts';

@@ -1,6 +1,6 @@
 /** Real workstation processes, and a simulated printer on a simulated plug. */
 import { expect, it, onTestFinished } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { servePlug } from '../../printers/power/testing/plug-servers.ts';
 import { SimulatedRelay } from '../../printers/power/testing/simulated-plug.ts';

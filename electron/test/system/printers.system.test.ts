@@ -1,9 +1,9 @@
 /** Real workstation processes and simulated printers of every kind. */
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { RECORDS } from '../../../shared/contract/v2.ts';
-import { lacks } from '../../../shared/drivers/manifest.ts';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { startFaultyLink } from '../../printers/drivers/testing/faulty-link.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';

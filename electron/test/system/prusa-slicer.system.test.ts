@@ -6,7 +6,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { integrationAddress } from '../../../shared/contract/lan.ts';
+import { integrationAddress } from '#shared/contract/lan.ts';
 import { addToken } from '../../http/auth/testing/sessions.ts';
 import { serveIntegrations } from '../../http/integrations/testing/serve.ts';
 import { createTempDir } from '../support/fixtures.ts';

@@ -2,8 +2,8 @@
 import { cp, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
-import type { MembershipAction, RecoveryPlan } from '../../../shared/contract/membership.ts';
+import { MembershipResponse } from '#shared/contract/membership-rest.ts';
+import type { MembershipAction, RecoveryPlan } from '#shared/contract/membership.ts';
 import { filesDir } from '../../node/data-dir/access.ts';
 import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';

@@ -2,7 +2,7 @@
 import { cp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MembershipResponse } from '../../../shared/contract/membership-rest.ts';
+import { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { recordsDir } from '../../node/data-dir/access.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { storagePaths } from '../../cluster/storage/paths.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { RestartBlocker } from '../../../shared/contract/updates.ts';
-import { printer } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { RestartBlocker } from '#shared/contract/updates.ts';
+import { printer } from '#shared/domain/testing/shop-fixture.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { startInProcess } from '../support/in-process.ts';

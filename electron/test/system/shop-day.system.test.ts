@@ -4,8 +4,8 @@
  * every spool at the end.
  */
 import { expect, it, onTestFinished } from 'vitest';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
-import type { Job, Print, Printer, Spool } from '../../../shared/domain/model.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import type { Job, Print, Printer, Spool } from '#shared/domain/model.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 import { fetchAsOwner } from '../support/owner.ts';

@@ -3,7 +3,7 @@ import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { z } from 'zod';
-import { FOLDER_PATH } from '../../../shared/contract/folder.ts';
+import { FOLDER_PATH } from '#shared/contract/folder.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { fetchAsOwner } from '../support/owner.ts';

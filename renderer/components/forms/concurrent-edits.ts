@@ -1,7 +1,7 @@
 /** Shows concurrent changes to a record next to the affected fields, because the last write wins. */
 import { createContext, useContext } from 'react';
 import { useFormContext } from 'react-hook-form';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatPriority } from '../../lib/format-job.ts';
 import type { Values } from './resolver.ts';

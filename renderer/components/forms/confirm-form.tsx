@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { CommandForm } from './command-form.tsx';
 

@@ -1,4 +1,4 @@
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Draft } from '../../store/ui-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 

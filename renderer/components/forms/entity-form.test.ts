@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { input, managed } from '../../../shared/domain/fields.ts';
-import { Price } from '../../../shared/domain/quantities.ts';
+import { input, managed } from '#shared/domain/fields.ts';
+import { Price } from '#shared/domain/quantities.ts';
 import { formSchema, formValues } from './entity-form.ts';
 
 const fields = {

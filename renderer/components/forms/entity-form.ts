@@ -11,8 +11,8 @@ import {
   type RecordOf,
   valueSchema,
   valueType,
-} from '../../../shared/domain/fields.ts';
-import { formatZonedTime } from '../../../shared/i18n/zoned-time.ts';
+} from '#shared/domain/fields.ts';
+import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { shopTimeZone } from '../../store/replica/time-zone.ts';
 import {
   formatDurationInput,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { z } from 'zod';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { formsOf } from '../../test/support/forms.ts';
 import { formatIssue } from './format-issue.ts';
 import { decimalOf } from './schemas/use-schemas.ts';

@@ -3,9 +3,9 @@
  * clients, so this uses the issue's code and bounds, and the unit implied by the field name.
  */
 import { z } from 'zod';
-import { MAX_MG } from '../../../shared/domain/quantities.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import { MIN_PASSWORD_LENGTH } from '../../../shared/contract/access.ts';
+import { MAX_MG } from '#shared/domain/quantities.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { MIN_PASSWORD_LENGTH } from '#shared/contract/access.ts';
 
 type Issue = z.core.$ZodIssue;
 

@@ -1,7 +1,7 @@
 /** Parses field text into command values. All form values are text. */
 import { z } from 'zod';
-import { Id } from '../../../shared/domain/text.ts';
-import { parseZonedTime } from '../../../shared/i18n/zoned-time.ts';
+import { Id } from '#shared/domain/text.ts';
+import { parseZonedTime } from '#shared/i18n/zoned-time.ts';
 
 /** An optional id. The shop generates one if it is blank. */
 export const optionalId = z

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Refusal, RefusalCode } from '../../../shared/domain/results.ts';
+import type { Refusal, RefusalCode } from '#shared/domain/results.ts';
 import { refusedField } from './refused-field.ts';
 
 const job = new Set(['file', 'printer', 'spool', 'weightMg', 'id', 'note']);

@@ -1,5 +1,5 @@
 /** Maps refusals to form fields. */
-import type { Refusal } from '../../../shared/domain/results.ts';
+import type { Refusal } from '#shared/domain/results.ts';
 
 /** Returns the inner refusal of a batch, which the user sees as one action. */
 export function unwrapBatchRefusal(refusal: Refusal): Refusal {

@@ -1,10 +1,10 @@
 import { Copy } from 'lucide-react';
 import { useState } from 'react';
 import { z } from 'zod';
-import { NewToken } from '../../../shared/contract/access.ts';
-import { formatAddress } from '../../../shared/contract/address.ts';
-import { integrationAddress } from '../../../shared/contract/lan.ts';
-import { type Integration, INTEGRATIONS } from '../../../shared/domain/access/schema.ts';
+import { NewToken } from '#shared/contract/access.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import { integrationAddress } from '#shared/contract/lan.ts';
+import { type Integration, INTEGRATIONS } from '#shared/domain/access/schema.ts';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';

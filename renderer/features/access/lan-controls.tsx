@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { formatLanError, LanChange, type LanListener, type LanStatus } from '../../../shared/contract/lan.ts';
+import { formatLanError, LanChange, type LanListener, type LanStatus } from '#shared/contract/lan.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';

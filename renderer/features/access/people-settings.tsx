@@ -1,7 +1,7 @@
 import { KeyRound, Pencil, UserPlus, UserRound, UserRoundX } from 'lucide-react';
 import { useState } from 'react';
-import type { User } from '../../../shared/domain/access/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { User } from '#shared/domain/access/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

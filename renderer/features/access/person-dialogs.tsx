@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { type AccessAction, MIN_PASSWORD_LENGTH } from '../../../shared/contract/access.ts';
-import { Role, ROLES, type User } from '../../../shared/domain/access/schema.ts';
+import { type AccessAction, MIN_PASSWORD_LENGTH } from '#shared/contract/access.ts';
+import { Role, ROLES, type User } from '#shared/domain/access/schema.ts';
 import { CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useAuth, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';

@@ -1,6 +1,6 @@
 /** Validation for the access forms. Each `reason` selects a message in `formatIssue`. */
 import { z } from 'zod';
-import { MAX_PASSWORD_LENGTH, NewUser, Password, Pin } from '../../../shared/contract/access.ts';
+import { MAX_PASSWORD_LENGTH, NewUser, Password, Pin } from '#shared/contract/access.ts';
 
 /** An existing password, PIN or token. Spaces are significant. */
 export const Typed = z.string().min(1).max(MAX_PASSWORD_LENGTH);

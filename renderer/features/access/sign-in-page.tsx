@@ -2,7 +2,7 @@ import { UserRound } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { Trans } from 'react-i18next';
 import { z } from 'zod';
-import type { SessionState } from '../../../shared/contract/access.ts';
+import type { SessionState } from '#shared/contract/access.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { CredentialField } from '../../components/forms/fields.tsx';
 import { parseSignInLink } from '../../net/browser-session.ts';

@@ -1,7 +1,7 @@
 import { KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
-import type { Token } from '../../../shared/domain/access/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Token } from '#shared/domain/access/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';

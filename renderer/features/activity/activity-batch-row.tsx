@@ -1,7 +1,7 @@
 import { ChevronRight, Undo2 } from 'lucide-react';
 import { useState } from 'react';
 import { Trans } from 'react-i18next';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';

@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import type { Activity } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Activity } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { clearMessage, setNotice } from '../../store/ui-store.ts';
 import { readAll } from '../../store/archive/archive-reader.ts';

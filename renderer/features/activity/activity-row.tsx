@@ -1,7 +1,7 @@
 import { Undo2 } from 'lucide-react';
 import { memo } from 'react';
 import { Trans } from 'react-i18next';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useUndo } from '../../store/commands/command-context.ts';

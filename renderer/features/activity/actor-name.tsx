@@ -1,4 +1,4 @@
-import type { Actor } from '../../../shared/domain/results.ts';
+import type { Actor } from '#shared/domain/results.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatActor } from './format-activity.ts';
 

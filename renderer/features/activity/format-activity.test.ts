@@ -1,12 +1,12 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { apply } from '../../../shared/domain/apply.ts';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
-import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { RULES_VERSION } from '../../../shared/domain/versions.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { apply } from '#shared/domain/apply.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Activity } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import {
   formatActivity,
   formatActionParts,
@@ -15,11 +15,11 @@ import {
   formatOwnUndo,
   formatActor,
 } from './format-activity.ts';
-import { job, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
-import { WALKTHROUGH_LOG } from '../../../shared/domain/testing/walkthrough.ts';
+import { job, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { WALKTHROUGH_LOG } from '#shared/domain/testing/walkthrough.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { token, user } from '../../../shared/domain/testing/people.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../../../shared/domain/testing/connected.ts';
+import { token, user } from '#shared/domain/testing/people.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
 
 /** Returns the activities that the state machine records for these commands. */
 function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {

@@ -1,20 +1,20 @@
 /** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
-import type { LoggedTable } from '../../../shared/domain/activity/activity.ts';
-import { runName } from '../../../shared/domain/prints/names.ts';
-import { ENTITIES } from '../../../shared/domain/entities.ts';
-import type { Activity, PrintMaterial } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
-import { activity as catalogue } from '../../../shared/i18n/en/activity.ts';
-import { en } from '../../../shared/i18n/en/index.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { Task } from '../../../shared/domain/maintenance/schema.ts';
+import type { LoggedTable } from '#shared/domain/activity/activity.ts';
+import { runName } from '#shared/domain/prints/names.ts';
+import { ENTITIES } from '#shared/domain/entities.ts';
+import type { Activity, PrintMaterial } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
+import { activity as catalogue } from '#shared/i18n/en/activity.ts';
+import { en } from '#shared/i18n/en/index.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import type { Task } from '#shared/domain/maintenance/schema.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
 import { jobName, printName } from '../../store/replica/names.ts';
 import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
-import type { Actor } from '../../../shared/domain/results.ts';
-import { isPrinterAction, type PrinterAction } from '../../../shared/domain/printers/connection.ts';
+import type { Actor } from '#shared/domain/results.ts';
+import { isPrinterAction, type PrinterAction } from '#shared/domain/printers/connection.ts';
 
 /** Looks up an undone activity, if it is loaded. */
 export type ActivityLookup = (id: string) => Activity | undefined;

@@ -1,6 +1,6 @@
 /** Formats changes to records. */
-import type { ActivityChange } from '../../../shared/domain/activity/activity.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { ActivityChange } from '#shared/domain/activity/activity.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
 
 /** The fields of jobs and prints that repeat part of `materials`. */

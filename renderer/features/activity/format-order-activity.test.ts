@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { BOX, order, OrderShop, product } from '../../../shared/domain/testing/orders.ts';
-import { withoutIsolates } from '../../../shared/i18n/bidi.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { BOX, order, OrderShop, product } from '#shared/domain/testing/orders.ts';
+import { withoutIsolates } from '#shared/i18n/bidi.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatAction } from './format-activity.ts';
 import { canUndo, shouldOfferUndo } from './selectors.ts';
 

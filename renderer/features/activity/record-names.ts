@@ -1,7 +1,7 @@
 /** What the activity log calls spools. A record that this window does not have keeps its id. */
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import { isolateRtl } from '../../../shared/i18n/bidi.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { isolateRtl } from '#shared/i18n/bidi.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 /** `PLA Jade White`. */

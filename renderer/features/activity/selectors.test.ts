@@ -1,8 +1,8 @@
-import { job, ShopFixture, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { job, ShopFixture, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { expect, it } from 'vitest';
-import type { Activity } from '../../../shared/domain/model.ts';
-import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { Activity } from '#shared/domain/model.ts';
+import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import * as view from './selectors.ts';
 import { groupBatches, summariseBatch, formatBatch } from '../../lib/activity-batches.ts';
 

@@ -9,9 +9,9 @@ import {
   type BackupOptions,
   BACKUPS_PATH,
   type BackupStatus,
-} from '../../../shared/contract/backups.ts';
-import { Problem } from '../../../shared/contract/problem.ts';
-import { formatErrorDetail, formatErrorReport } from '../../../shared/contract/system-errors.ts';
+} from '#shared/contract/backups.ts';
+import { Problem } from '#shared/contract/problem.ts';
+import { formatErrorDetail, formatErrorReport } from '#shared/contract/system-errors.ts';
 import { poll } from '../../lib/poll.ts';
 import { downloadUrl } from '../../lib/save-file.ts';
 import type { Transport } from '../../net/transport.ts';

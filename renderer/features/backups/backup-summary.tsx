@@ -1,4 +1,4 @@
-import type { BackupSummary as Summary } from '../../../shared/contract/backups.ts';
+import type { BackupSummary as Summary } from '#shared/contract/backups.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 type SummaryProps = Readonly<{ backup: Summary }>;

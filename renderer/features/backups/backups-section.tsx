@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { type BackupAction, BackupSettings } from '../../../shared/contract/backups.ts';
-import { formatErrorReport } from '../../../shared/contract/system-errors.ts';
+import { type BackupAction, BackupSettings } from '#shared/contract/backups.ts';
+import { formatErrorReport } from '#shared/contract/system-errors.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';

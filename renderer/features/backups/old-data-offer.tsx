@@ -1,6 +1,6 @@
 import { ArchiveRestore } from 'lucide-react';
 import { useState } from 'react';
-import type { BackupFile } from '../../../shared/contract/backups.ts';
+import type { BackupFile } from '#shared/contract/backups.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useBackupStatus } from './backup-client.ts';
 

@@ -1,7 +1,7 @@
 import { FolderOpen } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { z } from 'zod';
-import { type BackupFile, RestoreRequest } from '../../../shared/contract/backups.ts';
+import { type BackupFile, RestoreRequest } from '#shared/contract/backups.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { CheckBox } from '../../components/check-box.tsx';
 import { CredentialField, TextField } from '../../components/forms/fields.tsx';

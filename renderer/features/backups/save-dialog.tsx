@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { type BackupFile, BackupOptions, MIN_PASSPHRASE_LENGTH } from '../../../shared/contract/backups.ts';
+import { type BackupFile, BackupOptions, MIN_PASSPHRASE_LENGTH } from '#shared/contract/backups.ts';
 import { CredentialField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -6,14 +6,14 @@ import {
   type ChannelInput,
   type ChannelView,
   Destination,
-} from '../../../shared/contract/channels.ts';
+} from '#shared/contract/channels.ts';
 import {
   CHANNEL_KINDS,
   ChannelSettings,
   EVENT_TYPES,
   type EventType,
-} from '../../../shared/domain/notifications/schema.ts';
-import { LANGUAGES } from '../../../shared/i18n/language.ts';
+} from '#shared/domain/notifications/schema.ts';
+import { LANGUAGES } from '#shared/i18n/language.ts';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { Modal } from '../../components/modal.tsx';

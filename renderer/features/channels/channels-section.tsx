@@ -5,9 +5,9 @@ import {
   type ChannelAction,
   type ChannelView,
   formatDeliveryProblem,
-} from '../../../shared/contract/channels.ts';
-import { ChannelSettings } from '../../../shared/domain/notifications/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+} from '#shared/contract/channels.ts';
+import { ChannelSettings } from '#shared/domain/notifications/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { Modal } from '../../components/modal.tsx';

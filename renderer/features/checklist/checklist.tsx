@@ -2,7 +2,7 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
-import { MANIFESTS } from '../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,5 +1,5 @@
 /** How far a new shop has got with its setup. Sample data does not count. */
-import type { Shop } from '../../../shared/domain/model.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { isSample } from '../samples/sample-data.ts';
 
 export const STEPS = ['printer', 'spool', 'print', 'computer'] as const;

@@ -1,6 +1,6 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
-import { settingsFields, settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { settingsFields, settingsOf } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';

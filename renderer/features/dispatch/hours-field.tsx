@@ -2,7 +2,7 @@ import { Plus, X } from 'lucide-react';
 import { useId, useRef } from 'react';
 import { useController } from 'react-hook-form';
 import { z } from 'zod';
-import { WeeklyHours } from '../../../shared/domain/dispatch/schema.ts';
+import { WeeklyHours } from '#shared/domain/dispatch/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 type Period = WeeklyHours[number];

@@ -1,5 +1,5 @@
 import { Pause, Play } from 'lucide-react';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';

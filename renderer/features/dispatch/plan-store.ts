@@ -1,10 +1,10 @@
 /** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
-import { dispatchHalt } from '../../../shared/contract/health-messages.ts';
-import { type Agenda, agenda, forecast } from '../../../shared/dispatch/forecast.ts';
-import { planDispatch, shopWait } from '../../../shared/dispatch/planner.ts';
-import { previewStarts } from '../../../shared/dispatch/preview.ts';
+import { dispatchHalt } from '#shared/contract/health-messages.ts';
+import { type Agenda, agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { planDispatch, shopWait } from '#shared/dispatch/planner.ts';
+import { previewStarts } from '#shared/dispatch/preview.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';

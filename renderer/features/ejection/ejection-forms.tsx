@@ -1,7 +1,7 @@
 import { useFormContext } from 'react-hook-form';
 import { z } from 'zod';
-import { printerEjectionFields } from '../../../shared/domain/ejection/schema.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
+import { printerEjectionFields } from '#shared/domain/ejection/schema.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
 import { CheckboxField, Field, TextField } from '../../components/forms/fields.tsx';

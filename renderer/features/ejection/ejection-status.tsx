@@ -1,7 +1,7 @@
 import { Pencil } from 'lucide-react';
 import { useId } from 'react';
-import type { Print, Printer } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Print, Printer } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

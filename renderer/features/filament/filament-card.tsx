@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
-import type { Filament, Spool } from '../../../shared/domain/model.ts';
+import type { Filament, Spool } from '#shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -13,7 +13,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { EMPTY_SELECTION, toggleRow } from '../../lib/selection.ts';
 import { spoolLines } from './selectors.ts';
 import { SpoolGroupRow, SpoolRow } from './spool-row.tsx';
-import { USUAL_DIAMETER_UM } from '../../../shared/domain/filaments/schema.ts';
+import { USUAL_DIAMETER_UM } from '#shared/domain/filaments/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
 type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[]; isBrief: boolean }>;

@@ -1,4 +1,4 @@
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Stock } from './selectors.ts';
 
 /** Returns, for example, `40 spools, 21.4 kg left, 6 running low`. */

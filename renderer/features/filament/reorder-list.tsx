@@ -1,7 +1,7 @@
 import { ShoppingCart } from 'lucide-react';
-import { productName } from '../../../shared/contract/refusal-messages.ts';
-import { shortagesOf } from '../../../shared/domain/filaments/stock.ts';
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import { shortagesOf } from '#shared/domain/filaments/stock.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

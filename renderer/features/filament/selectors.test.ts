@@ -13,7 +13,7 @@ import {
   stock,
 } from './selectors.ts';
 import { formatStock } from './format-stock.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 
 const german = createTranslator({ language: 'de', locale: 'de' });
 

@@ -1,5 +1,5 @@
 import { ArrowRightLeft, ClipboardList, QrCode, Scale } from 'lucide-react';
-import type { Spool } from '../../../shared/domain/model.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
 import { routeHref } from '../../shell/route.ts';

@@ -1,5 +1,5 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
-import type { Spool } from '../../../shared/domain/model.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { freeMg, getSpoolWarning } from './selectors.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { commonText, batchFor, formatSpoolIds } from './spool-batch.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `S-${n + 1}`);

@@ -1,6 +1,6 @@
 /** Helpers for bulk spool actions, which are sent as one atomic batch. */
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Further ids are only counted. */
 const MAX_LISTED = 6;

@@ -1,4 +1,4 @@
-import { productName } from '../../../shared/contract/refusal-messages.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { Swatch } from '../../components/swatch.tsx';

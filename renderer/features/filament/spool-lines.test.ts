@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Spool } from '../../../shared/domain/model.ts';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
+import type { Spool } from '#shared/domain/model.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 import { type SpoolLine, spoolLines } from './selectors.ts';
 
 const spool = (id: string, changes: Partial<Spool> = {}) =>

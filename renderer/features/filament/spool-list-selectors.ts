@@ -1,10 +1,10 @@
 /** Filters and sorts the spool list. Fast enough to run on every keystroke with thousands of spools. */
-import { productName } from '../../../shared/contract/refusal-messages.ts';
-import type { Filament, Shop, Spool } from '../../../shared/domain/model.ts';
-import type { PrinterNames } from '../../../shared/domain/printers/names.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
+import type { PrinterNames } from '#shared/domain/printers/names.ts';
 import { freeMg } from './selectors.ts';
 import { weakMemo } from '../../lib/collections.ts';
-import { isLowStock } from '../../../shared/domain/spools/warning.ts';
+import { isLowStock } from '#shared/domain/spools/warning.ts';
 
 /** `filament` is undefined only while the two tables are inconsistent. */
 export type SpoolEntry = Readonly<{ spool: Spool; filament: Filament | undefined }>;

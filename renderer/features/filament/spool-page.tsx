@@ -1,5 +1,5 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import { productName } from '../../../shared/contract/refusal-messages.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { routeHref } from '../../shell/route.ts';

@@ -1,8 +1,8 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo } from 'react';
-import type { Spool } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Spool } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';

@@ -1,9 +1,9 @@
 /** Dialogs that change several files with one command. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { fileIdsOf } from '../../../shared/domain/files/handlers.ts';
-import { fileFields } from '../../../shared/domain/files/schema.ts';
-import { sameText, Tags, unique } from '../../../shared/domain/text.ts';
+import { fileIdsOf } from '#shared/domain/files/handlers.ts';
+import { fileFields } from '#shared/domain/files/schema.ts';
+import { sameText, Tags, unique } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema } from '../../components/forms/entity-form.ts';
 import { TextField } from '../../components/forms/fields.tsx';

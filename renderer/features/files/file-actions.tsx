@@ -1,6 +1,6 @@
 import { Boxes, Download, FolderInput, ListPlus, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { newKey } from '../../store/commands/command-client.ts';

@@ -1,8 +1,8 @@
 import { HardDrive, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';

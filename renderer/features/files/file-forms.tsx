@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { MaterialName } from '../../../shared/domain/filaments/schema.ts';
-import { fileFields } from '../../../shared/domain/files/schema.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { PositiveMg } from '../../../shared/domain/quantities.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { MaterialName } from '#shared/domain/filaments/schema.ts';
+import { fileFields } from '#shared/domain/files/schema.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { PositiveMg } from '#shared/domain/quantities.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';

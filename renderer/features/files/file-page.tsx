@@ -1,9 +1,9 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { Plate, PlateFilament } from '../../../shared/domain/files/metadata.ts';
-import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';

@@ -1,7 +1,7 @@
 import { Folder, TriangleAlert } from 'lucide-react';
 import { memo, useCallback, useEffect, useRef } from 'react';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { Swatch } from '../../components/swatch.tsx';

@@ -1,6 +1,6 @@
 import { FileBox, LayoutGrid, Pencil, Rows3, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
-import type { LibraryFile, Shop } from '../../../shared/domain/model.ts';
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { z } from 'zod';
-import { folderProblem } from '../../../shared/attention/folder.ts';
-import { FolderPath, type WatchedFolder } from '../../../shared/domain/folder/schema.ts';
+import { folderProblem } from '#shared/attention/folder.ts';
+import { FolderPath, type WatchedFolder } from '#shared/domain/folder/schema.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';

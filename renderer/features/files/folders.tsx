@@ -1,5 +1,5 @@
 import { Folder } from 'lucide-react';
-import type { Shop } from '../../../shared/domain/model.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { useScreen } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

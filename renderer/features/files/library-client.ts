@@ -1,11 +1,11 @@
 /** Moves file contents between this page and its workstation, without holding a whole file in memory. */
 import { z } from 'zod';
-import type { Bridge } from '../../../shared/contract/bridge.ts';
-import { formatLibraryError, isLibraryErrorCode } from '../../../shared/contract/library.ts';
-import { UPLOAD_CHUNK_BYTES } from '../../../shared/contract/limits.ts';
-import { downloadName, type TransferError, type UploadResult } from '../../../shared/contract/uploads.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Bridge } from '#shared/contract/bridge.ts';
+import { formatLibraryError, isLibraryErrorCode } from '#shared/contract/library.ts';
+import { UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
+import { downloadName, type TransferError, type UploadResult } from '#shared/contract/uploads.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { downloadUrl } from '../../lib/save-file.ts';
 import type { Transport } from '../../net/transport.ts';
 

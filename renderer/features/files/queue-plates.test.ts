@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { plate } from '../../../shared/domain/testing/files.ts';
+import { plate } from '#shared/domain/testing/files.ts';
 import { jobsFor, missingDetails } from './queue-plates.ts';
 
 it('asks for each missing detail and puts the answers on the right plate and tool', () => {

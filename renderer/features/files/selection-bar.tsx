@@ -1,7 +1,7 @@
 import { Boxes, FolderInput, ListPlus, PackagePlus, Tag, Trash2, X } from 'lucide-react';
-import { MAX_BATCH } from '../../../shared/domain/commands.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { MAX_PRODUCT_PARTS } from '../../../shared/domain/orders/schema.ts';
+import { MAX_BATCH } from '#shared/domain/commands.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { MAX_PRODUCT_PARTS } from '#shared/domain/orders/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';

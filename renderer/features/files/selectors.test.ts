@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { fileRecord, plate } from '../../../shared/domain/testing/files.ts';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { fileRecord, plate } from '#shared/domain/testing/files.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import {
   describeHolders,
   type FileFilter,

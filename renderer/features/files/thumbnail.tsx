@@ -1,7 +1,7 @@
 import { Box } from 'lucide-react';
 import { useState } from 'react';
-import { thumbnailPath } from '../../../shared/contract/uploads.ts';
-import type { Job, LibraryFile } from '../../../shared/domain/model.ts';
+import { thumbnailPath } from '#shared/contract/uploads.ts';
+import type { Job, LibraryFile } from '#shared/domain/model.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 type ThumbnailProps = Readonly<{

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { aJob, aPrint } from '../../test/support/records.ts';
 import { endedPrints, formatAmount, formatPrintTime, jobsById } from './selectors.ts';
 

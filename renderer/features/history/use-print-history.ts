@@ -1,8 +1,8 @@
 /** Ended prints: recent ones from the store, older ones from the archive on demand. */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Job, Print } from '../../../shared/domain/model.ts';
-import { printName } from '../../../shared/domain/prints/names.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
+import { printName } from '#shared/domain/prints/names.ts';
 import { openArchive } from '../../store/archive/archive-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

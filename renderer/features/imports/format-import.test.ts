@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportPreview } from '../../../shared/contract/files.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { ImportPreview } from '#shared/contract/files.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import {
   formatImportResult,
   formatImportFailure,

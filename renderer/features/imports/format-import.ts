@@ -1,17 +1,17 @@
 /** Formats import plans and results. */
-import { formatFileIssue } from '../../../shared/contract/file-issues.ts';
+import { formatFileIssue } from '#shared/contract/file-issues.ts';
 import {
   type FileNote,
   type FilePosition,
   isSheet,
   type ImportPreview,
-} from '../../../shared/contract/files.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import type { SingleInput } from '../../../shared/domain/commands.ts';
+} from '#shared/contract/files.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import { fieldName } from '../../lib/format-field.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import { imports } from '../../../shared/i18n/en/imports.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { imports } from '#shared/i18n/en/imports.ts';
 
 /** `Line 3, Hex`; `spools[2].price`; empty for the file as a whole. */
 export function formatFilePosition({ t }: Translator, { line, column, path }: FilePosition): string {

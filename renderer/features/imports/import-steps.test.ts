@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportPreview } from '../../../shared/contract/files.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { ImportPreview } from '#shared/contract/files.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import {
   afterLoad,
   afterPreview,

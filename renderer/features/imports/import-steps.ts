@@ -5,9 +5,9 @@ import {
   ImportOptions,
   type ImportPreview,
   isPersonalColumn,
-} from '../../../shared/contract/files.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+} from '#shared/contract/files.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import type { Draft } from '../../store/ui-store.ts';
 import type { DraftValues } from '../../store/drafts/draft-storage.ts';

@@ -1,9 +1,9 @@
 import { Ban, Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { ReviewedJob } from '../../../shared/domain/jobs/handlers.ts';
-import type { Job } from '../../../shared/domain/model.ts';
-import { Note } from '../../../shared/domain/text.ts';
+import { ReviewedJob } from '#shared/domain/jobs/handlers.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { Note } from '#shared/domain/text.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';

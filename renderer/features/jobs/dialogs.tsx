@@ -1,6 +1,6 @@
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
-import type { Job, Print } from '../../../shared/domain/model.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { BY_ID, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { DeclineJob } from './approval.tsx';

@@ -1,5 +1,5 @@
 import { Check } from 'lucide-react';
-import type { Job } from '../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';

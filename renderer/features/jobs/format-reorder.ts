@@ -1,6 +1,6 @@
 /** Screen reader announcements for reordering the queue. */
-import type { Job } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Job } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { formatPriority } from '../../lib/format-job.ts';
 import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './queue-moves.ts';
 import { shopTimeZone } from '../../store/replica/time-zone.ts';

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
-import type { Page } from '../../../shared/contract/protocol.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
-import type { Job } from '../../../shared/domain/model.ts';
+import type { Page } from '#shared/contract/protocol.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { aJob } from '../../test/support/records.ts';
 import { createHistorySearch } from './history-search-store.ts';
 import type { HistoryQuery } from '../../store/archive/archive-reader.ts';

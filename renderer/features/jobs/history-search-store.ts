@@ -4,11 +4,11 @@
  */
 import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
-import { matchesTerms, normaliseQuery, splitTerms } from '../../../shared/domain/jobs/search.ts';
-import type { Job } from '../../../shared/domain/model.ts';
+import { matchesTerms, normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
+import type { Job } from '#shared/domain/model.ts';
 import type { HistoryQuery, ArchiveSearcher } from '../../store/archive/archive-reader.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
-import { printerNames } from '../../../shared/domain/printers/names.ts';
+import { printerNames } from '#shared/domain/printers/names.ts';
 
 export type HistorySearchState = Readonly<{
   found: readonly Job[];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
-import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
+import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { isSearch, mayHaveArchivedJobs } from './history-selectors.ts';
 import { JOB_FILTERS } from './selectors.ts';
 

@@ -1,6 +1,6 @@
 /** Decides when the job archive needs to be searched. */
-import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
-import { type TimeRange, normaliseQuery } from '../../../shared/domain/jobs/search.ts';
+import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
+import { type TimeRange, normaliseQuery } from '#shared/domain/jobs/search.ts';
 import type { JobFilter } from './selectors.ts';
 
 /**

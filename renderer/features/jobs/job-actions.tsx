@@ -1,5 +1,5 @@
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import type { Job } from '../../../shared/domain/model.ts';
+import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';

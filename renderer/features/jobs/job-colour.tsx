@@ -1,7 +1,7 @@
 /** What a job says about its colours, and the one click that allows any. */
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import { colourMatches } from '../../../shared/domain/filaments/matching.ts';
-import { type Job, waitingCopies } from '../../../shared/domain/jobs/schema.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { colourMatches } from '#shared/domain/filaments/matching.ts';
+import { type Job, waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { agenda, forecast } from '../../../shared/dispatch/forecast.ts';
-import { HOUR } from '../../../shared/dispatch/hours.ts';
-import { drain } from '../../../shared/domain/steps.ts';
-import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { agenda, forecast } from '#shared/dispatch/forecast.ts';
+import { HOUR } from '#shared/dispatch/hours.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { waitingFor } from './job-status.ts';
 import { customersOf } from '../orders/customers.ts';
 import { type JobCriteria, type JobOrder, matchingJobs, NO_CRITERIA, sortJobs } from './list-selectors.ts';

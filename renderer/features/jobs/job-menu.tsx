@@ -15,8 +15,8 @@ import {
   TriangleAlert,
   X,
 } from 'lucide-react';
-import type { Job } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Job } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { MenuAction, MenuEntry } from '../../components/action-menu.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
@@ -37,8 +37,8 @@ import {
   startOptions,
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useQueueShop } from './queue-store.ts';
 

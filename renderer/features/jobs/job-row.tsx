@@ -1,8 +1,8 @@
 import { Box } from 'lucide-react';
 import { type ComponentType, memo, type ReactNode, type Ref } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
-import type { Job } from '../../../shared/domain/model.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';

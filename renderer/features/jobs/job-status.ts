@@ -1,11 +1,11 @@
 /** What a waiting job is waiting for, in a few words. */
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import { formatObstacle } from '../../../shared/dispatch/messages.ts';
-import type { Outlook } from '../../../shared/dispatch/outlook.ts';
-import { awaitsApproval } from '../../../shared/domain/jobs/schema.ts';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { formatObstacle } from '#shared/dispatch/messages.ts';
+import type { Outlook } from '#shared/dispatch/outlook.ts';
+import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { countAutomatic } from '../dispatch/selectors.ts';
 import { formatWaitReason, type StartOption } from './queue-selectors.ts';
 import { needsLoad } from './start-plan.ts';

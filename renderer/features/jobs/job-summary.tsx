@@ -1,8 +1,8 @@
-import { plateName } from '../../../shared/domain/jobs/files.ts';
-import { variantFor } from '../../../shared/domain/jobs/variants.ts';
-import type { Job, Print } from '../../../shared/domain/model.ts';
-import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import { variantFor } from '#shared/domain/jobs/variants.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
+import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -1,6 +1,6 @@
 import { ListChecks } from 'lucide-react';
 import { memo, type ReactNode, useCallback, useMemo, useState } from 'react';
-import type { Job, JobStatus } from '../../../shared/domain/model.ts';
+import type { Job, JobStatus } from '#shared/domain/model.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { handleArrowKeys, SelectRow, SortHeader } from '../../components/table-controls.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';

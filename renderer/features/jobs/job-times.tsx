@@ -1,6 +1,6 @@
 /** When a job ends, and how that compares with its due date. */
-import { formatLateness } from '../../../shared/dispatch/messages.ts';
-import type { Job } from '../../../shared/domain/model.ts';
+import { formatLateness } from '#shared/dispatch/messages.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { Timestamp, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useOutlook } from '../dispatch/plan-store.ts';

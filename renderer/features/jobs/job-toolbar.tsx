@@ -1,8 +1,8 @@
 import { ChartGantt, ListFilter, Rows3, X } from 'lucide-react';
 import { useState } from 'react';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { unique } from '../../../shared/domain/text.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { unique } from '#shared/domain/text.ts';
 import { SearchBox } from '../../components/search-box.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';

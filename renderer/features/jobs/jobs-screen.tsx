@@ -1,9 +1,9 @@
 import { ListChecks, Plus, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { PendingRecords } from '../../components/saving-indicator.tsx';

@@ -1,9 +1,9 @@
 /** Filters and sorts the list of jobs. */
-import type { Forecast } from '../../../shared/dispatch/forecast.ts';
-import type { Outlook } from '../../../shared/dispatch/outlook.ts';
-import { awaitsApproval, isOnHold } from '../../../shared/domain/jobs/schema.ts';
-import { customerKey } from '../../../shared/domain/jobs/search.ts';
-import type { Job, Shop } from '../../../shared/domain/model.ts';
+import type { Forecast } from '#shared/dispatch/forecast.ts';
+import type { Outlook } from '#shared/dispatch/outlook.ts';
+import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
+import { customerKey } from '#shared/domain/jobs/search.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];

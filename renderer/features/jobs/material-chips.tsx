@@ -1,6 +1,6 @@
-import type { JobMaterial } from '../../../shared/domain/jobs/schema.ts';
+import type { JobMaterial } from '#shared/domain/jobs/schema.ts';
 import { Swatch } from '../../components/swatch.tsx';
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatMaterialNeed } from '../../lib/format-job.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { aJob, table } from '../../test/support/records.ts';
 import { selectAvailableMoves, selectPendingMoves, withMoves } from './optimistic-queue.ts';
 

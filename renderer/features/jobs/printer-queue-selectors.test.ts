@@ -1,7 +1,7 @@
 /** The queue shown on a printer's page. */
 import { expect, it } from 'vitest';
-import type { Job } from '../../../shared/domain/model.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { aFilament, aJob, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import { jobsFor } from './queue-selectors.ts';
 

@@ -1,6 +1,6 @@
 /** Predicts the result of manually reordering the queue. */
-import type { Job } from '../../../shared/domain/model.ts';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 
 /** Moves job `id` in front of `before`; null moves it to the end of its priority. */
 export type Move = Readonly<{ id: string; before: string | null }>;

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { agenda } from '../../../shared/dispatch/forecast.ts';
-import { drain } from '../../../shared/domain/steps.ts';
-import type { Job, Printer, Shop, Spool } from '../../../shared/domain/model.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import * as commands from '../../../shared/domain/testing/shop-fixture.ts';
+import { agenda } from '#shared/dispatch/forecast.ts';
+import { drain } from '#shared/domain/steps.ts';
+import type { Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import * as commands from '#shared/domain/testing/shop-fixture.ts';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import * as queue from './queue-selectors.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 
 /** Builds a shop from these records, with defaults for the rest. */
 function shopOf(

@@ -1,29 +1,29 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
-import { formatBlocker, formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import type { NextJob } from '../../../shared/dispatch/forecast.ts';
-import { materialsFor } from '../../../shared/domain/jobs/materials.ts';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
-import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
-import { recordBlockers } from '../../../shared/domain/preflight/availability.ts';
-import { hasColour } from '../../../shared/domain/preflight/filament.ts';
-import { contentOf } from '../../../shared/domain/printers/slot-states.ts';
+import { formatBlocker, formatMaterial } from '#shared/contract/blocker-messages.ts';
+import type { NextJob } from '#shared/dispatch/forecast.ts';
+import { materialsFor } from '#shared/domain/jobs/materials.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { recordBlockers } from '#shared/domain/preflight/availability.ts';
+import { hasColour } from '#shared/domain/preflight/filament.ts';
+import { contentOf } from '#shared/domain/printers/slot-states.ts';
 import {
   type Blocker,
   isHard,
   isUnavailability,
   needsLoading,
   toolsToLink,
-} from '../../../shared/domain/preflight/blockers.ts';
-import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
+} from '#shared/domain/preflight/blockers.ts';
+import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import {
   type Placement,
   type JobSuggestions,
   Matcher,
   placementOf,
-} from '../../../shared/domain/jobs/suggest.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import type { MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
-import { unique } from '../../../shared/domain/text.ts';
+} from '#shared/domain/jobs/suggest.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
+import { unique } from '#shared/domain/text.ts';
 import { chosenSpools, factsOf, needsLoad, type QueueShop } from './start-plan.ts';
 import { weakMemo } from '../../lib/collections.ts';
 

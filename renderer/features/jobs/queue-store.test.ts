@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { create } from 'zustand';
-import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { aJob, aPrinter } from '../../test/support/records.ts';
 import { throttleTables, mayAffectQueue } from './queue-store.ts';
 import { withChanges } from '../../store/replica/tables.ts';

@@ -5,7 +5,7 @@
  */
 import { useRef } from 'react';
 import { create, type StoreApi, useStore } from 'zustand';
-import { type Shop, TABLES } from '../../../shared/domain/model.ts';
+import { type Shop, TABLES } from '#shared/domain/model.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { availabilityKey } from '../dispatch/selectors.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ANY_TIME } from '../../../shared/domain/jobs/search.ts';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
-import { type Job, JOB_STATUSES } from '../../../shared/domain/model.ts';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { type Job, JOB_STATUSES } from '#shared/domain/model.ts';
 import { aFilament, aJob, aPrint, aPrinter, aSpool, table } from '../../test/support/records.ts';
 import {
   findJobs,

@@ -1,6 +1,6 @@
 /** Selectors for the jobs screen. */
-import { JOB_STATUSES } from '../../../shared/domain/model.ts';
-import type { Job, JobStatus, Print, Shop } from '../../../shared/domain/model.ts';
+import { JOB_STATUSES } from '#shared/domain/model.ts';
+import type { Job, JobStatus, Print, Shop } from '#shared/domain/model.ts';
 import {
   type SearchContext,
   type TimeRange,
@@ -9,9 +9,9 @@ import {
   ANY_TIME,
   normaliseQuery,
   splitTerms,
-} from '../../../shared/domain/jobs/search.ts';
-import { waitingCopies } from '../../../shared/domain/jobs/reservations.ts';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
+} from '#shared/domain/jobs/search.ts';
+import { waitingCopies } from '#shared/domain/jobs/reservations.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../../../shared/domain/testing/connected.ts';
-import { OFFLINE_REPORT } from '../../../shared/contract/printer-status.ts';
-import { file, fileId, plate } from '../../../shared/domain/testing/files.ts';
-import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '#shared/domain/testing/connected.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
+import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import {
   bestStart,
   formatSpoolsToLink,

@@ -1,7 +1,7 @@
 /** What the start form shows and sends: a slot and spool for each tool, and the reasons against starting. */
-import type { NextJob } from '../../../shared/dispatch/forecast.ts';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Job, Printer, Shop } from '../../../shared/domain/model.ts';
+import type { NextJob } from '#shared/dispatch/forecast.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import {
   acceptanceKey,
   type Blocker,
@@ -9,17 +9,17 @@ import {
   isUnavailability,
   needsLoading,
   toolsToLink,
-} from '../../../shared/domain/preflight/blockers.ts';
-import { ShopFacts } from '../../../shared/domain/preflight/facts.ts';
-import { isPrintingElsewhere } from '../../../shared/domain/preflight/filament.ts';
-import { jobBlockers } from '../../../shared/domain/preflight/job-blockers.ts';
-import type { Choice, MappedMaterial } from '../../../shared/domain/preflight/mapping.ts';
-import { allBlockers, type Preflight, preflight } from '../../../shared/domain/preflight/preflight.ts';
-import type { Requirements } from '../../../shared/domain/preflight/requirements.ts';
-import type { MachineStatus } from '../../../shared/domain/printers/machine.ts';
-import type { SlotState } from '../../../shared/domain/printers/slot-states.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { unique } from '../../../shared/domain/text.ts';
+} from '#shared/domain/preflight/blockers.ts';
+import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { isPrintingElsewhere } from '#shared/domain/preflight/filament.ts';
+import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
+import type { Choice, MappedMaterial } from '#shared/domain/preflight/mapping.ts';
+import { allBlockers, type Preflight, preflight } from '#shared/domain/preflight/preflight.ts';
+import type { Requirements } from '#shared/domain/preflight/requirements.ts';
+import type { MachineStatus } from '#shared/domain/printers/machine.ts';
+import type { SlotState } from '#shared/domain/printers/slot-states.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { unique } from '#shared/domain/text.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
 import { weakMemo } from '../../lib/collections.ts';
 

@@ -1,4 +1,4 @@
-import type { Job } from '../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useOutlook, usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { type Waiting, waitingFor } from './job-status.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { codeOf, findSpool } from './codes.ts';
 
 const IDS = ['S-0001', 'S-0002', 'S-SM-2', 'Grün 1', '7', 'abc', 'ABC'];

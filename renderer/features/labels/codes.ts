@@ -1,5 +1,5 @@
 /** The text in a spool's QR code. */
-import type { Shop, Spool } from '../../../shared/domain/model.ts';
+import type { Shop, Spool } from '#shared/domain/model.ts';
 
 /** Shorter input could come from a person's fingers. */
 export const MIN_CODE_LENGTH = 3;

@@ -1,5 +1,5 @@
-import type { Task } from '../../../shared/domain/maintenance/schema.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
+import type { Task } from '#shared/domain/maintenance/schema.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 
 const NONE: readonly Task[] = [];

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useFormContext } from 'react-hook-form';
 import { z } from 'zod';
-import { type Task, taskFields } from '../../../shared/domain/maintenance/schema.ts';
-import { Note, sameText } from '../../../shared/domain/text.ts';
+import { type Task, taskFields } from '#shared/domain/maintenance/schema.ts';
+import { Note, sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';

@@ -1,8 +1,8 @@
 import { Check, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { isDue, progressOf } from '../../../shared/domain/maintenance/due.ts';
-import type { Task } from '../../../shared/domain/maintenance/schema.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
+import { isDue, progressOf } from '#shared/domain/maintenance/due.ts';
+import type { Task } from '#shared/domain/maintenance/schema.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';

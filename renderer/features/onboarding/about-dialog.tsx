@@ -1,4 +1,4 @@
-import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
 import { Modal } from '../../components/modal.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { AboutRows } from '../settings/about.tsx';

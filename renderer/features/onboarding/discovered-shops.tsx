@@ -1,5 +1,5 @@
 import { LogIn, Radar, Store } from 'lucide-react';
-import type { DiscoveredShop } from '../../../shared/contract/membership.ts';
+import type { DiscoveredShop } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatDiscoverySource, formatWorkstationNames } from './format-onboarding.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import {
   checkAddress,
   checkName,

@@ -1,8 +1,8 @@
 /** Formatters and input validation for onboarding. */
-import { line } from '../../../shared/domain/text.ts';
-import { type Address, parsePeerAddress } from '../../../shared/contract/address.ts';
-import type { DiscoveredShop } from '../../../shared/contract/membership.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { line } from '#shared/domain/text.ts';
+import { type Address, parsePeerAddress } from '#shared/contract/address.ts';
+import type { DiscoveredShop } from '#shared/contract/membership.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Formats six digits as `123 456`, so that they are easy to compare or read aloud. */
 export function groupDigits(digits: string): string {

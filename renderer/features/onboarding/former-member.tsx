@@ -1,7 +1,7 @@
 import { MonitorOff } from 'lucide-react';
 import { useState } from 'react';
-import type { UnjoinedState } from '../../../shared/contract/membership.ts';
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { UnjoinedState } from '#shared/contract/membership.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { routeForLink } from '../../../electron/desktop/deep-links/join-link.ts';
-import { formatInvitation } from '../../../electron/cluster/membership/joining/invitation.ts';
+import { routeForLink } from '#electron/desktop/deep-links/join-link.ts';
+import { formatInvitation } from '#electron/cluster/membership/joining/invitation.ts';
 import { extractInvitation } from './extract-invitation.ts';
 import { invitationLink } from './invitation-link.ts';
 

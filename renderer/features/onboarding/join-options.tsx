@@ -1,7 +1,7 @@
 import { ArchiveRestore, CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
 import { useCallback, useRef, useState } from 'react';
-import type { BackupFile } from '../../../shared/contract/backups.ts';
-import type { MembershipAction, UnjoinedState } from '../../../shared/contract/membership.ts';
+import type { BackupFile } from '#shared/contract/backups.ts';
+import type { MembershipAction, UnjoinedState } from '#shared/contract/membership.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
 import { checkAddress, checkName } from './format-onboarding.ts';

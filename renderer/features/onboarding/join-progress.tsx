@@ -1,6 +1,6 @@
 import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
-import type { JoinProgress as JoinState } from '../../../shared/contract/membership.ts';
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { JoinProgress as JoinState } from '#shared/contract/membership.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';

@@ -1,7 +1,7 @@
 import { Info } from 'lucide-react';
 import { useState } from 'react';
-import { isShopless } from '../../../shared/contract/actions.ts';
-import type { ShoplessActionId } from '../../../shared/contract/actions.ts';
+import { isShopless } from '#shared/contract/actions.ts';
+import type { ShoplessActionId } from '#shared/contract/actions.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { LanguageMenu } from '../../shell/language-menu.tsx';
 import { THEME_ACTIONS } from '../../shell/page-actions.ts';

@@ -1,7 +1,7 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import { useEffect } from 'react';
-import type { UnjoinedState } from '../../../shared/contract/membership.ts';
-import { formatHealthWarning } from '../../../shared/contract/health-messages.ts';
+import type { UnjoinedState } from '#shared/contract/membership.ts';
+import { formatHealthWarning } from '#shared/contract/health-messages.ts';
 import { useHealthSummary } from '../../components/use-health-summary.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

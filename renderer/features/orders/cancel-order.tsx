@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ChoiceField } from '../../components/forms/fields.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,7 +1,7 @@
 /** The shop's customers, each in one spelling. */
-import { customerKey } from '../../../shared/domain/jobs/search.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
+import { customerKey } from '#shared/domain/jobs/search.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 type Table = ReadonlyMap<string, Readonly<{ customer: string }>>;

@@ -1,12 +1,12 @@
 /** What an order would mean for the shop, shown in its form before it is saved. */
 import type { ReactNode } from 'react';
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { formatLateness, formatOrderObstacle } from '../../../shared/dispatch/messages.ts';
-import type { Delay, OrderEstimate } from '../../../shared/dispatch/order-estimate.ts';
-import type { OrderOutlook } from '../../../shared/dispatch/order-outlook.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import { formatLateness, formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import type { Delay, OrderEstimate } from '#shared/dispatch/order-estimate.ts';
+import type { OrderOutlook } from '#shared/dispatch/order-outlook.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -1,8 +1,8 @@
 /** An order's figures, as the list and the page show them. */
 import { CircleCheck, CircleSlash, Clock, PackageCheck } from 'lucide-react';
-import type { OrderState } from '../../../shared/domain/orders/schema.ts';
-import type { Amount, PartCounts } from '../../../shared/domain/orders/summary.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { OrderState } from '#shared/domain/orders/schema.ts';
+import type { Amount, PartCounts } from '#shared/domain/orders/summary.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';

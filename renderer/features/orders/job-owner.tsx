@@ -1,7 +1,7 @@
 /** Who a job prints for: an order, the stock, or just a customer. */
-import type { Job } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { Fact } from '../../components/fact.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,6 +1,6 @@
 import { memo } from 'react';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Deadline } from '../../components/time.tsx';
 import { idOf, type RowPosition, VirtualList } from '../../components/virtual-list.tsx';

@@ -1,7 +1,7 @@
 /** When an order is ready, and how that compares with its due date. */
-import { formatOrderObstacle } from '../../../shared/dispatch/messages.ts';
-import { orderOutlook } from '../../../shared/dispatch/order-outlook.ts';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
+import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
 import { Timestamp } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

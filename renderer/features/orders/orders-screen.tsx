@@ -1,6 +1,6 @@
 import { Package, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
-import type { Shop } from '../../../shared/domain/model.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useRoute } from '../../shell/route.ts';

@@ -1,9 +1,9 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
-import type { LineSummary } from '../../../shared/domain/orders/summary.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import type { LineSummary } from '#shared/domain/orders/summary.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { splitName } from '../../lib/split-name.ts';

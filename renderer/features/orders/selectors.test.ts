@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Order } from '../../../shared/domain/orders/schema.ts';
-import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { customerReferenceOf, findOrders, type OrderFilter } from './selectors.ts';
 
 const shop = new ShopFixture().do({

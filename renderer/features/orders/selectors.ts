@@ -1,10 +1,10 @@
 /** Counts, sorts and searches orders. */
-import { ORDER_PRESETS } from '../../../shared/contract/files.ts';
-import { normaliseQuery } from '../../../shared/domain/jobs/search.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { type Order, ORDER_STATES, type OrderState } from '../../../shared/domain/orders/schema.ts';
-import type { OrderSummary } from '../../../shared/domain/orders/summary.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import { ORDER_PRESETS } from '#shared/contract/files.ts';
+import { normaliseQuery } from '#shared/domain/jobs/search.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
+import type { OrderSummary } from '#shared/domain/orders/summary.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import { groupBy, weakMemo } from '../../lib/collections.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;

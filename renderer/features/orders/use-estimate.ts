@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { type Estimated, estimateOrder, type OrderChange } from '../../../shared/dispatch/order-estimate.ts';
-import { type CommandInput, CommandSchema } from '../../../shared/domain/commands.ts';
-import { indexed } from '../../../shared/domain/state/tables.ts';
+import { type Estimated, estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
+import { type CommandInput, CommandSchema } from '#shared/domain/commands.ts';
+import { indexed } from '#shared/domain/state/tables.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { currentPrincipal } from '../../store/access/auth-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { about } from '../../../shared/attention/item.ts';
-import { attentionItems } from '../../../shared/attention/items.ts';
+import { about } from '#shared/attention/item.ts';
+import { attentionItems } from '#shared/attention/items.ts';
 import {
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterStatus,
-} from '../../../shared/contract/printer-status.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
-import { connect } from '../../../shared/domain/testing/connected.ts';
-import { printer, ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/printer-status.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
 import { aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { conditionOf, countTones, formatCondition, rankPrinters } from './condition.ts';

@@ -1,9 +1,9 @@
 /** A printer's state word, colour and place in the order. The tiles, the list, the panel and the wall all use these. */
-import type { AttentionItem, ItemKind } from '../../../shared/attention/item.ts';
-import { formatItem, type ItemText } from '../../../shared/attention/messages.ts';
-import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { AttentionItem, ItemKind } from '#shared/attention/item.ts';
+import { formatItem, type ItemText } from '#shared/attention/messages.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { byName, groupBy, weakMemo } from '../../lib/collections.ts';
 import {
   type LivePrinter,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { formatPrintChanges } from './format-print-changes.ts';
 

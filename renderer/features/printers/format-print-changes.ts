@@ -1,5 +1,5 @@
-import type { Shop } from '../../../shared/domain/model.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 type PrintTables = Pick<Shop, 'printers' | 'prints' | 'jobs'>;
 

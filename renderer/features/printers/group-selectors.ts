@@ -1,6 +1,6 @@
 /** Finds printers by their user-defined group, such as a room, and by text. */
-import type { Printer, Shop } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 

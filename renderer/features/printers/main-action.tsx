@@ -1,4 +1,4 @@
-import type { AttentionItem } from '../../../shared/attention/item.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { TaskAction } from '../tasks/task-action.tsx';

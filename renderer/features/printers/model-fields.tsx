@@ -1,5 +1,5 @@
 import { useWatch } from 'react-hook-form';
-import { sameText } from '../../../shared/domain/text.ts';
+import { sameText } from '#shared/domain/text.ts';
 import { SuggestField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

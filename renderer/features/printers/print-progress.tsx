@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { Job, Print } from '../../../shared/domain/model.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { progressOf, formatProgress } from './progress-selectors.ts';

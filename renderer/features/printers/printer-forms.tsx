@@ -1,7 +1,7 @@
 import { useRef, useState } from 'react';
-import { PLATES } from '../../../shared/domain/printers/plates.ts';
-import type { ConnectionInput } from '../../../shared/contract/printer-control.ts';
-import type { Printer } from '../../../shared/domain/model.ts';
+import { PLATES } from '#shared/domain/printers/plates.ts';
+import type { ConnectionInput } from '#shared/contract/printer-control.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';

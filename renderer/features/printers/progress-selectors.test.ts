@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { aJob, aPrint } from '../../test/support/records.ts';
 import { doneAt, progressOf, formatProgress, estimateUsedMg } from './progress-selectors.ts';
 

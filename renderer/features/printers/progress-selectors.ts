@@ -1,8 +1,8 @@
 /** A print's progress, filament use and end time: estimated from its job, or reported by its printer. */
-import type { Job, Print, PrintMaterial, Shop } from '../../../shared/domain/model.ts';
-import { expectedUsageMg, weighedMg } from '../../../shared/domain/prints/usage.ts';
-import { estimatedProgress } from '../../../shared/domain/spools/weighing.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Job, Print, PrintMaterial, Shop } from '#shared/domain/model.ts';
+import { expectedUsageMg, weighedMg } from '#shared/domain/prints/usage.ts';
+import { estimatedProgress } from '#shared/domain/spools/weighing.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { type LivePrinter, runStatusOf } from '../../store/live/live-state.ts';
 
 type Running = Pick<Print, 'startedAt' | 'estimateSeconds'>;

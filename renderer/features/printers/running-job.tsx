@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
-import type { Job, Print } from '../../../shared/domain/model.ts';
-import { unique } from '../../../shared/domain/text.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';

@@ -1,6 +1,6 @@
 import { ArrowUpFromLine, Link, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
-import type { Printer } from '../../../shared/domain/model.ts';
-import { reservationsOf } from '../../../shared/domain/prints/usage.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { reservationsOf } from '#shared/domain/prints/usage.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
@@ -10,7 +10,7 @@ import { slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
-import { type SlotQuestion, slotQuestions } from '../../../shared/attention/slots.ts';
+import { type SlotQuestion, slotQuestions } from '#shared/attention/slots.ts';
 import { formatQuestion, formatReported } from './slot-selectors.ts';
 
 /** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */

@@ -1,6 +1,6 @@
-import type { ItemText } from '../../../shared/attention/messages.ts';
-import { formatWait } from '../../../shared/dispatch/messages.ts';
-import type { Wait } from '../../../shared/dispatch/planner.ts';
+import type { ItemText } from '#shared/attention/messages.ts';
+import { formatWait } from '#shared/dispatch/messages.ts';
+import type { Wait } from '#shared/dispatch/planner.ts';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -3,11 +3,11 @@
  * starts with `new`.
  */
 import { z } from 'zod';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Print, Printer } from '../../../shared/domain/model.ts';
-import { isRemoved } from '../../../shared/domain/prints/correction.ts';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
-import { Mg, Seconds } from '../../../shared/domain/quantities.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Print, Printer } from '#shared/domain/model.ts';
+import { isRemoved } from '#shared/domain/prints/correction.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { Mg, Seconds } from '#shared/domain/quantities.ts';
 import { formatDurationInput, formatNumberInput } from '../../components/forms/format-input.ts';
 import { type DecimalSeparator, duration, grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';

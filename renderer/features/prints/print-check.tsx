@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { Job } from '../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { skippedByJob } from './selectors.ts';

@@ -2,11 +2,11 @@
 import { CircleHelp } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import { inQueueOrder } from '../../../shared/domain/jobs/queue.ts';
-import { holdsStock } from '../../../shared/domain/jobs/schema.ts';
-import type { Print } from '../../../shared/domain/model.ts';
-import { isRemoved } from '../../../shared/domain/prints/correction.ts';
-import { usageQuestions } from '../../../shared/domain/prints/questions.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { holdsStock } from '#shared/domain/jobs/schema.ts';
+import type { Print } from '#shared/domain/model.ts';
+import { isRemoved } from '#shared/domain/prints/correction.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
@@ -22,8 +22,8 @@ import { SpoolLabel } from '../filament/spool-label.tsx';
 import { correctionSchema, correctionValues, OUTCOMES } from './correction-form.ts';
 import { FigureFields } from './figure-fields.tsx';
 import { PrintFacts } from './print-facts.tsx';
-import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 
 type PrintProps = Readonly<{ print: Print }>;
 

@@ -1,7 +1,7 @@
 import { Box } from 'lucide-react';
 import { useState } from 'react';
-import { printPhotoPath, printThumbnailPath } from '../../../shared/contract/print-files.ts';
-import type { Print } from '../../../shared/domain/model.ts';
+import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
+import type { Print } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { EnlargeablePicture } from '../printers/camera/enlargeable-picture.tsx';

@@ -1,7 +1,7 @@
 /** Selectors for prints. */
-import type { Shop } from '../../../shared/domain/model.ts';
-import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { SKIPPED } from '#shared/domain/prints/rejects.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 /** By job, the parts that its printers were told to leave out. */

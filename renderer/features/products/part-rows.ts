@@ -1,10 +1,10 @@
 /** A product's parts as form values. `rows` lists their keys, such as `0,2`, and each row's fields are named after its key. */
 import { z } from 'zod';
-import { MaterialName } from '../../../shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '../../../shared/domain/jobs/files.ts';
-import type { LibraryFile, Shop } from '../../../shared/domain/model.ts';
-import { Colour, type Design, PartsPerProduct } from '../../../shared/domain/orders/schema.ts';
-import { PositiveMg } from '../../../shared/domain/quantities.ts';
+import { MaterialName } from '#shared/domain/filaments/schema.ts';
+import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
+import { Colour, type Design, PartsPerProduct } from '#shared/domain/orders/schema.ts';
+import { PositiveMg } from '#shared/domain/quantities.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import {
   amount,

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { MATERIALS } from '../../../shared/domain/model.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import { MATERIALS } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { SelectField, SuggestField, TextField } from '../../components/forms/fields.tsx';
 import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { Values } from '../../components/forms/resolver.ts';

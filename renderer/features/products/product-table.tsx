@@ -1,7 +1,7 @@
 import { Archive, ArchiveRestore, ClipboardList, FileSymlink, Pencil } from 'lucide-react';
-import type { Product } from '../../../shared/domain/orders/schema.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
+import type { Product } from '#shared/domain/orders/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';

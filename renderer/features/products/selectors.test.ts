@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { file, fileId } from '../../../shared/domain/testing/files.ts';
-import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { findProducts, type ProductFilter } from './selectors.ts';
 
 const part = (name: string, quantity: number) => ({ fileId: fileId(name), quantity });

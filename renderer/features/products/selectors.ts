@@ -1,6 +1,6 @@
 /** The rows of the product list. */
-import type { Shop } from '../../../shared/domain/model.ts';
-import type { Part, Product } from '../../../shared/domain/orders/schema.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Part, Product } from '#shared/domain/orders/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 export const PRODUCT_COLUMNS = ['sku', 'name', 'price', 'stock', 'minimum', 'coming'] as const;

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useFormContext } from 'react-hook-form';
 import { z } from 'zod';
-import { formatMaterial } from '../../../shared/contract/blocker-messages.ts';
-import { plateName } from '../../../shared/domain/jobs/files.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { type Part, type Product, Stock } from '../../../shared/domain/orders/schema.ts';
-import { joinFacts } from '../../../shared/i18n/bidi.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { type Part, type Product, Stock } from '#shared/domain/orders/schema.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../components/forms/parse-input.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { MembershipResult, RecoveryPlan } from '../../../shared/contract/membership.ts';
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { MembershipResult, RecoveryPlan } from '#shared/contract/membership.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';

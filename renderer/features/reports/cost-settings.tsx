@@ -1,7 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
-import { Price, Watts } from '../../../shared/domain/quantities.ts';
-import { settingsFields, settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { Price, Watts } from '#shared/domain/quantities.ts';
+import { settingsFields, settingsOf } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { Cost, Figure, Figures } from '../../../shared/contract/reports.ts';
+import type { Cost, Figure, Figures } from '#shared/contract/reports.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 /** Formatters for a report's figures. */

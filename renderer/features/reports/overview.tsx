@@ -1,6 +1,6 @@
-import { SKIPPED } from '../../../shared/domain/prints/rejects.ts';
+import { SKIPPED } from '#shared/domain/prints/rejects.ts';
 import { useState } from 'react';
-import type { Figures, Report } from '../../../shared/contract/reports.ts';
+import type { Figures, Report } from '#shared/contract/reports.ts';
 import { TimeChart } from '../../components/charts/time-chart.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

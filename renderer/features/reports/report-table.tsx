@@ -1,4 +1,4 @@
-import { FIGURES, type Figures, GROUPINGS, type Report } from '../../../shared/contract/reports.ts';
+import { FIGURES, type Figures, GROUPINGS, type Report } from '#shared/contract/reports.ts';
 import { SortHeader } from '../../components/table-controls.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,8 +1,8 @@
 import { ChartColumn, Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { ReportQuery, type ReportScope } from '../../../shared/contract/reports.ts';
-import { dayOf } from '../../../shared/i18n/zoned-time.ts';
-import { presetDays, PRESETS } from '../../../shared/reports/period.ts';
+import { ReportQuery, type ReportScope } from '#shared/contract/reports.ts';
+import { dayOf } from '#shared/i18n/zoned-time.ts';
+import { presetDays, PRESETS } from '#shared/reports/period.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
-import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
-import type { Preset } from '../../../shared/reports/period.ts';
+import type { Report, ReportQuery } from '#shared/contract/reports.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import type { Preset } from '#shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useClients } from '../../store/clients.ts';

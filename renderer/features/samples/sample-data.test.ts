@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ShopFixture } from '../../../shared/domain/testing/shop-fixture.ts';
-import { LANGUAGES } from '../../../shared/i18n/language.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { LANGUAGES } from '#shared/i18n/language.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { addSamplesCommand, getSampleState, removeSamplesCommand } from './sample-data.ts';
 
 const NOW = Date.UTC(2026, 10, 28, 12);

@@ -3,10 +3,10 @@
  * Unlike the demo shop, they contain no finished work (history cannot be removed), use distinctive ids and
  * are localised.
  */
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import type { CATALOGUE } from '../../../shared/i18n/catalogue.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { CATALOGUE } from '#shared/i18n/catalogue.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 const HOUR_MS = 3_600_000;
 const g = (grams: number) => Math.round(grams * 1_000);

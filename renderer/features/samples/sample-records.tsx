@@ -1,6 +1,6 @@
 import { FlaskConical, Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { Modal } from '../../components/modal.tsx';

@@ -1,6 +1,6 @@
 import { Check, ClipboardCopy, FolderOpen } from 'lucide-react';
 import { useState } from 'react';
-import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { LicencesRow } from './licences.tsx';

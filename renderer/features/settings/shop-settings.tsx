@@ -4,7 +4,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
-import { MAX_FEED_LENGTH, type UpdateAction, type UpdateState } from '../../../shared/contract/updates.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
+import { MAX_FEED_LENGTH, type UpdateAction, type UpdateState } from '#shared/contract/updates.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,7 +1,7 @@
 import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { formatAddress } from '../../../shared/contract/address.ts';
-import type { Health, Member } from '../../../shared/contract/health.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import type { Health, Member } from '#shared/contract/health.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { Charts } from './metrics/charts.tsx';

@@ -1,5 +1,5 @@
 import type { FunctionComponent } from 'react';
-import type { Member } from '../../../shared/contract/health.ts';
+import type { Member } from '#shared/contract/health.ts';
 import { BY_ID, dialog, NotFoundDialog } from '../../components/define-dialog.tsx';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { AddWorkstation } from './members/add-workstation.tsx';

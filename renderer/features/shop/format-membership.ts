@@ -1,7 +1,7 @@
 /** Formatters for members and invitations. */
-import type { Health, Member } from '../../../shared/contract/health.ts';
-import type { JoinRequest, OpenInvitation } from '../../../shared/contract/membership.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Health, Member } from '#shared/contract/health.ts';
+import type { JoinRequest, OpenInvitation } from '#shared/contract/membership.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** Returns `3 days`, `2 hours` or `12 minutes`. Rounds down, so it never overstates the time left. */
 export function formatTimeLeft({ t }: Pick<Translator, 't'>, leftMs: number): string {

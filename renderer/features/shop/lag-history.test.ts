@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatLagHistory, lagPath, POINTS, withLag } from './lag-history.ts';
 
 const SIZE = { width: 61, height: 23 };

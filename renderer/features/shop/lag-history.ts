@@ -1,5 +1,5 @@
 /** A workstation's recent replication lag, as a sparkline and as text. */
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { seriesMax, type Series, seriesPath } from './time-series.ts';
 
 /** Lag in changes, newest last; null while there was no contact. */

@@ -1,6 +1,6 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
-import { formatHealthWarning, fullMembers, hasWarning } from '../../../shared/contract/health-messages.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
+import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';

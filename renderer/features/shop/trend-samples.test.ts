@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { aHealth } from '../../test/support/records.ts';
 import { MEGABYTE, NO_TRENDS, seriesOf, STEP_MS, STEPS, withHealth } from './trend-samples.ts';
 

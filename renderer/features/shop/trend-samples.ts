@@ -1,5 +1,5 @@
 /** Builds recent performance history from this workstation's health reports. */
-import type { Health } from '../../../shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import type { Series } from './time-series.ts';
 
 /** Health is reported at least once a second, so every step gets a sample. */

@@ -1,5 +1,5 @@
 import { ExternalLink, MonitorCheck, MonitorX } from 'lucide-react';
-import type { Member } from '../../../shared/contract/health.ts';
+import type { Member } from '#shared/contract/health.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { getMemberAddress } from '../../store/replica/format-health.ts';
 import { formatMemberStatus } from './format-membership.ts';

@@ -1,6 +1,6 @@
-import type { ControlAction } from '../../../shared/contract/controls.ts';
-import { runOutFeed } from '../../../shared/contract/run-out.ts';
-import { currentPrintId } from '../../../shared/domain/printers/spool-change.ts';
+import type { ControlAction } from '#shared/contract/controls.ts';
+import { runOutFeed } from '#shared/contract/run-out.ts';
+import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
 import { getLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import type { OpenDialog } from '../../store/ui-store.ts';

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import { isHeld } from '../../../shared/domain/dispatch/rules.ts';
-import { waitingCopies } from '../../../shared/domain/jobs/schema.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import { isHeld } from '#shared/domain/dispatch/rules.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useQueueShop } from '../jobs/queue-store.ts';
 import { planStart } from '../jobs/start-plan.ts';
 

@@ -1,12 +1,12 @@
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import type { Print } from '../../../shared/domain/model.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import type { Print } from '#shared/domain/model.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { PrintPhoto } from '../prints/print-photo.tsx';
-import { nameOfPrint } from '../../../shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 
 /** The picture of what an item asks a person to take off the plate. Renders nothing for other items. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {

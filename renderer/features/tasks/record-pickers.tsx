@@ -1,12 +1,12 @@
 /** The pickers for spools and library files. */
 import { useCallback } from 'react';
-import { productName } from '../../../shared/contract/refusal-messages.ts';
-import { findPlate } from '../../../shared/domain/jobs/files.ts';
-import type { LibraryFile } from '../../../shared/domain/model.ts';
-import { slotLabel } from '../../../shared/domain/printers/slot-states.ts';
-import { freeOn } from '../../../shared/domain/spools/schema.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
-import { isolateRtl, joinFacts } from '../../../shared/i18n/bidi.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import { findPlate } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { slotLabel } from '#shared/domain/printers/slot-states.ts';
+import { freeOn } from '#shared/domain/spools/schema.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { isolateRtl, joinFacts } from '#shared/i18n/bidi.ts';
 import { PickerField, PickerList, type PickerProps } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Copies } from '../../../shared/domain/quantities.ts';
+import { Copies } from '#shared/domain/quantities.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../components/forms/parse-input.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BOX, order, OrderShop, product } from '../../../shared/domain/testing/orders.ts';
+import { BOX, order, OrderShop, product } from '#shared/domain/testing/orders.ts';
 import { addAlias, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
 
 function waitingShop() {

@@ -1,8 +1,8 @@
 /** The commands that settle the order lines that wait for a SKU. */
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { Order, Product, Shop } from '../../../shared/domain/model.ts';
-import { hasUnknownSku, isActive, type OrderLine } from '../../../shared/domain/orders/schema.ts';
-import { sameText } from '../../../shared/domain/text.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Order, Product, Shop } from '#shared/domain/model.ts';
+import { hasUnknownSku, isActive, type OrderLine } from '#shared/domain/orders/schema.ts';
+import { sameText } from '#shared/domain/text.ts';
 import { allOf } from './direct-start.ts';
 
 const waitsFor = (line: OrderLine, sku: string) => hasUnknownSku(line) && sameText(line.sku, sku);

@@ -1,12 +1,12 @@
 /** What the dialog for a spool change suggests. */
-import type { Feed } from '../../../shared/contract/run-out.ts';
-import { colourMatches } from '../../../shared/domain/filaments/matching.ts';
-import { familyOf } from '../../../shared/domain/filaments/materials.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { likelySpools, reportedContent } from '../../../shared/domain/printers/slot-states.ts';
-import { currentPrintId } from '../../../shared/domain/printers/spool-change.ts';
-import { weighedMg } from '../../../shared/domain/prints/usage.ts';
-import { sumOf } from '../../../shared/domain/quantities.ts';
+import type { Feed } from '#shared/contract/run-out.ts';
+import { colourMatches } from '#shared/domain/filaments/matching.ts';
+import { familyOf } from '#shared/domain/filaments/materials.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { likelySpools, reportedContent } from '#shared/domain/printers/slot-states.ts';
+import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
+import { weighedMg } from '#shared/domain/prints/usage.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { bestSpool, rankSpools, type Wish, withFilaments } from './spool-ranking.ts';
 
 const shop = new ShopFixture().do(

@@ -2,8 +2,8 @@
 import { Link, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useCallback, useState } from 'react';
 import { z } from 'zod';
-import type { ItemOf } from '../../../shared/attention/item.ts';
-import { isPersonalisedSku } from '../../../shared/domain/orders/personalised.ts';
+import type { ItemOf } from '#shared/attention/item.ts';
+import { isPersonalisedSku } from '#shared/domain/orders/personalised.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import { job, printer, ShopFixture, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { attentionStore } from './attention-store.ts';
 

@@ -1,10 +1,10 @@
 /** What needs a person, computed once for the whole page. Items keep their identity until they change. */
 import { useSyncExternalStore } from 'react';
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import { attentionItems } from '../../../shared/attention/items.ts';
-import { lowStock } from '../../../shared/attention/plan.ts';
-import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import { allowsFor } from '../../../shared/contract/requirements.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { attentionItems } from '#shared/attention/items.ts';
+import { lowStock } from '#shared/attention/plan.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import { allowsFor } from '#shared/contract/requirements.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { groupBy, weakMemo } from '../../lib/collections.ts';
 import type { SlicedStore } from '../../lib/sliced-store.ts';

@@ -1,4 +1,4 @@
-import { runName } from '../../../shared/domain/prints/names.ts';
+import { runName } from '#shared/domain/prints/names.ts';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';

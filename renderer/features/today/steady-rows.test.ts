@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { about, type AttentionItem } from '../../../shared/attention/item.ts';
+import { about, type AttentionItem } from '#shared/attention/item.ts';
 import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';
 
 const printer = (id: string) => ({ type: 'printer', id, name: id }) as const;

@@ -1,5 +1,5 @@
 /** The rows of a list that must not move while someone points at it. */
-import type { AttentionItem } from '../../../shared/attention/item.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
 
 /** A row that is `done` only keeps the place of an item that has gone. */
 export type Row = Readonly<{ item: AttentionItem; done: boolean }>;

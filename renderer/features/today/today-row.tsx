@@ -1,7 +1,7 @@
 import { Check, CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { memo, useId } from 'react';
-import type { AttentionItem } from '../../../shared/attention/item.ts';
-import { formatItem } from '../../../shared/attention/messages.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { formatItem } from '#shared/attention/messages.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';

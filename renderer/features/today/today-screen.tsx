@@ -1,6 +1,6 @@
 import { CircleCheck } from 'lucide-react';
 import { useState } from 'react';
-import { SEVERITIES } from '../../../shared/attention/item.ts';
+import { SEVERITIES } from '#shared/attention/item.ts';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';

@@ -1,6 +1,6 @@
 /** Keeps a click or tap from reaching another printer than the one that it was aimed at. */
 import { type PointerEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import type { AttentionItem } from '../../../shared/attention/item.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
 import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';
 
 /** How long rows stay in place after the pointer last moved, and how long trouble may wait for its place. */

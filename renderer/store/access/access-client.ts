@@ -1,13 +1,13 @@
 /** Requests that may carry a password, PIN or token. Unlike commands, they are never stored or retried. */
-import { formatAuthError } from '../../../shared/contract/access.ts';
+import { formatAuthError } from '#shared/contract/access.ts';
 import type {
   AccessAction,
   AuthFailure,
   BrowserSignIn,
   SessionParams,
-} from '../../../shared/contract/access.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+} from '#shared/contract/access.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { browserSession, parseSignInLink, whenSignedIn } from '../../net/browser-session.ts';
 import type { OpenChannel } from '../../net/channel.ts';
 import type { Transport } from '../../net/transport.ts';
@@ -20,12 +20,12 @@ import {
   type LanChange,
   type LanListener,
   type LanStatus,
-} from '../../../shared/contract/lan.ts';
+} from '#shared/contract/lan.ts';
 import {
   type ChannelAction,
   type ChannelView,
   formatDeliveryProblem,
-} from '../../../shared/contract/channels.ts';
+} from '#shared/contract/channels.ts';
 
 /** A result, or the reason for a failure in the user's language. */
 export type Answer<T = unknown> = (Readonly<{ ok: true }> & T) | Readonly<{ ok: false; message: string }>;

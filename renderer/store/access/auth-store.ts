@@ -4,9 +4,9 @@
  */
 import { useMemo } from 'react';
 import { create } from 'zustand';
-import type { SessionState } from '../../../shared/contract/access.ts';
-import { type Allows, allowsFor } from '../../../shared/contract/requirements.ts';
-import { hasPeople, OWNER, type Principal } from '../../../shared/domain/access/permissions.ts';
+import type { SessionState } from '#shared/contract/access.ts';
+import { type Allows, allowsFor } from '#shared/contract/requirements.ts';
+import { hasPeople, OWNER, type Principal } from '#shared/domain/access/permissions.ts';
 import { useOperators } from '../preferences/operator-store.ts';
 import { useReplica } from '../replica/replica-store.ts';
 

@@ -1,8 +1,8 @@
 /** Reads pages from the workstation's archives. */
-import { type Page, type Params, MAX_PAGE } from '../../../shared/contract/protocol.ts';
-import type { Activity, ArchiveName, Job, Print } from '../../../shared/domain/model.ts';
+import { type Page, type Params, MAX_PAGE } from '#shared/contract/protocol.ts';
+import type { Activity, ArchiveName, Job, Print } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
-import type { Report, ReportQuery } from '../../../shared/contract/reports.ts';
+import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 
 export type ArchiveReader = Readonly<{
   /**

@@ -1,8 +1,8 @@
 /** A paged view of an archive: keeps the newest records up to date and loads older ones on demand. */
 import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
-import type { Page } from '../../../shared/contract/protocol.ts';
-import type { ArchiveName } from '../../../shared/domain/model.ts';
+import type { Page } from '#shared/contract/protocol.ts';
+import type { ArchiveName } from '#shared/domain/model.ts';
 import { withNewest, withOlder } from './merge-pages.ts';
 import type { ArchiveReader } from './archive-reader.ts';
 import type { Replica } from '../replica/replica-store.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Page } from '../../../shared/contract/protocol.ts';
+import type { Page } from '#shared/contract/protocol.ts';
 import { aJob } from '../../test/support/records.ts';
 import { withNewest, withOlder } from './merge-pages.ts';
 

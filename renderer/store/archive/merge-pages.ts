@@ -1,5 +1,5 @@
 /** Merges archive pages into one list, newest first. */
-import type { PageOf } from '../../../shared/contract/protocol.ts';
+import type { PageOf } from '#shared/contract/protocol.ts';
 
 /** Appends an older page. */
 export function withOlder<R>(loaded: PageOf<R>, older: PageOf<R>): PageOf<R> {

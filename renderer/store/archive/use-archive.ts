@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { ArchiveName } from '../../../shared/domain/model.ts';
+import type { ArchiveName } from '#shared/domain/model.ts';
 import { type ArchiveView, type ArchiveHandle, openArchive } from './archive-store.ts';
 import { useReplica } from '../replica/replica-store.ts';
 import { useClients } from '../clients.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createStore } from 'zustand';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { ErrorCode } from '../../../shared/contract/protocol.ts';
-import { Requests } from '../../../shared/contract/protocol.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { ErrorCode } from '#shared/contract/protocol.ts';
+import { Requests } from '#shared/contract/protocol.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import { fakeTransport } from '../../test/support/fake-transport.ts';
 import { createCommandClient, newKey } from './command-client.ts';

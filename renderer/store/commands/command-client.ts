@@ -1,7 +1,7 @@
 /** Sends commands and reports their outcomes. */
 import type { StoreApi } from 'zustand';
-import type { Accepted, Refusal } from '../../../shared/domain/results.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { Accepted, Refusal } from '#shared/domain/results.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { PendingCommands } from './pending-store.ts';

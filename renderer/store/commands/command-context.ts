@@ -1,5 +1,5 @@
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { newKey } from './command-client.ts';
 import { runCommand } from './run-command.ts';
 import { clearMessage, createShopNotifier, openDialog, setNotice, useUiStore } from '../ui-store.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { type CommandInput, type SingleInput } from '../../../shared/domain/commands.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import { type CommandInput, type SingleInput } from '#shared/domain/commands.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import type { Outcome } from './command-client.ts';
 import { fakeActivityReader } from '../../test/support/fake-activity-reader.ts';
 import {

@@ -1,6 +1,6 @@
 /** Adds toasts and undo to commands. */
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import type { ActivityRange } from '../../../shared/domain/results.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { ActivityRange } from '#shared/domain/results.ts';
 import type { CommandClient, Outcome } from './command-client.ts';
 import type { BatchSummary } from '../../lib/activity-batches.ts';
 import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from '../undo/undo-store.ts';
@@ -9,7 +9,7 @@ import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
 import { undoActivities, undoResult } from '../undo/undo-activities.ts';
 import type { UndoSummary } from '../undo/undo-activities.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
-import { isUndoable } from '../../../shared/domain/activity/undo.ts';
+import { isUndoable } from '#shared/domain/activity/undo.ts';
 
 type FeedbackSink = Readonly<{
   report: (done: CompletedAction) => void;

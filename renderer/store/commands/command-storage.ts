@@ -3,8 +3,8 @@
  * they are never retried in another.
  */
 import { z } from 'zod';
-import { CommandSchema } from '../../../shared/domain/commands.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 
 /** Idempotency keys last a day. A later retry would apply the command again. */
 export const MAX_RETRY_AGE_MS = 86_400_000 / 2;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatOutcome } from './format-outcome.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 
 it('formats a refusal by its code', () => {
   const refusal = { code: 'printerBusy', params: { printer: 'MK4S-1', job: 'J-2' } } as const;

@@ -1,6 +1,6 @@
 /** Formats an unsuccessful command outcome. */
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { Outcome } from './command-client.ts';
 
 export function formatOutcome(

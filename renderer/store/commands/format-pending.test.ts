@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { formatPending } from './format-pending.ts';
 
 const weigh = (id: string): SingleInput => ({ type: 'spool.weigh', id, remainingMg: 1 });

@@ -1,6 +1,6 @@
 /** Formats pending commands. */
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { RecordType } from './pending-store.ts';
 
 const MAX_LISTED = 3;

@@ -1,6 +1,6 @@
 /** Commands that were sent but whose effect is not yet rendered. */
 import { create } from 'zustand';
-import type { CommandInput, SingleInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 export type PendingCommands = Readonly<{ byKey: ReadonlyMap<string, CommandInput> }>;

@@ -1,5 +1,5 @@
 /** Reports unconfirmed commands left by earlier windows. */
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { formatPending } from './format-pending.ts';
 import { queueNotice } from '../ui-store.ts';
 import type { UnconfirmedStorage } from './unconfirmed-commands.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { runCommand } from './run-command.ts';
 import type { Outcome } from './command-client.ts';
 import { clearMessage, setNotice, useUiStore } from '../ui-store.ts';

@@ -1,6 +1,6 @@
 /** Runs a button's command and shows any failure next to it. */
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { formatOutcome } from './format-outcome.ts';
 import type { CommandClient, Outcome } from './command-client.ts';
 import { clearMessage, createShopNotifier, useUiStore } from '../ui-store.ts';

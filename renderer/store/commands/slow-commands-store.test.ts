@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { create } from 'zustand';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { PendingCommands } from './pending-store.ts';
 import { trackSlowCommands, SLOW_MS } from './slow-commands-store.ts';
 

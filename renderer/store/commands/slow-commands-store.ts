@@ -1,7 +1,7 @@
 /** Commands that have been pending long enough to need a progress indicator. */
 import { create } from 'zustand';
 import type { StoreApi } from 'zustand';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { PendingCommands } from './pending-store.ts';
 
 /** Shorter waits need no indicator. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { ENGLISH } from '../../../shared/i18n/translator.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { sharedLocks } from '../../test/support/fake-locks.ts';
 import { memoryStorage } from '../../test/support/memory-storage.ts';
 import { createWindowLocks } from '../../lib/window-locks.ts';

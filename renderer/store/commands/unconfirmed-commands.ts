@@ -3,7 +3,7 @@
  * form's command is stored in its draft instead.
  */
 import { z } from 'zod';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { windowLocks, browserStorage } from '../../lib/browser.ts';
 import { LOCK_RELEASE_GRACE_MS } from '../../lib/window-locks.ts';
 import type { WindowLocks } from '../../lib/window-locks.ts';

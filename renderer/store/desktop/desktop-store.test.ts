@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { DesktopStatus } from '../../../shared/contract/desktop.ts';
-import { DEFAULT_SETTINGS } from '../../../shared/contract/desktop.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
+import { DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import { fakeTransport } from '../../test/support/fake-transport.ts';
 import { createDesktopClient, useDesktopStore } from './desktop-store.ts';

@@ -1,7 +1,7 @@
 /** Lets components send requests to the desktop app and show their errors. */
 import { useState } from 'react';
-import type { DesktopParams } from '../../../shared/contract/desktop.ts';
-import type { LanguageChoice } from '../../../shared/i18n/language.ts';
+import type { DesktopParams } from '#shared/contract/desktop.ts';
+import type { LanguageChoice } from '#shared/i18n/language.ts';
 import { requestedLanguage } from './desktop-store.ts';
 import { setLanguage, useTranslator } from '../preferences/language-store.ts';
 import { useClients } from '../clients.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { MAX_FILE_BYTES } from '../../../shared/contract/limits.ts';
+import { MAX_FILE_BYTES } from '#shared/contract/limits.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import { fakeTransport } from '../../test/support/fake-transport.ts';
 import { createFileClient } from './file-client.ts';

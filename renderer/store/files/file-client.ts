@@ -1,5 +1,5 @@
 /** Previews file imports and exports records to files. */
-import { EXPORT_START, isExport, withoutHistory } from '../../../shared/contract/full-export.ts';
+import { EXPORT_START, isExport, withoutHistory } from '#shared/contract/full-export.ts';
 import {
   exportFileName,
   exportPath,
@@ -7,16 +7,16 @@ import {
   type FileKind,
   type ImportOptions,
   type ImportPreview,
-} from '../../../shared/contract/files.ts';
-import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH } from '../../../shared/contract/limits.ts';
-import { chunkedLength } from '../../../shared/contract/chunking.ts';
-import { drain } from '../../../shared/domain/steps.ts';
-import { BYTE_ORDER_MARK, writeCsv } from '../../../shared/transfer/csv.ts';
+} from '#shared/contract/files.ts';
+import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH } from '#shared/contract/limits.ts';
+import { chunkedLength } from '#shared/contract/chunking.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { SaveFile } from '../../lib/save-file.ts';
-import { RECORDING_FILE_NAME } from '../../../shared/contract/recordings.ts';
-import { reportFileName, type ReportScope } from '../../../shared/contract/reports.ts';
+import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
+import { reportFileName, type ReportScope } from '#shared/contract/reports.ts';
 
 /** Why a file could not be previewed. `failed` carries the workstation's message. */
 export type PreviewError = Readonly<

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { formatPreviewError, formatExportError } from './format-file-error.ts';
 
 const german = createTranslator({ language: 'de', locale: 'de' });

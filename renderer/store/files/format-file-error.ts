@@ -1,6 +1,6 @@
 /** Formats import preview and export errors. */
-import { MAX_FILE_BYTES } from '../../../shared/contract/limits.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { MAX_FILE_BYTES } from '#shared/contract/limits.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { PreviewError, ExportError } from './file-client.ts';
 
 export function formatPreviewError({ t, megabytes }: Translator, error: PreviewError): string {

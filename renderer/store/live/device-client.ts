@@ -1,12 +1,12 @@
 /** Finds, connects and records printers, and reads their cameras. Unlike commands, these requests are never stored. */
-import type { CameraReply, CameraSize } from '../../../shared/contract/camera.ts';
-import { formatLibraryError } from '../../../shared/contract/library.ts';
-import type { FoundRelay, PlugAction } from '../../../shared/contract/plugs.ts';
-import type { ConnectionInput, ConnectionTest } from '../../../shared/contract/printer-control.ts';
-import type { DiscoveredPrinter } from '../../../shared/contract/printer-discovery.ts';
-import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
-import type { RecordingAction, RecordingStatus } from '../../../shared/contract/recordings.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+import type { CameraReply, CameraSize } from '#shared/contract/camera.ts';
+import { formatLibraryError } from '#shared/contract/library.ts';
+import type { FoundRelay, PlugAction } from '#shared/contract/plugs.ts';
+import type { ConnectionInput, ConnectionTest } from '#shared/contract/printer-control.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
+import type { RecordingAction, RecordingStatus } from '#shared/contract/recordings.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { Transport } from '../../net/transport.ts';
 import { type Answer, requestFailed } from '../access/access-client.ts';
 import { getOperator } from '../access/auth-store.ts';

@@ -3,7 +3,7 @@ import {
   NO_CONNECTION_STATUS,
   OFFLINE_REPORT,
   type PrinterStatus,
-} from '../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { markStatusesStale, receiveStatuses, useLive } from './live-store.ts';
 
 const SOURCE = { printer: 'P', owner: null, updatedAt: 0, stale: false };

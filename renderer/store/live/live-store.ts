@@ -1,7 +1,7 @@
 /** The latest status of each connected printer. It is separate from the replica because it changes every second. */
 import { create } from 'zustand';
-import type { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { Pushes } from '../../../shared/contract/protocol.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Pushes } from '#shared/contract/protocol.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 
 /** By printer id. Unchanged statuses, and unchanged parts of a status, keep their identity. */

@@ -1,12 +1,12 @@
 /** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
-import type { ControlAction } from '../../../shared/contract/controls.ts';
+import type { ControlAction } from '#shared/contract/controls.ts';
 import type {
   ControlRequest,
   ObjectsResult,
   TemperatureSample,
-} from '../../../shared/contract/printer-control.ts';
-import { formatPrinterProblem } from '../../../shared/contract/printer-messages.ts';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
+} from '#shared/contract/printer-control.ts';
+import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';
 import { getOperator } from '../access/auth-store.ts';
 import { useLanguage } from '../preferences/language-store.ts';

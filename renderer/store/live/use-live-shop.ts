@@ -1,5 +1,5 @@
 import { useRef, useSyncExternalStore } from 'react';
-import type { Shop } from '../../../shared/domain/model.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useReplica } from '../replica/replica-store.ts';
 import { type LivePrinter, livePrinter, type LiveShop } from './live-state.ts';

@@ -1,12 +1,12 @@
 /** The undo command covers only records, so a membership change is undone by sending its inverse. */
-import type { Member } from '../../../shared/contract/health.ts';
+import type { Member } from '#shared/contract/health.ts';
 import {
   type MembershipAction,
   type MembershipResult,
   type MembershipRefusal,
   membershipRefusal,
-} from '../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import type { MemberChange } from '../undo/undo-store.ts';
 
 export type Members = readonly Pick<Member, 'id' | 'name' | 'pinned'>[];

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { DONE } from '../../../shared/contract/membership.ts';
-import type { ErrorCode } from '../../../shared/contract/protocol.ts';
+import { DONE } from '#shared/contract/membership.ts';
+import type { ErrorCode } from '#shared/contract/protocol.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import { fakeTransport } from '../../test/support/fake-transport.ts';
 import { createMembershipClient } from './membership-client.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
-import { formatMembershipMessage } from '../../../shared/contract/membership-messages.ts';
+import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
+import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { useTranslator } from '../preferences/language-store.ts';
 import { useClients } from '../clients.ts';
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Member } from '../../../shared/contract/health.ts';
-import { type MembershipAction, DONE, type MembershipResult } from '../../../shared/contract/membership.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Member } from '#shared/contract/health.ts';
+import { type MembershipAction, DONE, type MembershipResult } from '#shared/contract/membership.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { fakeActivityReader } from '../../test/support/fake-activity-reader.ts';
 import { resetUndoStore, useUndoStore } from '../undo/undo-store.ts';
 import { withMembershipFeedback } from './membership-feedback.ts';

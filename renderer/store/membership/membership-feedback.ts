@@ -1,6 +1,6 @@
 /** Adds toasts and undo to this window's membership changes. */
-import type { MembershipAction, MembershipResult } from '../../../shared/contract/membership.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import { removeUndoable, type MemberChange, reportCompleted, useUndoStore } from '../undo/undo-store.ts';
 import type { MembershipClient } from './membership-client.ts';
 import { type Members, inverseAction, resolveUndoAction } from './inverse-actions.ts';

@@ -1,6 +1,6 @@
 /** The operator at this computer, sent with every command and persisted in `localStorage`. */
 import { create } from 'zustand';
-import { requiredLine } from '../../../shared/domain/text.ts';
+import { requiredLine } from '#shared/domain/text.ts';
 
 const KEY = 'printraft.operators';
 const MAX_RECENT_NAMES = 12;

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Mode } from '../../../shared/contract/health.ts';
-import type { Health } from '../../../shared/contract/health.ts';
+import { Mode } from '#shared/contract/health.ts';
+import type { Health } from '#shared/contract/health.ts';
 import { aHealth, aMember } from '../../test/support/records.ts';
 import { formatHealth, getMemberAddress, formatHealthDetail } from './format-health.ts';
-import { createTranslator, ENGLISH, type Translator } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 
 const messageOf = (fields: Partial<Health>) => formatHealth(ENGLISH, aHealth(fields), 'connected').message;
 const waitingFor = (count: number, ...names: string[]) =>

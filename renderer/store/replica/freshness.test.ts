@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Health, type Mode, NO_SHOP } from '../../../shared/contract/health.ts';
+import { type Health, type Mode, NO_SHOP } from '#shared/contract/health.ts';
 import { freshUntil } from './freshness.ts';
 
 const NOW = 1_700_000_000_000;

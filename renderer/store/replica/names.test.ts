@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import { ENGLISH, withNames } from '../../../shared/i18n/translator.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import { ENGLISH, withNames } from '#shared/i18n/translator.ts';
 import { aJob, aPrint, aPrinter } from '../../test/support/records.ts';
 import { formatPending } from '../commands/format-pending.ts';
 import { trackNames } from './names.ts';

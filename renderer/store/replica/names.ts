@@ -1,8 +1,8 @@
 /** What this window calls printers, jobs and prints. A record that it does not have keeps its id. */
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { cutInMiddle, nameOfPrint } from '../../../shared/domain/prints/names.ts';
-import type { Names } from '../../../shared/i18n/translator.ts';
+import { cutInMiddle, nameOfPrint } from '#shared/domain/prints/names.ts';
+import type { Names } from '#shared/i18n/translator.ts';
 import { type Replica, useReplica } from './replica-store.ts';
 
 export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;

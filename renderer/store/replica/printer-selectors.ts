@@ -1,9 +1,9 @@
 /** Selectors for printers. */
-import type { Print, Printer, Shop } from '../../../shared/domain/model.ts';
-import { lastPrintsByPrinter } from '../../../shared/domain/printers/last-prints.ts';
+import type { Print, Printer, Shop } from '#shared/domain/model.ts';
+import { lastPrintsByPrinter } from '#shared/domain/printers/last-prints.ts';
 import { byName, weakMemo } from '../../lib/collections.ts';
-import { getPrinterState } from '../../../shared/domain/printers/state.ts';
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { getPrinterState } from '#shared/domain/printers/state.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 
 export { getPrinterState };
 

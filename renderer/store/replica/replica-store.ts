@@ -1,8 +1,8 @@
 /** This page's copy of the shop's state, and its connection status. */
 import { create } from 'zustand';
-import type { Health } from '../../../shared/contract/health.ts';
-import type { Shop } from '../../../shared/domain/model.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import type { Health } from '#shared/contract/health.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 
 export type Connection = 'connecting' | 'connected' | 'lost' | 'outdated';
 

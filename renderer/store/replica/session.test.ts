@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
-import type { Push } from '../../../shared/contract/protocol.ts';
-import type { Change } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import type { Push } from '#shared/contract/protocol.ts';
+import type { Change } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { RequestFailure } from '../../net/transport.ts';
 import { aHealth, aPrinter } from '../../test/support/records.ts';
 import { fakeTransport } from '../../test/support/fake-transport.ts';

@@ -1,8 +1,8 @@
 /** Keeps the replica store in sync with the workstation, resubscribing after a gap. */
 import type { StoreApi } from 'zustand';
-import type { PageActionId } from '../../../shared/contract/actions.ts';
-import type { Push } from '../../../shared/contract/protocol.ts';
-import type { Change } from '../../../shared/domain/model.ts';
+import type { PageActionId } from '#shared/contract/actions.ts';
+import type { Push } from '#shared/contract/protocol.ts';
+import type { Change } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Replica } from './replica-store.ts';
 import { AWAITING, reduceStream } from './stream.ts';

@@ -2,9 +2,9 @@
  * A reducer for the subscription stream: state chunks, then contiguous changes. It returns effects rather
  * than performing them.
  */
-import type { Push } from '../../../shared/contract/protocol.ts';
-import type { Change, Shop } from '../../../shared/domain/model.ts';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import type { Push } from '#shared/contract/protocol.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 
 export type Stream =
   /** Subscribed, but no new state has arrived. Other pushes belong to the old subscription. */

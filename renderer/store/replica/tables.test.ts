@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Tables } from '../../../shared/domain/state/tables.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import { aJob, aPrinter } from '../../test/support/records.ts';
 import { withChanges } from './tables.ts';
 

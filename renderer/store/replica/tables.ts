@@ -1,6 +1,6 @@
 /** Immutable updates of the replica's tables. */
-import type { Change, Shop } from '../../../shared/domain/model.ts';
-import { ShopTables } from '../../../shared/domain/state/tables.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 
 /**

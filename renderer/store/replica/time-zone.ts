@@ -1,4 +1,4 @@
-import { settingsOf } from '../../../shared/domain/settings/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { type Replica, useReplica } from './replica-store.ts';
 
 const select = ({ tables }: Replica) => settingsOf(tables).timeZone;

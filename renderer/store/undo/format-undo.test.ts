@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createTranslator, ENGLISH } from '../../../shared/i18n/translator.ts';
+import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { formatUndoFailure, formatUndoHint } from './format-undo.ts';
 
 const all = { undone: ['3', '2', '1'], refused: [], unknown: [], stopped: null };

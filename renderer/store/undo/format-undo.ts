@@ -1,6 +1,6 @@
 /** Formats undo hints and failures. */
-import { formatRefusal } from '../../../shared/contract/refusal-messages.ts';
-import type { Translator } from '../../../shared/i18n/translator.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { UndoSummary } from './undo-activities.ts';
 import { formatOutcome } from '../commands/format-outcome.ts';
 

@@ -1,7 +1,7 @@
 /** This window's completed actions: the visible toasts and the undo stack. */
 import { create } from 'zustand';
-import type { MembershipAction } from '../../../shared/contract/membership.ts';
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { MembershipAction } from '#shared/contract/membership.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import type { BatchSummary } from '../../lib/activity-batches.ts';
 import { newKey } from '../commands/command-client.ts';
 

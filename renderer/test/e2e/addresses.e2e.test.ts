@@ -4,11 +4,11 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { encode } from 'dns-packet';
 import { expect, it, onTestFinished } from 'vitest';
-import { GROUP } from '../../../electron/cluster/discovery/dns.ts';
+import { GROUP } from '#electron/cluster/discovery/dns.ts';
 import {
   type RunningPrinter,
   startSimulatedPrinter,
-} from '../../../electron/printers/simulator/simulated-printers.ts';
+} from '#electron/printers/simulator/simulated-printers.ts';
 import { connectPrinter, waitForPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {

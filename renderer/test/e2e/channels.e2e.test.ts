@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { signatureHeaders } from '../../../electron/notifications/http-sender.ts';
-import { startReceiver } from '../../../electron/notifications/testing/receiver.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
-import { job } from '../../../shared/domain/testing/shop-fixture.ts';
+import { signatureHeaders } from '#electron/notifications/http-sender.ts';
+import { startReceiver } from '#electron/notifications/testing/receiver.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
+import { job } from '#shared/domain/testing/shop-fixture.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { goTo } from '../support/pages.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 
 const fixture = setupBrowserE2e([]);
 

@@ -1,7 +1,7 @@
 /** Forms must submit what the user saw and intended, despite concurrent changes. */
 import type { Locator } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
@@ -18,7 +18,7 @@ import {
   submit,
   openSettings,
 } from '../support/pages.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 
 const printer = (id: string): CommandInput => ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
 const spool = (id: string): CommandInput => ({

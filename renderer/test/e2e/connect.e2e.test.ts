@@ -3,9 +3,9 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { SSDP_GROUP } from '../../../electron/printers/discovery/announcements.ts';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { SSDP_GROUP } from '#electron/printers/discovery/announcements.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo } from '../support/keyboard.ts';
 import {

@@ -1,7 +1,7 @@
 /** The controls in a printer's panel, on a simulated Klipper printer whose clock moves only when the test advances it. */
 import { expect, it, onTestFinished } from 'vitest';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, goTo, openByButton, openPanel, submit } from '../support/pages.ts';

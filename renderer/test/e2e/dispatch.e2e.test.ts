@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {

@@ -24,9 +24,9 @@ import {
   openSettings,
 } from '../support/pages.ts';
 import type { ScreenName } from '../support/pages.ts';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { sha256 } from '../../../electron/files/library/testing/gcode.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { sha256 } from '#electron/files/library/testing/gcode.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 
 const spool = (id: string, remainingMg: number) =>

@@ -3,8 +3,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { createTempDir } from '../../../electron/test/support/fixtures.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {

@@ -1,9 +1,9 @@
 /** Follows docs/guide/getting-started.md with the simulated printer. */
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { createTempDir } from '../../../electron/test/support/fixtures.ts';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import { runEntry } from '../../../electron/test/support/run-entry.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { runEntry } from '#electron/test/support/run-entry.ts';
 import { invite, joinWith, waitUntilJoined } from '../support/joining.ts';
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
 import {

@@ -2,10 +2,10 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, inject, it } from 'vitest';
-import { MAX_FILE_BYTES } from '../../../shared/contract/limits.ts';
-import { exportShop } from '../../../shared/transfer/export.ts';
-import { shopifyCsv } from '../../../shared/transfer/testing/order-files.ts';
-import { shopOf } from '../../../shared/transfer/testing/shops.ts';
+import { MAX_FILE_BYTES } from '#shared/contract/limits.ts';
+import { exportShop } from '#shared/transfer/export.ts';
+import { shopifyCsv } from '#shared/transfer/testing/order-files.ts';
+import { shopOf } from '#shared/transfer/testing/shops.ts';
 import { closeAndReopen, setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
@@ -20,7 +20,7 @@ import {
   type ScreenName,
   openSettings,
 } from '../support/pages.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
 const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },

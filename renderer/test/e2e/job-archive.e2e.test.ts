@@ -1,7 +1,7 @@
 /** Searching archived jobs. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { RECENT_JOBS } from '../../../shared/domain/state/archive-append.ts';
+import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, goTo, jobOf, expectText, dialogOf, submit } from '../support/pages.ts';
 

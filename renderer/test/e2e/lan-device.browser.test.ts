@@ -2,9 +2,9 @@
 import { fileURLToPath } from 'node:url';
 import { chromium, type Browser, type BrowserContext, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { findBrowser, launchOptions } from '../../../build/tools/test/browser.ts';
-import { addToken } from '../../../electron/http/auth/testing/sessions.ts';
-import { serveLan, type LanTestServer } from '../../../electron/test/support/lan-server.ts';
+import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
+import { addToken } from '#electron/http/auth/testing/sessions.ts';
+import { serveLan, type LanTestServer } from '#electron/test/support/lan-server.ts';
 import { serveThirdPartySite, type ThirdPartySite } from '../support/third-party-site.ts';
 
 const DIST = process.env.PRINTRAFT_TEST_DIST ?? fileURLToPath(new URL('../../../dist', import.meta.url));

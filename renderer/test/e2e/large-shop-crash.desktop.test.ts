@@ -5,11 +5,11 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { writeDataDirectories } from '../../../electron/test/support/large-shop/data-directories.ts';
-import { buildMachine, toBootstrapRecord } from '../../../electron/test/support/large-shop/machine.ts';
-import { readClusterFile } from '../../../electron/node/config/cluster-file.ts';
-import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
-import { starve } from '../../../electron/test/support/starve.ts';
+import { writeDataDirectories } from '#electron/test/support/large-shop/data-directories.ts';
+import { buildMachine, toBootstrapRecord } from '#electron/test/support/large-shop/machine.ts';
+import { readClusterFile } from '#electron/node/config/cluster-file.ts';
+import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
+import { starve } from '#electron/test/support/starve.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { isInLocalStorageOnDisk } from '../support/local-storage-on-disk.ts';
 import {
@@ -23,7 +23,7 @@ import {
   submitButton,
   valuesOf,
 } from '../support/pages.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
 /** The throttled workstation. */
 const SLOW = 1;

@@ -1,7 +1,7 @@
 /** Printing on simulated printers. Their clocks move only when a test advances them. */
 import { expect, inject, it, onTestFinished } from 'vitest';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import type { Bridge } from '../../../shared/contract/bridge.ts';
-import { PROTOCOL_VERSION } from '../../../shared/contract/protocol.ts';
+import type { Bridge } from '#shared/contract/bridge.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 import {
   chooseFromUserMenu,
   PASSWORD,

@@ -1,7 +1,7 @@
 /** Maintenance tasks, spool labels and the scanner. */
 import { expect, inject, it } from 'vitest';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,

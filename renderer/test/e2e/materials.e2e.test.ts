@@ -1,6 +1,6 @@
 /** Jobs with several materials, and jobs that wait for filament. */
 import { expect, it } from 'vitest';
-import { printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,

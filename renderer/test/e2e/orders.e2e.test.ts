@@ -1,9 +1,9 @@
 /** An order, from three dropped files to its delivery. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo } from '../support/keyboard.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { until } from '../../../electron/test/support/until.ts';
+import { until } from '#electron/test/support/until.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { findHiddenFormMessages } from '../support/layout.ts';
 import {

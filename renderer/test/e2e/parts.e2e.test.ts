@@ -1,7 +1,7 @@
 /** A job made from library files, counted in good parts. */
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
@@ -18,7 +18,7 @@ import {
   valuesOf,
   openPanel,
 } from '../support/pages.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 
 const fixture = setupE2e(
   [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import {
   chooseFromUserMenu,
   PASSWORD,

@@ -1,10 +1,10 @@
 /** A print from the printer's panel, whose spool PrintRaft does not know. */
 import { readFile } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
-import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { connectPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { dragFilesTo } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo, untilFocused } from '../support/keyboard.ts';

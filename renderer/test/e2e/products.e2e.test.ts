@@ -1,7 +1,7 @@
 /** A product, from a dropped file to its stock. */
 import { expect, it } from 'vitest';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { hasFocus, tabTo, untilFocused } from '../support/keyboard.ts';

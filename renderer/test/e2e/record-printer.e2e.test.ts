@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, inject, it, onTestFinished } from 'vitest';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, waitForPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, openByMenu, printerOf, submit } from '../support/pages.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, fieldOf, fill, goTo, openByButton, submit } from '../support/pages.ts';
 

@@ -1,11 +1,11 @@
 /** Counts re-renders. Browser only, because the counter must be installed before React loads. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { expectText } from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 
 const PRINTERS = 30;
 const numbers = Array.from({ length: PRINTERS }, (_, n) => n + 1);

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
-import { SignInLink } from '../../../shared/contract/access.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import { SignInLink } from '#shared/contract/access.ts';
 import {
   chooseFromUserMenu,
   PASSWORD,

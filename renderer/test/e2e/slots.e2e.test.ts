@@ -1,8 +1,8 @@
 /** Spools in a simulated AMS, whose trays change without anyone telling PrintRaft. */
 import { expect, it, onTestFinished } from 'vitest';
-import { newSpool, SimulatedPrinter } from '../../../electron/printers/simulator/printer.ts';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { newSpool, SimulatedPrinter } from '#electron/printers/simulator/printer.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, openByButton, submit, printerOf, openPanel } from '../support/pages.ts';

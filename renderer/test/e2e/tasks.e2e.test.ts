@@ -1,9 +1,9 @@
 /** The everyday tasks from Today, with the clicks that each takes. */
 import type { Page } from 'playwright-core';
 import { expect, inject, it, onTestFinished } from 'vitest';
-import { newSpool } from '../../../electron/printers/simulator/printer.ts';
-import { startSimulatedPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { newSpool } from '#electron/printers/simulator/printer.ts';
+import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample, waitForPrinter } from '../support/connected-printers.ts';
 import { countInteractions } from '../support/count-interactions.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';

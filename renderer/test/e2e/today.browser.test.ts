@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { fetchAsOwner, seedAsOwner } from '../../../electron/test/support/owner.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
-import { job, printer, spool } from '../../../shared/domain/testing/shop-fixture.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { button, expectText, todayRow, waitForDetached } from '../support/pages.ts';
 

@@ -1,7 +1,7 @@
 /** Layout with maximum-length, right-to-left and emoji names on every screen. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, it } from 'vitest';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { UI_TIMEOUT_MS } from '../support/ui-driver.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { findOverflow, findBidiErrors } from '../support/layout.ts';

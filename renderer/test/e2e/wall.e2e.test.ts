@@ -1,8 +1,8 @@
 /** Wall display layout on a television and in smaller windows. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, inject, it } from 'vitest';
-import { findLowContrast } from '../../../build/tools/screenshots/contrast.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { findLowContrast } from '#build/tools/screenshots/contrast.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { button, dialogOf, fieldOf, waitForDetached, expectText, switchLanguage } from '../support/pages.ts';
 import type { UiLanguage } from '../support/pages.ts';

@@ -2,14 +2,14 @@
 import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { inject } from 'vitest';
-import { findBrowser, launchOptions } from '../../../build/tools/test/browser.ts';
-import { openPopup, createOpener } from '../../../build/tools/test/page-opener.ts';
+import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
+import { openPopup, createOpener } from '#build/tools/test/page-opener.ts';
 import { enforceKeyboardOnly } from './keyboard-only/input-mode.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 import type { UiDriver, OpenOptions } from './ui-driver.ts';
 import { watchPages } from './page-faults.ts';
 import { clearDraftsOnce } from './clear-drafts.ts';
-import { signInAsOwner } from '../../../electron/test/support/owner.ts';
+import { signInAsOwner } from '#electron/test/support/owner.ts';
 
 export type BrowserDriver = UiDriver &
   Readonly<{

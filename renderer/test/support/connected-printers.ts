@@ -1,11 +1,11 @@
 /** Sets up simulated printers in a running shop. `url` is any workstation's. */
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import type { RunningPrinter } from '../../../electron/printers/simulator/simulated-printers.ts';
-import { samplePath } from '../../../electron/files/slicer/testing/files.ts';
-import { fetchAsOwner } from '../../../electron/test/support/owner.ts';
-import { PrinterStatus } from '../../../shared/contract/printer-status.ts';
-import type { DriverKind } from '../../../shared/drivers/manifests.ts';
+import type { RunningPrinter } from '#electron/printers/simulator/simulated-printers.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 
 /** Adds a sample file to the library and returns its id. */
 export async function uploadSample(url: string, name: string, ...tags: string[]): Promise<string> {

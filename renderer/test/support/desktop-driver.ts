@@ -1,8 +1,8 @@
 /** Drives the UI in the windows of real desktop apps, over IPC. */
 import { chromium } from 'playwright-core';
 import type { Browser, CDPSession, Page } from 'playwright-core';
-import type { RunningApp } from '../../../electron/test/support/app-process.ts';
-import { until } from '../../../electron/test/support/until.ts';
+import type { RunningApp } from '#electron/test/support/app-process.ts';
+import { until } from '#electron/test/support/until.ts';
 import { UI_TIMEOUT_MS } from './ui-driver.ts';
 import type { UiDriver } from './ui-driver.ts';
 import { watchPages } from './page-faults.ts';

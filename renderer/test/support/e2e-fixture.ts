@@ -1,14 +1,14 @@
 /** The e2e fixture: a shop of real workstations, a UI driver and a check for page errors. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, inject } from 'vitest';
-import { createShop } from '../../../electron/test/support/shop-processes.ts';
-import type { ShopOptions, ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import { createShop } from '#electron/test/support/shop-processes.ts';
+import type { ShopOptions, ShopProcesses } from '#electron/test/support/shop-processes.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { createDesktopDriver } from './desktop-driver.ts';
 import { createBrowserDriver } from './browser-driver.ts';
 import type { BrowserDriver } from './browser-driver.ts';
 import type { UiDriver } from './ui-driver.ts';
-import { seedAsOwner } from '../../../electron/test/support/owner.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 
 export type E2eContext<C extends UiDriver = UiDriver> = Readonly<{
   /** The workstations, numbered from 1. Three by default. */

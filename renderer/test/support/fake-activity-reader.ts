@@ -1,4 +1,4 @@
-import type { Activity } from '../../../shared/domain/model.ts';
+import type { Activity } from '#shared/domain/model.ts';
 import type { ArchiveReader } from '../../store/archive/archive-reader.ts';
 
 /** A reader over a live array of activities, which is ordered oldest first. */

@@ -1,5 +1,5 @@
 /** A fake transport controlled by the test. */
-import type { Params, Push, RequestName } from '../../../shared/contract/protocol.ts';
+import type { Params, Push, RequestName } from '#shared/contract/protocol.ts';
 import type { RequestFailure, Transport, TransportListener } from '../../net/transport.ts';
 
 type RecordedRequest = Readonly<{

@@ -1,6 +1,6 @@
 /** Form definitions without their components. */
 import type { z } from 'zod';
-import type { CommandInput } from '../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import {
   filamentDefaults,
   jobDefaults,

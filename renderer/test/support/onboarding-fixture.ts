@@ -4,15 +4,15 @@
  */
 import { afterAll, beforeAll, expect, inject, onTestFinished } from 'vitest';
 import type { Page } from 'playwright-core';
-import { RunningApp, runApp } from '../../../electron/test/support/app-process.ts';
-import { freePorts } from '../../../electron/test/support/free-ports.ts';
-import { createTempDir } from '../../../electron/test/support/fixtures.ts';
-import { runEntry } from '../../../electron/test/support/run-entry.ts';
-import type { RunningProcess } from '../../../electron/test/support/running-process.ts';
+import { RunningApp, runApp } from '#electron/test/support/app-process.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
+import { runEntry } from '#electron/test/support/run-entry.ts';
+import type { RunningProcess } from '#electron/test/support/running-process.ts';
 import { createDesktopDriver } from './desktop-driver.ts';
 import { createBrowserDriver } from './browser-driver.ts';
 import type { UiDriver } from './ui-driver.ts';
-import { INSPECT_FLAG } from '../../../electron/desktop/testing/main-process.ts';
+import { INSPECT_FLAG } from '#electron/desktop/testing/main-process.ts';
 
 /** A page, with its workstation's number and peer address. */
 export type WorkstationPage = Page & Readonly<{ number: number; peerAddress: string }>;

@@ -1,7 +1,7 @@
 /** Helpers for submitting the Add printer form during outages. */
 import type { Locator } from 'playwright-core';
-import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
-import { until } from '../../../electron/test/support/until.ts';
+import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
+import { until } from '#electron/test/support/until.ts';
 import type { E2eContext } from './e2e-fixture.ts';
 import { fill, openByButton, submitButton } from './pages.ts';
 import { fetchList } from './rest-records.ts';

@@ -1,7 +1,7 @@
 /** Builders for records and health, so that tests specify only the relevant fields. */
-import type { Health, Member } from '../../../shared/contract/health.ts';
-import type { Filament, Job, Print, Printer, Spool } from '../../../shared/domain/model.ts';
-import { makeRecord } from '../../../shared/domain/testing/records.ts';
+import type { Health, Member } from '#shared/contract/health.ts';
+import type { Filament, Job, Print, Printer, Spool } from '#shared/domain/model.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 
 export function aPrinter(fields: Partial<Printer> = {}): Printer {
   const rest = { maker: 'Prusa', model: 'MK4S', note: '', print: null, openJobs: 0, retired: false };

@@ -1,6 +1,6 @@
 /** Reads records over REST, for comparison with the UI. */
 import { z } from 'zod';
-import type { ShopProcesses } from '../../../electron/test/support/shop-processes.ts';
+import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
 
 export type ListName = 'printers' | 'filaments' | 'jobs';
 

@@ -3,7 +3,7 @@
  * browser and in the desktop app.
  */
 import type { BrowserContextOptions, Page, ViewportSize } from 'playwright-core';
-import { isFullDepth } from '../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 
 export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme'>;
 

@@ -1,9 +1,9 @@
 /** Signing in, roles, approval and the access settings. */
-import type { SettingsSection } from '../../../../renderer/shell/route.ts';
-import { seedShop } from '../../../../electron/cli/demo/demo-fill.ts';
-import { freePorts } from '../../../../electron/test/support/free-ports.ts';
-import { fetchAsOwner, seedAsOwner } from '../../../../electron/test/support/owner.ts';
-import { SESSION_PATH, type SessionState } from '../../../../shared/contract/access.ts';
+import type { SettingsSection } from '#renderer/shell/route.ts';
+import { seedShop } from '#electron/cli/demo/demo-fill.ts';
+import { freePorts } from '#electron/test/support/free-ports.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import { SESSION_PATH, type SessionState } from '#shared/contract/access.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { fakeDesktop } from './in-app.ts';
 import { intercept, stubRequest } from './intercept.ts';

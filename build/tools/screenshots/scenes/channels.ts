@@ -1,5 +1,5 @@
 /** Notification channels. The list is stubbed, so nothing is sent. */
-import type { ChannelView } from '../../../../shared/contract/channels.ts';
+import type { ChannelView } from '#shared/contract/channels.ts';
 import { stubRequest } from './intercept.ts';
 import { menu, press, type Scene } from './scene.ts';
 

@@ -1,11 +1,11 @@
 /** Finding and connecting printers. The search is stubbed, so that scenes do not depend on the network. */
-import type { ConnectionTest } from '../../../../shared/contract/printer-control.ts';
-import { OFFLINE_REPORT } from '../../../../shared/contract/printer-status.ts';
+import type { ConnectionTest } from '#shared/contract/printer-control.ts';
+import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
 import { menu, type Scene } from './scene.ts';
-import { cameraPicture } from '../../../../electron/printers/simulator/camera.ts';
-import { SimulatedPrinter } from '../../../../electron/printers/simulator/printer.ts';
+import { cameraPicture } from '#electron/printers/simulator/camera.ts';
+import { SimulatedPrinter } from '#electron/printers/simulator/printer.ts';
 
 const discover = {
   printers: [

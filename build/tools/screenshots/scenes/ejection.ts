@@ -1,5 +1,5 @@
 /** A printer that clears its own plate, and whose stack is low. */
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { menu, type Scene } from './scene.ts';
 
 const id = 'MK4S-2';

@@ -2,9 +2,9 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { samplePath } from '../../../../electron/files/slicer/testing/files.ts';
-import { forkGcode } from '../../../../electron/files/slicer/testing/forks.ts';
-import { dragFiles, dropFiles } from '../../../../renderer/test/support/drop-files.ts';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { forkGcode } from '#electron/files/slicer/testing/forks.ts';
+import { dragFiles, dropFiles } from '#renderer/test/support/drop-files.ts';
 import { menu, press, type Scene } from './scene.ts';
 
 const stage = 'library';

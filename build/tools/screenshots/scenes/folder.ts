@@ -1,8 +1,8 @@
 /** The watched folder. Its records are added to what the page receives, so the shop stays as it is. */
 import type { WebSocketRoute } from 'playwright-core';
 import { z } from 'zod';
-import type { Change } from '../../../../shared/domain/model.ts';
-import { fileId, fileRecord, plate } from '../../../../shared/domain/testing/files.ts';
+import type { Change } from '#shared/domain/model.ts';
+import { fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
 import { intercept } from './intercept.ts';
 import { press, type Scene } from './scene.ts';
 

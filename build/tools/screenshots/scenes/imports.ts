@@ -1,7 +1,7 @@
 /** File import scenes. */
-import { exportShop } from '../../../../shared/transfer/export.ts';
-import { shopifyCsv } from '../../../../shared/transfer/testing/order-files.ts';
-import { shopOf } from '../../../../shared/transfer/testing/shops.ts';
+import { exportShop } from '#shared/transfer/export.ts';
+import { shopifyCsv } from '#shared/transfer/testing/order-files.ts';
+import { shopOf } from '#shared/transfer/testing/shops.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { acceptCommands } from './intercept.ts';
 import type { Scene } from './scene.ts';

@@ -1,7 +1,7 @@
 /** Fakes the desktop bridge so that the page shows its desktop-only UI. */
 import type { Page } from 'playwright-core';
-import { type Bridge, BRIDGE } from '../../../../shared/contract/bridge.ts';
-import { type DesktopStatus, DEFAULT_SETTINGS } from '../../../../shared/contract/desktop.ts';
+import { type Bridge, BRIDGE } from '#shared/contract/bridge.ts';
+import { type DesktopStatus, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 
 const DESKTOP_INFO: DesktopStatus = {
   settings: DEFAULT_SETTINGS,

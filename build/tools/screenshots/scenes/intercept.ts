@@ -1,9 +1,9 @@
 /** Intercepts WebSocket messages between a page and its workstation to simulate unusual states. */
 import type { Page, WebSocketRoute } from 'playwright-core';
 import { z } from 'zod';
-import { Health } from '../../../../shared/contract/health.ts';
-import type { RequestName, Results } from '../../../../shared/contract/protocol.ts';
-import type { Activity } from '../../../../shared/domain/model.ts';
+import { Health } from '#shared/contract/health.ts';
+import type { RequestName, Results } from '#shared/contract/protocol.ts';
+import type { Activity } from '#shared/domain/model.ts';
 
 /** Installs a proxy that can alter or drop messages. */
 export const intercept = (handler: (route: WebSocketRoute, server: WebSocketRoute) => void) => (page: Page) =>

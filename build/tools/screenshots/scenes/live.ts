@@ -2,7 +2,7 @@
 import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
-} from '../../../../shared/contract/printer-control.ts';
+} from '#shared/contract/printer-control.ts';
 import { disconnectAfterLoad, intercept, stubRequest } from './intercept.ts';
 import { press, type Scene } from './scene.ts';
 

@@ -1,5 +1,5 @@
 /** Maintenance tasks and spool labels. */
-import { scan } from '../../../../renderer/test/support/scanner.ts';
+import { scan } from '#renderer/test/support/scanner.ts';
 import { menu, press, type Scene } from './scene.ts';
 import { selectSpools } from './selected.ts';
 

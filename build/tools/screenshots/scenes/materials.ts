@@ -1,6 +1,6 @@
 /** Jobs with several materials, a spool that runs out, and orders that wait for filament. */
-import { pick } from '../../../../renderer/test/support/pick.ts';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import { pick } from '#renderer/test/support/pick.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { menu, press, type Scene } from './scene.ts';
 
 const SPOOLS = [

@@ -1,7 +1,7 @@
 /** Join request and onboarding scenes, driven by faked health pushes. */
 import { renderSVG } from 'uqr';
-import type { UnjoinedState, Membership, NewInvitation } from '../../../../shared/contract/membership.ts';
-import { membershipMessage } from '../../../../shared/contract/membership-messages.ts';
+import type { UnjoinedState, Membership, NewInvitation } from '#shared/contract/membership.ts';
+import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import { overrideHealth } from './intercept.ts';
 import { fakeDesktop } from './in-app.ts';
 import type { Scene } from './scene.ts';

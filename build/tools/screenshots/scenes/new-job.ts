@@ -1,4 +1,4 @@
-import { pick } from '../../../../renderer/test/support/pick.ts';
+import { pick } from '#renderer/test/support/pick.ts';
 import type { PageDriver } from '../page-driver.ts';
 
 /** Submits the new job form. 250 g exceeds what the selected spool holds. */

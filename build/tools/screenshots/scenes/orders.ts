@@ -1,5 +1,5 @@
 /** Orders in every state, with their form, page and packing slip. */
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { SampleFiles } from '../library-shop.ts';
 import { press, type Scene } from './scene.ts';
 

@@ -1,5 +1,5 @@
 /** The product list and its forms. */
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import type { SampleFiles } from '../library-shop.ts';
 import { menu, press, type Scene } from './scene.ts';
 

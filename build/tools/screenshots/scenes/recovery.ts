@@ -1,7 +1,7 @@
 /** Recovery and backups. Requests that would change the shop are stubbed. */
-import type { BackupFile, BackupStatus } from '../../../../shared/contract/backups.ts';
-import type { RecoveryPlan } from '../../../../shared/contract/membership.ts';
-import { errorDetail, toErrorReport } from '../../../../shared/contract/system-errors.ts';
+import type { BackupFile, BackupStatus } from '#shared/contract/backups.ts';
+import type { RecoveryPlan } from '#shared/contract/membership.ts';
+import { errorDetail, toErrorReport } from '#shared/contract/system-errors.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { fakeDesktop } from './in-app.ts';
 import { intercept, overrideHealth, stubRequest } from './intercept.ts';

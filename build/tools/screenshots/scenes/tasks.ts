@@ -1,5 +1,5 @@
 /** The dialogs of the everyday tasks. */
-import type { OpenDialog } from '../../../../renderer/store/ui-store.ts';
+import type { OpenDialog } from '#renderer/store/ui-store.ts';
 import type { Scene, Stage } from './scene.ts';
 
 /** Restores the dialog as after a reload, since most of them are offered only while a printer is in trouble. */

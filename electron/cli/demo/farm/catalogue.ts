@@ -1,5 +1,5 @@
 /** What the farm owns and sells: printers, filaments and parts. Everything is fixed, so every farm is the same. */
-import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 
 /** Picks from a list that repeats without end. */
 export function cycle<T>(choices: readonly T[], n: number): T {

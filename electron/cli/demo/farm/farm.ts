@@ -1,6 +1,6 @@
 /** `npm run demo -- --farm`: a shop of 40 printers in the middle of a day on which several things have gone wrong. */
-import type { PrinterStatus } from '../../../../shared/contract/printer-status.ts';
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import { performAction } from '../../../printers/simulator/actions.ts';
 import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { callApi, type Target, uploadFile } from '../demo-api.ts';

@@ -1,5 +1,5 @@
 /** The farm's two products, and an order in each state that the list usually shows. */
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import { cycle, type Slice, SLICES } from './catalogue.ts';
 
 const HOUR = 3_600_000;

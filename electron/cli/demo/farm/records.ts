@@ -1,5 +1,5 @@
 /** The farm's records: 40 printers, 150 spools, 500 open jobs and twelve days of history. Batches keep loading quick. */
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Event } from '../sample-history.ts';
 import { cycle, FILAMENTS, numbered, PRINTERS, type Slice, SLICES } from './catalogue.ts';
 import { farmOrders, ORDER_JOBS } from './orders.ts';

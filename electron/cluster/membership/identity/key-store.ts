@@ -2,7 +2,7 @@
  * Stores the node's identity in `identity/` under its data directory, and never in the log, a snapshot or a
  * backup. Only the owner can read the files; loosened permissions are restored on read.
  */
-import { SystemError, errorDetail } from '../../../../shared/contract/system-errors.ts';
+import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';

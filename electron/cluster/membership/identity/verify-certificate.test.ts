@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import {
   type Authority,
   CertificateError,

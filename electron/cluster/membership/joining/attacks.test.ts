@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { type JoinerContext, type JoinerInput, type JoinCredential, stepJoiner } from './joiner.ts';
 import { type HostContext, type HostInput, stepHost } from './host.ts';
 import type { Frame } from './protocol.ts';

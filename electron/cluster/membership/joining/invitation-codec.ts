@@ -1,6 +1,6 @@
 /** Binary encoding of a version 1 invitation's body, without length and checksum. */
 import { isIPv4 } from 'node:net';
-import { requiredLine } from '../../../../shared/domain/text.ts';
+import { requiredLine } from '#shared/domain/text.ts';
 import type { Address } from '../../transport/types.ts';
 import { ANCHOR_BYTES } from './trust-anchor.ts';
 import { SECRET_BYTES } from './secrets.ts';

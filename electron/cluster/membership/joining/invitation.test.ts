@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { toAnchor, matchesAnchor } from './trust-anchor.ts';
 import { decodeBase32, encodeBase32 } from './base32.ts';
 import type { InvitationContents } from './invitation-codec.ts';

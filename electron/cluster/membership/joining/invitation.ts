@@ -8,7 +8,7 @@ import { base32Length, decodeBase32, encodeBase32 } from './base32.ts';
 import {
   type MembershipMessage,
   membershipMessage,
-} from '../../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership-messages.ts';
 import { type InvitationContents, packContents, unpackContents } from './invitation-codec.ts';
 import { deriveInvitationId } from './secrets.ts';
 

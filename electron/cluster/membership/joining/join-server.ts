@@ -30,7 +30,7 @@ import {
 import { parseFrame } from './protocol.ts';
 import type { Rejection } from './rejection.ts';
 import { type JoinRequest, MAX_REQUESTS, PendingJoinRequests } from './pending-requests.ts';
-import type { Author } from '../../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 
 /** Limits on concurrent join connections, in total and per address. */
 export const MAX_SESSIONS = 16;

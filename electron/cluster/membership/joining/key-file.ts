@@ -5,10 +5,10 @@
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { z } from 'zod';
-import { errorMessage } from '../../../../shared/contract/error-message.ts';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import { requiredLine } from '../../../../shared/domain/text.ts';
-import { type ErrorDetail, SystemError, errorDetail } from '../../../../shared/contract/system-errors.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import { requiredLine } from '#shared/domain/text.ts';
+import { type ErrorDetail, SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { ANCHOR_BYTES } from './trust-anchor.ts';
 import { deriveInvitationId, SECRET_BYTES } from './secrets.ts';
 

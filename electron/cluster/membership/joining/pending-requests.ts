@@ -1,4 +1,4 @@
-import type { Author } from '../../../../shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 /** Join requests that are waiting for a user to compare the digits and approve. */
 
 /** A user cannot reasonably compare more than this at once. */

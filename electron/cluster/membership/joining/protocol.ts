@@ -10,7 +10,7 @@
  * 5. The joiner sends `acknowledgement`.
  */
 import { z } from 'zod';
-import { Id, requiredLine } from '../../../../shared/domain/text.ts';
+import { Id, requiredLine } from '#shared/domain/text.ts';
 import { RejectionReason } from './rejection.ts';
 
 export const PROTOCOL = 'printraft-join';

@@ -4,7 +4,7 @@ import {
   type JoinRefusal,
   type JoinRefusalCode,
   membershipMessage,
-} from '../../../../shared/contract/membership-messages.ts';
+} from '#shared/contract/membership-messages.ts';
 import type { RosterRefusal } from '../roster/types.ts';
 
 export const JOIN_REJECTION_CODES = [

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { Invitation } from '../roster/types.ts';
 import { deriveInvitationId, verifyProof, createProof, SECRET_BYTES, deriveVerifier } from './secrets.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nextChange } from './next-change.ts';
-import { formatReason } from '../../../../shared/contract/membership-reasons.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { formatReason } from '#shared/contract/membership-reasons.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { all, withConfiguration, LAST_INDEX, NOW, shop, offlineFor } from './testing/shop.ts';
 import type { PolicyInput } from './types.ts';
 

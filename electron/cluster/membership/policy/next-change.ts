@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import { isCaughtUp, isHealthy, isReady, rankMembers } from './candidates.ts';
-import type { Reason } from '../../../../shared/contract/membership-reasons.ts';
+import type { Reason } from '#shared/contract/membership-reasons.ts';
 import {
   defaultRules,
   type Decision,

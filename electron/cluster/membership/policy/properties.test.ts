@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import { nextChange } from './next-change.ts';
-import { formatReason } from '../../../../shared/contract/membership-reasons.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { formatReason } from '#shared/contract/membership-reasons.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { requiredUptime } from './stability.ts';
 import { LAST_INDEX, member, NOW } from './testing/shop.ts';
 import { defaultRules, type PolicyInput, type MemberState } from './types.ts';

@@ -1,6 +1,6 @@
 /** Input and output of the voter policy. Plain data; times are the leader's monotonic ms. */
 import type { Configuration, Index, NodeId } from '../../raft/types.ts';
-import type { Reason } from '../../../../shared/contract/membership-reasons.ts';
+import type { Reason } from '#shared/contract/membership-reasons.ts';
 
 /** `more`: connected to every member that the leader is, and to others. `fewer`: lacks some of the leader's. */
 export type Reach = 'fewer' | 'same' | 'more';

@@ -5,7 +5,7 @@
  */
 import type { NodeId } from '../../raft/types.ts';
 import { isPromotable, isHealthy, isReady, rankMembers } from './candidates.ts';
-import type { Absence, Reason } from '../../../../shared/contract/membership-reasons.ts';
+import type { Absence, Reason } from '#shared/contract/membership-reasons.ts';
 import type { PolicyInput, MemberState, PolicyRules } from './types.ts';
 
 type Departure = Readonly<{ member: MemberState; absence: Absence }>;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { presenceOf } from './presence.ts';
 import { applyRoster, applyConfiguration, findMember, needsCaRotation } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
-import { toMembershipMessage } from '../../../../shared/contract/membership-messages.ts';
+import { toMembershipMessage } from '#shared/contract/membership-messages.ts';
 
 const KEY = (id: string) => `key-of-${id}-0123456789`;
 const approval = { kind: 'approval', by: 'a' } as const;

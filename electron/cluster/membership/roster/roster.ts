@@ -2,7 +2,7 @@
  * The roster's state machine: a pure, deterministic function of the roster and a committed command. Expiry
  * uses log age rather than wall clocks, which may be far off.
  */
-import { sameText } from '../../../../shared/domain/text.ts';
+import { sameText } from '#shared/domain/text.ts';
 import { addSample } from './presence.ts';
 import {
   type Consent,

@@ -3,8 +3,8 @@
  * snapshot. The schemas validate both.
  */
 import { z } from 'zod';
-import type { ActivityRange } from '../../../../shared/domain/results.ts';
-import { requiredLine } from '../../../../shared/domain/text.ts';
+import type { ActivityRange } from '#shared/domain/results.ts';
+import { requiredLine } from '#shared/domain/text.ts';
 import { EMPTY_PRESENCE, PresenceLog } from './presence.ts';
 
 /** Size limits, so that commands cannot grow these lists without bound. */

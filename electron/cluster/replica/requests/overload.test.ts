@@ -1,7 +1,7 @@
 /** Overloading a shop or a workstation must not create additional work. */
 import { describe, expect, it } from 'vitest';
-import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { MAX_BATCH } from '#shared/domain/commands.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { NotApplied, OutcomeUnknown } from '../errors.ts';
 import { MAX_COMMANDS, MAX_SENT } from './pending-writes.ts';
 import { openShop } from '../testing/cluster.ts';

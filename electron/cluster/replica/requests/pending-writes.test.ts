@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
+import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { NotApplied, OutcomeUnknown } from '../errors.ts';
 import { WINDOW } from '../state-machine/sessions.ts';
 import { MAX_COMMANDS, PendingWrites } from './pending-writes.ts';

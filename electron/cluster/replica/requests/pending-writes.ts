@@ -8,7 +8,7 @@ import { KeyReusedError, NotApplied, OutcomeUnknown } from '../errors.ts';
 import { type ReplicaMetrics, NO_METRICS } from '../metrics.ts';
 import { type Outcome, WINDOW } from '../state-machine/sessions.ts';
 import type { ForwardedWrite } from '../wire.ts';
-import type { Author, Principal } from '../../../../shared/domain/access/permissions.ts';
+import type { Author, Principal } from '#shared/domain/access/permissions.ts';
 
 /** A write that no leader has accepted by then fails as not applied. */
 const ACCEPT_TIMEOUT_MS = 2_000;

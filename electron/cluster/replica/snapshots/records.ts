@@ -3,7 +3,7 @@
  * because the file's checksum does not prove that this version understands them.
  */
 import { z } from 'zod';
-import { SHAPES } from '../../../../shared/domain/entities.ts';
+import { SHAPES } from '#shared/domain/entities.ts';
 import {
   type ArchiveName,
   ARCHIVES,
@@ -11,9 +11,9 @@ import {
   type Entities,
   TABLES,
   type TableName,
-} from '../../../../shared/domain/model.ts';
-import { fromStored } from '../../../../shared/domain/state/stored-form.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+} from '#shared/domain/model.ts';
+import { fromStored } from '#shared/domain/state/stored-form.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { Roster } from '../../membership/roster/types.ts';
 import { lineage } from '../../transport/messages.ts';
 import type { FrozenArchive } from '../state-machine/archives.ts';

@@ -1,9 +1,9 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
-import { commandLogs } from '../../../../shared/domain/testing/commands.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import { commandLogs } from '#shared/domain/testing/commands.ts';
 import { SnapshotTooLargeError } from '../../storage/errors.ts';
 import { NewerSnapshotError, StateError } from '../errors.ts';
 import type { Entry } from '../../raft/types.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
-import type { Activity, Job } from '../../../../shared/domain/model.ts';
-import { drain } from '../../../../shared/domain/steps.ts';
-import { makeRecord } from '../../../../shared/domain/testing/records.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import type { Activity, Job } from '#shared/domain/model.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 import { SegmentedArchive } from './archives.ts';
 import { Digest } from './digest.ts';
 import { StateError } from '../errors.ts';

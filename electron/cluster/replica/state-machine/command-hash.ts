@@ -3,9 +3,9 @@
  * state, so it must not change between versions.
  */
 import { createHash, hash } from 'node:crypto';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import type { Batch } from '../../../../shared/domain/commands.ts';
-import { omitDefaults } from '../../../../shared/domain/omit-defaults.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import type { Batch } from '#shared/domain/commands.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 
 /** SHA-256 of the canonical command, in hexadecimal. */
 export function commandHash(command: object): string {

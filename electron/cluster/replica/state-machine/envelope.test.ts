@@ -1,11 +1,11 @@
 /** Both decoders must agree, or replicas would diverge. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
-import { omitDefaults } from '../../../../shared/domain/omit-defaults.ts';
-import { drain } from '../../../../shared/domain/steps.ts';
-import { commandLogs } from '../../../../shared/domain/testing/commands.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { MAX_BATCH } from '#shared/domain/commands.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
+import { drain } from '#shared/domain/steps.ts';
+import { commandLogs } from '#shared/domain/testing/commands.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { decodeEnvelope, decodeEnvelopeInSteps, isReadable } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 

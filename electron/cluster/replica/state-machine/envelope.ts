@@ -3,7 +3,7 @@
  * leader and decoded by every node that applies it.
  */
 import { z } from 'zod';
-import type { CommandResult } from '../../../../shared/domain/results.ts';
+import type { CommandResult } from '#shared/domain/results.ts';
 import {
   batchSchema,
   type CommandInput,
@@ -11,14 +11,14 @@ import {
   InternalCommand,
   type SingleCommand,
   SingleSchema,
-} from '../../../../shared/domain/commands.ts';
-import { omitDefaults } from '../../../../shared/domain/omit-defaults.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+} from '#shared/domain/commands.ts';
+import { omitDefaults } from '#shared/domain/omit-defaults.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../../membership/roster/types.ts';
 import type { Entry } from '../../raft/types.ts';
 import { NewerEntryError, StateError } from '../errors.ts';
-import { TimeZone } from '../../../../shared/domain/settings/schema.ts';
-import { Principal } from '../../../../shared/domain/access/permissions.ts';
+import { TimeZone } from '#shared/domain/settings/schema.ts';
+import { Principal } from '#shared/domain/access/permissions.ts';
 
 export const SessionId = z.string().min(1).max(160);
 /** A client's idempotency key, prefixed with its principal. */

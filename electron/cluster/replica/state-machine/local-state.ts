@@ -2,7 +2,7 @@
  * Runs this node's state machine: applies committed entries, installs received snapshots and takes periodic
  * ones. Notifies listeners once per time slice.
  */
-import type { Change, ArchiveAppend } from '../../../../shared/domain/model.ts';
+import type { Change, ArchiveAppend } from '#shared/domain/model.ts';
 import { entryBytes } from '../../raft/log.ts';
 import type { Entry, Index, SnapshotMeta } from '../../raft/types.ts';
 import type { Storage } from '../../storage/types.ts';

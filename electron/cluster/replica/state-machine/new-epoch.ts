@@ -1,6 +1,6 @@
 /** How a shop's records change when it is recovered or restored. Pure. */
-import type { Change, Shop } from '../../../../shared/domain/model.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+import type { Change, Shop } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 
 /**
  * Turns printer control off, because the previous epoch may still be running somewhere, and drops what the records say

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import { ShopTables } from '../../../../shared/domain/state/tables.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { RowDigest } from './row-digest.ts';
 

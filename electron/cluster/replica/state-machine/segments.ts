@@ -1,8 +1,8 @@
 /** Format and verification of sealed archive segments. */
 import { hash } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import type { ArchiveName } from '../../../../shared/domain/model.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import type { ArchiveName } from '#shared/domain/model.ts';
 import { StateError } from '../errors.ts';
 
 /** A sealed segment, as held in memory and in snapshots. */

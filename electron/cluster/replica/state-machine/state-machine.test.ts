@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import { type Command, CommandSchema, type SingleCommand } from '../../../../shared/domain/commands.ts';
-import { TABLES } from '../../../../shared/domain/model.ts';
-import { toStored } from '../../../../shared/domain/state/stored-form.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import { type Command, CommandSchema, type SingleCommand } from '#shared/domain/commands.ts';
+import { TABLES } from '#shared/domain/model.ts';
+import { toStored } from '#shared/domain/state/stored-form.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
 import {
@@ -17,9 +17,9 @@ import {
 } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 import { type ApplyResult, StateMachine } from './state-machine.ts';
-import { ADMIN, PEOPLE, user, VIEWER } from '../../../../shared/domain/testing/people.ts';
+import { ADMIN, PEOPLE, user, VIEWER } from '#shared/domain/testing/people.ts';
 import { toProposal } from '../wire.ts';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 
 const bootstrap: BootstrapRecord = {
   v: RULES_VERSION,

@@ -7,9 +7,9 @@ import {
   apply as applyCommand,
   applyBatch,
   withActivityRange,
-} from '../../../../shared/domain/apply.ts';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import type { Actor, Meta } from '../../../../shared/domain/results.ts';
+} from '#shared/domain/apply.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import type { Actor, Meta } from '#shared/domain/results.ts';
 import type {
   ArchiveName,
   Change,
@@ -17,10 +17,10 @@ import type {
   ArchiveAppend,
   LiveState,
   TableName,
-} from '../../../../shared/domain/model.ts';
-import { ARCHIVES, TABLES } from '../../../../shared/domain/model.ts';
-import { DEFAULT_SETTINGS } from '../../../../shared/domain/settings/schema.ts';
-import { Tables } from '../../../../shared/domain/state/tables.ts';
+} from '#shared/domain/model.ts';
+import { ARCHIVES, TABLES } from '#shared/domain/model.ts';
+import { DEFAULT_SETTINGS } from '#shared/domain/settings/schema.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
 import {
   applyRoster,
   applyConfiguration,

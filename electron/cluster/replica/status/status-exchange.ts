@@ -1,5 +1,5 @@
 /** Sends this replica's status to its peers and stores theirs. */
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Index, NodeId } from '../../raft/types.ts';
 import { ClockJumpDetector } from './clock-jump-detector.ts';
 import { StatusThrottle } from './status-throttle.ts';

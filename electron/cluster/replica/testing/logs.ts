@@ -1,7 +1,7 @@
 /** Builds logs for state machine tests and dumps the resulting state. */
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
-import type { Command } from '../../../../shared/domain/commands.ts';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
+import type { Command } from '#shared/domain/commands.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { encodeEnvelope, type Proposal } from '../state-machine/envelope.ts';
 import type { StateMachine } from '../state-machine/state-machine.ts';

@@ -1,7 +1,7 @@
 /** One node of a test cluster: its storage, which survives restarts, and the events it emitted. */
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
-import type { Change } from '../../../../shared/domain/model.ts';
-import { type Command, CommandSchema } from '../../../../shared/domain/commands.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
+import type { Change } from '#shared/domain/model.ts';
+import { type Command, CommandSchema } from '#shared/domain/commands.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
 import type { BootstrapRecord } from '../state-machine/envelope.ts';
 import type { Replica, ReplicaOptions } from '../replica.ts';

@@ -1,6 +1,6 @@
 /** Prints `ready`, waits for a line, tries to take the lock, prints the result and keeps running. */
 import { createInterface } from 'node:readline';
-import { errorMessage } from '../../../../shared/contract/error-message.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { lockDirectory } from '../lock.ts';
 
 const directory = process.argv[2] ?? '.';

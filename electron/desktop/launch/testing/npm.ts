@@ -4,7 +4,7 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
-import { chooseElectron, electronPaths } from '../../../../build/tools/test/choose-electron.ts';
+import { chooseElectron, electronPaths } from '#build/tools/test/choose-electron.ts';
 import { freePorts } from '../../../test/support/free-ports.ts';
 import { createTempDir } from '../../../test/support/fixtures.ts';
 import { RunningProcess } from '../../../test/support/running-process.ts';

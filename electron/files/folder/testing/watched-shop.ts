@@ -2,11 +2,11 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { folderItems } from '../../../../shared/attention/folder.ts';
-import { formatItem } from '../../../../shared/attention/messages.ts';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { folderItems } from '#shared/attention/folder.ts';
+import { formatItem } from '#shared/attention/messages.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { createTempDir } from '../../../test/support/fixtures.ts';

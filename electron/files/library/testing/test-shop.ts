@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
-import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ChannelNetwork } from '../../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
 import { listDirectory } from '../../../platform/files.ts';

@@ -3,7 +3,7 @@
  * follows ElegooSlicer's, Creality Print's and Orca-Flashforge's source code and printer profiles. The moves only trace
  * each object's outline, so nothing made here may be printed.
  */
-import { crossSection } from '../../../../shared/domain/files/weight.ts';
+import { crossSection } from '#shared/domain/files/weight.ts';
 import { thumbnailComment } from './files.ts';
 
 const DENSITY = 1.24;

@@ -1,6 +1,6 @@
 /** Authentication for tests: in memory, with cheap hashes. */
-import type { AccessAction } from '../../../../shared/contract/access.ts';
-import type { Role, Scope } from '../../../../shared/domain/access/schema.ts';
+import type { AccessAction } from '#shared/contract/access.ts';
+import type { Role, Scope } from '#shared/domain/access/schema.ts';
 import type { WindowSession } from '../../../api/client-session.ts';
 import type { Workstation } from '../../../api/workstation-interface.ts';
 import { runAccessAction } from '../accounts.ts';

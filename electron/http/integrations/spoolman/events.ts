@@ -2,8 +2,8 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { OWNER } from '../../../../shared/domain/access/permissions.ts';
-import type { Shop, TableName } from '../../../../shared/domain/model.ts';
+import { OWNER } from '#shared/domain/access/permissions.ts';
+import type { Shop, TableName } from '#shared/domain/model.ts';
 import { authorize } from '../../../api/authorize.ts';
 import type { Workstation } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';

@@ -1,6 +1,6 @@
 /** Spoolman's exports: a flat row for each record, with keys like `filament.vendor.name`. */
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { writeCsv } from '../../../../shared/transfer/csv.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { writeCsv } from '#shared/transfer/csv.ts';
 import { fieldsOf } from './extra-fields.ts';
 import { columnsOf, PARENTS, type ResourceName, valueAt, type View } from './views.ts';
 

@@ -1,15 +1,15 @@
 /** Spoolman's extra fields: their definitions, and the check of a value against its field's type. */
 import { z } from 'zod';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
 import {
   ExtraField,
   FieldEntity,
   FieldKey,
   FieldValue,
   MAX_EXTRA_FIELDS,
-} from '../../../../shared/domain/spoolman/schema.ts';
+} from '#shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 import { parse } from './validation.ts';
 

@@ -1,8 +1,8 @@
 /** Spoolman's filters. Each takes a list of terms with commas between them, and matches if any term does. */
 import { z } from 'zod';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
-import type { ExtraField } from '../../../../shared/domain/spoolman/schema.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
+import type { ExtraField } from '#shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 import { colourDistance } from './colours.ts';
 import { fieldsOf } from './extra-fields.ts';

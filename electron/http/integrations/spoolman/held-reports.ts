@@ -3,12 +3,12 @@
  * for hours. See docs/development/usage.md.
  */
 import { randomUUID } from 'node:crypto';
-import { principalId } from '../../../../shared/domain/access/permissions.ts';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { Print, Spool } from '../../../../shared/domain/model.ts';
-import { printUnderWay } from '../../../../shared/domain/prints/attribution.ts';
-import { balanceOf } from '../../../../shared/domain/spools/schema.ts';
-import { NG_PER_MG } from '../../../../shared/domain/spoolman/schema.ts';
+import { principalId } from '#shared/domain/access/permissions.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { Print, Spool } from '#shared/domain/model.ts';
+import { printUnderWay } from '#shared/domain/prints/attribution.ts';
+import { balanceOf } from '#shared/domain/spools/schema.ts';
+import { NG_PER_MG } from '#shared/domain/spoolman/schema.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
 import { Unavailable, UnknownOutcome, type Workstation } from '../../../api/workstation-interface.ts';
 import { type Resource, SPOOLS } from './views.ts';

@@ -1,7 +1,7 @@
 /** Sorts, pages and groups lists like Spoolman. */
 import { z } from 'zod';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
 import { HttpError } from '../../errors.ts';
 import { fieldsOf, plainSpoolField } from './extra-fields.ts';
 import { parse } from './validation.ts';

@@ -1,7 +1,7 @@
 /** The stricter form in which we store what Spoolman keeps as it is. See `Originals`. */
-import { isColourless } from '../../../../shared/domain/filaments/matching.ts';
-import { NO_MATERIAL } from '../../../../shared/domain/filaments/schema.ts';
-import { upperCase } from '../../../../shared/domain/letter-case.ts';
+import { isColourless } from '#shared/domain/filaments/matching.ts';
+import { NO_MATERIAL } from '#shared/domain/filaments/schema.ts';
+import { upperCase } from '#shared/domain/letter-case.ts';
 
 /** Stored for a filament without a name, which Spoolman allows and we do not. */
 export const NO_NAME = 'Unnamed';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { connect } from '../../../../shared/domain/testing/connected.ts';
-import { printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
 import { addToken } from '../../auth/testing/sessions.ts';
 import { call } from '../../../test/support/http.ts';

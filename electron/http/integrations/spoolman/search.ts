@@ -1,8 +1,8 @@
 /** Spoolman's `/search`, which looks through spools, filaments and vendors at once. */
 import { z } from 'zod';
-import { colourHex } from '../../../../shared/domain/filaments/matching.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { unique } from '../../../../shared/domain/text.ts';
+import { colourHex } from '#shared/domain/filaments/matching.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { unique } from '#shared/domain/text.ts';
 import { colourDistance } from './colours.ts';
 import { fieldsOf } from './extra-fields.ts';
 import { parse } from './validation.ts';

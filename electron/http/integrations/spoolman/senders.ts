@@ -1,11 +1,11 @@
 /** Tells by its source address which printer a usage report is from. See docs/development/usage.md. */
 import { lookup } from 'node:dns/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { principalId } from '../../../../shared/domain/access/permissions.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { isConnected } from '../../../../shared/domain/printers/connected.ts';
-import { printUnderWay } from '../../../../shared/domain/prints/attribution.ts';
-import { hostOf } from '../../../../shared/drivers/address.ts';
+import { principalId } from '#shared/domain/access/permissions.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { isConnected } from '#shared/domain/printers/connected.ts';
+import { printUnderWay } from '#shared/domain/prints/attribution.ts';
+import { hostOf } from '#shared/drivers/address.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
 import type { Report } from './held-reports.ts';
 

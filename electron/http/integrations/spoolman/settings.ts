@@ -1,10 +1,10 @@
 /** Spoolman's settings. Every value is JSON text. */
 import { z } from 'zod';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { DEFAULT_SETTINGS, settingsOf } from '../../../../shared/domain/settings/schema.ts';
-import { parseValue } from '../../../../shared/domain/spoolman/extra-fields.ts';
-import { FieldEntity, SettingKey, SettingValue } from '../../../../shared/domain/spoolman/schema.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { DEFAULT_SETTINGS, settingsOf } from '#shared/domain/settings/schema.ts';
+import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
+import { FieldEntity, SettingKey, SettingValue } from '#shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 import { listFields, replaceFields } from './extra-fields.ts';
 import { parse } from './validation.ts';

@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { connect, reportsOf } from '../../../../shared/domain/testing/connected.ts';
-import { job, printer, spool } from '../../../../shared/domain/testing/shop-fixture.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { connect, reportsOf } from '#shared/domain/testing/connected.ts';
+import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { Unavailable } from '../../../api/workstation-interface.ts';
 import { call } from '../../../test/support/http.ts';
 import { addToken } from '../../auth/testing/sessions.ts';

@@ -1,11 +1,11 @@
 /** Our records in Spoolman's shapes and units: grams, millimetres and g/cm³. A field without a value is absent. */
-import { NO_MATERIAL } from '../../../../shared/domain/filaments/schema.ts';
-import { crossSection, FALLBACK_DENSITY, typicalDensity } from '../../../../shared/domain/files/weight.ts';
-import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
-import { plainArticle } from '../../../../shared/domain/spoolman/filaments.ts';
-import { usedOf } from '../../../../shared/domain/spoolman/handlers.ts';
-import { vendorOf } from '../../../../shared/domain/spoolman/ids.ts';
-import type { Vendor } from '../../../../shared/domain/spoolman/schema.ts';
+import { NO_MATERIAL } from '#shared/domain/filaments/schema.ts';
+import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/files/weight.ts';
+import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
+import { plainArticle } from '#shared/domain/spoolman/filaments.ts';
+import { usedOf } from '#shared/domain/spoolman/handlers.ts';
+import { vendorOf } from '#shared/domain/spoolman/ids.ts';
+import type { Vendor } from '#shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 import { NO_NAME, originalOf, toHexes, toMaterial, toNote } from './originals.ts';
 

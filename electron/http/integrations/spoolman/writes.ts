@@ -3,10 +3,10 @@
  * InvalidRequest or HttpError.
  */
 import { z } from 'zod';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import { omitUndefined } from '../../../../shared/domain/fields.ts';
-import { MaterialName, NO_MATERIAL } from '../../../../shared/domain/filaments/schema.ts';
-import type { Filament, Shop, Spool } from '../../../../shared/domain/model.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { omitUndefined } from '#shared/domain/fields.ts';
+import { MaterialName, NO_MATERIAL } from '#shared/domain/filaments/schema.ts';
+import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
 import {
   Density,
   MAX_MG,
@@ -15,7 +15,7 @@ import {
   Price,
   Temperature,
   Timestamp,
-} from '../../../../shared/domain/quantities.ts';
+} from '#shared/domain/quantities.ts';
 import {
   AnyDiameter,
   ColourDirection,
@@ -25,8 +25,8 @@ import {
   NG_PER_MG,
   Originals,
   type Vendor,
-} from '../../../../shared/domain/spoolman/schema.ts';
-import { line, requiredLine } from '../../../../shared/domain/text.ts';
+} from '#shared/domain/spoolman/schema.ts';
+import { line, requiredLine } from '#shared/domain/text.ts';
 import { HttpError } from '../../errors.ts';
 import type { Report } from './held-reports.ts';
 import { Extra, extraEdit, plainSpoolField } from './extra-fields.ts';

@@ -4,7 +4,7 @@
  * differing from it; two identical versions always have a different one between them.
  */
 import { hash } from 'node:crypto';
-import type { Archive } from '../../../../shared/domain/model.ts';
+import type { Archive } from '#shared/domain/model.ts';
 import { exclusiveTurn } from '../../../api/clients/turn-queue.ts';
 import type { ArchiveCursor, Page } from './page.ts';
 

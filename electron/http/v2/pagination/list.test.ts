@@ -1,9 +1,9 @@
 /** Pagination guarantees under concurrent changes, tested without HTTP. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
-import type { Job } from '../../../../shared/domain/model.ts';
-import { inQueueOrder } from '../../../../shared/domain/jobs/queue.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { HttpError } from '../../errors.ts';
 import { MAX_SCANNED } from './archive-scan.ts';
 import { encodeCursor } from './page.ts';

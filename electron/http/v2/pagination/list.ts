@@ -1,7 +1,7 @@
 /** Cursor pagination for `/api/v2` lists: first the table, then its archive. */
 import { z } from 'zod';
-import type { KindName } from '../../../../shared/contract/v2.ts';
-import type { Archive, State } from '../../../../shared/domain/model.ts';
+import type { KindName } from '#shared/contract/v2.ts';
+import type { Archive, State } from '#shared/domain/model.ts';
 import { Consistency } from '../../consistency.ts';
 import { initialArchiveCursor, scanArchive } from './archive-scan.ts';
 import { type Cursor, decodeCursor, Page } from './page.ts';

@@ -1,9 +1,9 @@
 /** List ordering. A list is a sequence of stages, each a subset of a table with its own sort order. */
 import { z } from 'zod';
-import type { KindName } from '../../../../shared/contract/v2.ts';
-import { isFinished } from '../../../../shared/domain/state/indexes.ts';
-import type { Job, Print } from '../../../../shared/domain/model.ts';
-import { inQueueOrder } from '../../../../shared/domain/jobs/queue.ts';
+import type { KindName } from '#shared/contract/v2.ts';
+import { isFinished } from '#shared/domain/state/indexes.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
+import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { badCursor } from './page.ts';
 import type { Records } from '../collections.ts';
 

@@ -1,7 +1,7 @@
 /** Fixtures that write directly to tables and archives, bypassing the command handlers. */
-import type { Job } from '../../../../shared/domain/model.ts';
-import { Tables } from '../../../../shared/domain/state/tables.ts';
-import { makeRecord } from '../../../../shared/domain/testing/records.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { Tables } from '#shared/domain/state/tables.ts';
+import { makeRecord } from '#shared/domain/testing/records.ts';
 
 export const job = (id: string, overrides: Partial<Job> = {}): Job =>
   makeRecord('jobs', {

@@ -1,9 +1,9 @@
 /** Reads the records of a format 1 backup, as commit 38e033de wrote them. */
 import { z } from 'zod';
-import { errorMessage } from '../../../../shared/contract/error-message.ts';
-import { errorDetail } from '../../../../shared/contract/system-errors.ts';
-import { type ArchiveName, ARCHIVES } from '../../../../shared/domain/model.ts';
-import { canonical } from '../../../../shared/domain/state/canonical.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
+import { type ArchiveName, ARCHIVES } from '#shared/domain/model.ts';
+import { canonical } from '#shared/domain/state/canonical.ts';
 import { BackupError } from '../../../api/backups-interface.ts';
 import { archivedItem } from '../../../cluster/replica/state-machine/archives.ts';
 import { hashOf, HashSum } from '../../../cluster/replica/state-machine/digest.ts';

@@ -1,13 +1,13 @@
 /** Books format 1's prints, so that reports show the figures that they showed then. */
-import type { Job, Print, PrintMaterial, Shop } from '../../../../shared/domain/model.ts';
-import { durationByClock, printingSince } from '../../../../shared/domain/prints/duration.ts';
-import type { BookedFigure, Source } from '../../../../shared/domain/prints/figures.ts';
-import { isUndoneStart } from '../../../../shared/domain/prints/lookup.ts';
-import { centsPerKgOf, ratesOf } from '../../../../shared/domain/prints/prices.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { withReport } from '../../../../shared/domain/prints/reports.ts';
-import { summarise, usageBySpool, weighedMg } from '../../../../shared/domain/prints/usage.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+import type { Job, Print, PrintMaterial, Shop } from '#shared/domain/model.ts';
+import { durationByClock, printingSince } from '#shared/domain/prints/duration.ts';
+import type { BookedFigure, Source } from '#shared/domain/prints/figures.ts';
+import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
+import { centsPerKgOf, ratesOf } from '#shared/domain/prints/prices.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { withReport } from '#shared/domain/prints/reports.ts';
+import { summarise, usageBySpool, weighedMg } from '#shared/domain/prints/usage.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { extend, upgraded } from './shapes.ts';
 
 /** The converted records that a print refers to. `jobs` includes the archived ones. */

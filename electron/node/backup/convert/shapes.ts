@@ -1,9 +1,9 @@
 /** Format 1's records, described by how they differ from today's. */
 import { z } from 'zod';
-import { fieldsOf, SHAPES } from '../../../../shared/domain/entities.ts';
-import { defaultOf } from '../../../../shared/domain/fields.ts';
-import type { Entities, TableName } from '../../../../shared/domain/model.ts';
-import { fromStored } from '../../../../shared/domain/state/stored-form.ts';
+import { fieldsOf, SHAPES } from '#shared/domain/entities.ts';
+import { defaultOf } from '#shared/domain/fields.ts';
+import type { Entities, TableName } from '#shared/domain/model.ts';
+import { fromStored } from '#shared/domain/state/stored-form.ts';
 
 /** The fields that format 1 did not have. */
 const ADDED = {

@@ -2,7 +2,7 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { expect, onTestFinished } from 'vitest';
-import type { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import { HOST, type PrinterServer, type Responder } from '../../simulator/server.ts';
 import { UDP_MATCHERS, type UdpMatcher } from '../announcements.ts';
 import { PrinterDiscovery } from '../printer-discovery.ts';

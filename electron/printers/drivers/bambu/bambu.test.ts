@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { serveBambu } from './simulator/bambu.ts';
 import { Firmware } from './simulator/firmware.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';

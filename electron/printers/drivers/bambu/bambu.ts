@@ -1,6 +1,6 @@
 /** Bambu Lab printers in LAN mode. The protocol is unofficial: see https://github.com/Doridian/OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
-import { OFFLINE_REPORT, type PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
 import { type Connect, type ConnectOptions, DriverError, type StartRequest } from '../driver.ts';
 import { cameraOf } from './camera.ts';

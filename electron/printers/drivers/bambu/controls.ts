@@ -1,5 +1,5 @@
 /** What each model can be told, and how. The commands follow Bambu Studio and Bambuddy. */
-import type { FilamentUnit, PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { FilamentUnit, PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Controls, DriverError } from '../driver.ts';
 import { heatCommands } from '../gcode.ts';
 import { amount, bitsOf, type Print } from './messages.ts';

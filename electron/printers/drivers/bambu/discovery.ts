@@ -1,4 +1,4 @@
-import { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { Discovery } from '../discovery.ts';
 
 const TYPE = 'urn:bambulab-com:device:3dprinter:1';

@@ -1,5 +1,5 @@
 /** Describes `print_error` and HMS (health management system) codes, which printers send without any text. */
-import type { PrinterFault } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
 import { hasBit, type Print } from './messages.ts';
 
 const MAX_FAULTS = 8;

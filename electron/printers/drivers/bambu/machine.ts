@@ -1,5 +1,5 @@
 /** Reads a printer's nozzles, its storage and what occupies it outside a print, as Bambu Studio does. */
-import type { BusyWith, Nozzle, Storage } from '../../../../shared/contract/printer-status.ts';
+import type { BusyWith, Nozzle, Storage } from '#shared/contract/printer-status.ts';
 import { bitsOf, type Print } from './messages.ts';
 
 const STANDARD_NOZZLE_MM = 0.4;

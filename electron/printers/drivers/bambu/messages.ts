@@ -3,7 +3,7 @@
  * and one of an unexpected type is ignored.
  */
 import { z } from 'zod';
-import { MAX_SKIPPED, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+import { MAX_SKIPPED, MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 
 const MAX_ITEMS = 64;
 const lenient = <S extends z.ZodType>(schema: S) => schema.optional().catch(undefined);

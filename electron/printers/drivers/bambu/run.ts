@@ -2,7 +2,7 @@
  * What a printer says about one run. A status keeps the previous run's values until something overwrites them, and drops
  * some when a print stops, so each is taken only once it is known to be this run's, and then kept.
  */
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { Ending } from './ending.ts';
 import { NO_STAGE } from './machine.ts';
 import { amount, isActive, isAtRest, isRunning, type Print } from './messages.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { StartChoices } from '../../../../shared/drivers/start-options.ts';
+import type { StartChoices } from '#shared/drivers/start-options.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { openDriver } from '../testing/contract.ts';
 import { connectBambu } from './bambu.ts';

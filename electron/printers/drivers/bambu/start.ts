@@ -1,7 +1,7 @@
 /** The command that starts a print. */
 import { randomInt } from 'node:crypto';
-import { BAMBU_START_OPTIONS } from '../../../../shared/drivers/bambu.ts';
-import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import { BAMBU_START_OPTIONS } from '#shared/drivers/bambu.ts';
+import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import type { StartRequest } from '../driver.ts';
 import type { Print } from './messages.ts';
 import { amsMapping } from './trays.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { PrinterReport } from '#shared/contract/printer-status.ts';
 import { Message } from './messages.ts';
 import { infoOf, StatusTracker } from './status.ts';
 import { amsMapping } from './trays.ts';

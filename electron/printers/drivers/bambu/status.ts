@@ -6,7 +6,7 @@ import {
   type PrinterReport,
   type Temperature,
   type Tray,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { CODE_DELAY_MS } from './ending.ts';
 import { codesOf, faultsOf, needsDeveloperMode } from './faults.ts';
 import { nozzlesOf, storageOf, taskOf } from './machine.ts';

@@ -1,5 +1,5 @@
 /** The slots of up to four CFS boxes and the spool holder, and how a print's tools are tied to them. Pure. */
-import { type FilamentUnit, type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import { type FilamentUnit, type Tray, unknownTray } from '#shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { type Boxes, type ListedFile, type Material, STATE, type Status } from './messages.ts';
 

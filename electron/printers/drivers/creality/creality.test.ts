@@ -1,7 +1,7 @@
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { NO_MARKS, recognise } from '../../../../shared/domain/printers/identity.ts';
-import { normaliseAddress } from '../../../../shared/drivers/address.ts';
-import { creality } from '../../../../shared/drivers/creality.ts';
+import { NO_MARKS, recognise } from '#shared/domain/printers/identity.ts';
+import { normaliseAddress } from '#shared/drivers/address.ts';
+import { creality } from '#shared/drivers/creality.ts';
 import { discoverSimulator } from '../../discovery/testing/discover.ts';
 import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
 import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';

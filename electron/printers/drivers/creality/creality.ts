@@ -8,8 +8,8 @@
  * | Status, history, controls, heartbeat | pumpCurry/3dpmon and its capture of a K2 Pro; 3dg1luk43/ha_creality_ws |
  * | `boxsInfo`, `deviceState`, reading the map back | sairaph/creality-k2-mcp; jscottdouglas/creality-cfs-bridge; Tinman-FP/TinManX1 |
  */
-import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
-import { CREALITY_PORTS } from '../../../../shared/drivers/creality.ts';
+import type { PrinterInfo } from '#shared/contract/printer-status.ts';
+import { CREALITY_PORTS } from '#shared/drivers/creality.ts';
 import {
   type Connect,
   type ConnectOptions,

@@ -1,5 +1,5 @@
 /** Sorts error codes by what they mean in Creality Print's and 3dpmon's tables. */
-import type { PrinterFault } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
 import type { Status } from './messages.ts';
 
 const KINDS: readonly (readonly [PrinterFault['kind'], readonly number[]])[] = [

@@ -6,7 +6,7 @@ import {
   type PrinterReport,
   SAFE_LIMITS,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { hasCfs, isPrintingAir, toolSlotsOf, traysOf, unitsOf } from './cfs.ts';
 import { errorOf, isSerious } from './faults.ts';
 import { STATE, type Status } from './messages.ts';

@@ -1,6 +1,6 @@
 /** Keeps up with one printer, and asks it questions. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { ConnectOptions } from '../driver.ts';
 import { Poller } from '../poller.ts';
 import { hasCfs } from './cfs.ts';

@@ -1,7 +1,7 @@
 /** Starts a print. The printer answers no start and refuses none, so everything is checked beforehand. */
-import { faultDetail } from '../../../../shared/contract/printer-status.ts';
-import { CREALITY_START_OPTIONS } from '../../../../shared/drivers/creality.ts';
-import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import { faultDetail } from '#shared/contract/printer-status.ts';
+import { CREALITY_START_OPTIONS } from '#shared/drivers/creality.ts';
+import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { type Match, matchesFor, showsMatches, traysOf } from './cfs.ts';
 import type { Files } from './files.ts';

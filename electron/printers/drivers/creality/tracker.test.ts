@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Run, trackRun } from '../../runs.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
 import { Frame } from './messages.ts';

@@ -2,7 +2,7 @@
  * Follows the printer's runs. A printer keeps the last run's name, result and figures, and replaces them in separate
  * frames and in no fixed order. A value therefore belongs to a new run only once it has changed. Pure.
  */
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isPrintingAir } from './cfs.ts';
 import { errorOf, isSerious } from './faults.ts';
 import {

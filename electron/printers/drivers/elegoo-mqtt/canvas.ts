@@ -1,5 +1,5 @@
 /** Translates between PrintRaft's slots and the trays of a Canvas. Without one, a printer has only its spool holder. */
-import { type PrinterReport, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import { type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import type { Canvas, Status } from './messages.ts';
 

@@ -1,5 +1,5 @@
 import { expect, onTestFinished } from 'vitest';
-import { elegooMqtt } from '../../../../shared/drivers/elegoo-mqtt.ts';
+import { elegooMqtt } from '#shared/drivers/elegoo-mqtt.ts';
 import { describeDriverContract } from '../testing/contract.ts';
 import { connectElegooMqtt } from './elegoo-mqtt.ts';
 import { serveElegooMqtt } from './simulator/elegoo-mqtt.ts';

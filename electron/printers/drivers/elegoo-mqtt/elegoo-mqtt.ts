@@ -4,8 +4,8 @@
  * - bjan/pycentauri: resume, heaters, light, history, listing and deleting files, and the pace of requests
  * - danielcherubini/elegoo-homeassistant (`docs/CC2_PROTOCOL.md`): a file's details
  */
-import { ELEGOO_MQTT_START_OPTIONS } from '../../../../shared/drivers/elegoo-mqtt.ts';
-import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import { ELEGOO_MQTT_START_OPTIONS } from '#shared/drivers/elegoo-mqtt.ts';
+import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { networkError } from '../address.ts';
 import {
   type Connect,

@@ -1,5 +1,5 @@
 /** The codes in `exception_status`, as runnane/elegoo-web lists them. */
-import type { PrinterFault } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
 
 /** Also raised for a moment during each ordinary change of filament. */
 const CANVAS_RUNOUT = 1211;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { PrinterReport } from '#shared/contract/printer-status.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
 import { slotMap } from './canvas.ts';

@@ -7,8 +7,8 @@ import {
   OFFLINE_REPORT,
   type PrinterFault,
   type PrinterReport,
-} from '../../../../shared/contract/printer-status.ts';
-import { latchingFaults } from '../../../../shared/domain/printers/machine.ts';
+} from '#shared/contract/printer-status.ts';
+import { latchingFaults } from '#shared/domain/printers/machine.ts';
 import { traysOf } from './canvas.ts';
 import { faultsOf } from './faults.ts';
 import { Canvas, Result, Status } from './messages.ts';

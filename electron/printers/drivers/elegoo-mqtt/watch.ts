@@ -1,6 +1,6 @@
 /** Keeps a printer's report up to date. Deltas do most of that, and whole statuses fill in what they leave out. */
 import { isDeepStrictEqual } from 'node:util';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { Canvas, FileDetails, METHOD, Result } from './messages.ts';

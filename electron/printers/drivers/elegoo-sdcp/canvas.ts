@@ -4,7 +4,7 @@ import {
   type PrinterReport,
   type Tray,
   unknownTray,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import type { Canvas } from './messages.ts';
 

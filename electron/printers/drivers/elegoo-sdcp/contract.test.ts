@@ -1,4 +1,4 @@
-import { elegooSdcp } from '../../../../shared/drivers/elegoo-sdcp.ts';
+import { elegooSdcp } from '#shared/drivers/elegoo-sdcp.ts';
 import { describeDriverContract } from '../testing/contract.ts';
 import { connectAtOnce, serveStrictly } from './testing/simulate.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
+import { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import { readJson } from '../../../platform/json.ts';
 import type { Discovery } from '../discovery.ts';
 import { Text } from '../fields.ts';

@@ -9,9 +9,9 @@
  * - bjan/pycentauri and danielcherubini/elegoo-homeassistant: how real printers answer.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterProblemCode } from '../../../../shared/domain/printers/connection.ts';
-import { SDCP_START_OPTIONS } from '../../../../shared/drivers/elegoo-sdcp.ts';
-import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import { SDCP_START_OPTIONS } from '#shared/drivers/elegoo-sdcp.ts';
+import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { networkError } from '../address.ts';
 import {
   type CameraSource,

@@ -1,5 +1,5 @@
 /** Polls the printer, because an idle one may push nothing, and adds what its status leaves out. */
-import type { PrinterReport, Tray } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport, Tray } from '#shared/contract/printer-status.ts';
 import type { ConnectOptions } from '../driver.ts';
 import { Poller } from '../poller.ts';
 import { RunOutWatch, traysOf } from './canvas.ts';

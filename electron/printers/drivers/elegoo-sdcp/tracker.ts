@@ -8,7 +8,7 @@ import {
   type PrinterFault,
   type PrinterReport,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { EXTRUSION, type Status } from './messages.ts';
 
 type Outcome = NonNullable<PrinterReport['outcome']>;

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { flashforge } from '../../../../shared/drivers/flashforge.ts';
+import { flashforge } from '#shared/drivers/flashforge.ts';
 import { readHttpCamera } from '../../cameras/http-camera.ts';
 import { discoverSimulator } from '../../discovery/testing/discover.ts';
 import { cameraPicture } from '../../simulator/camera.ts';

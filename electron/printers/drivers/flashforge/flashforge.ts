@@ -5,9 +5,9 @@
  * FlashForge/Orca-Flashforge, and the differences between firmware versions from Parallel-7/flashforge-api-docs.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
-import { FLASHFORGE_PORT, FLASHFORGE_START_OPTIONS } from '../../../../shared/drivers/flashforge.ts';
-import { resolveStartOptions } from '../../../../shared/drivers/start-options.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { FLASHFORGE_PORT, FLASHFORGE_START_OPTIONS } from '#shared/drivers/flashforge.ts';
+import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import {
   type CameraSource,
   type Connect,

@@ -1,5 +1,5 @@
 /** What a printer is, and what its slots hold. */
-import { type Tray, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import { type Tray, unknownTray } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../driver.ts';
 import type { Detail, Filament } from './messages.ts';
 

@@ -5,7 +5,7 @@ import {
   type PrinterFault,
   type PrinterReport,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { hasStation, modelOf, PRO, traysOf } from './machine.ts';
 import type { Detail } from './messages.ts';
 

@@ -1,5 +1,5 @@
 /** Whether somebody is using a Klipper printer that is not printing. Times are monotonic ms. */
-import type { BusyWith, Temperature } from '../../../../shared/contract/printer-status.ts';
+import type { BusyWith, Temperature } from '#shared/contract/printer-status.ts';
 import { type Console, type ConsoleLine, commandAt } from './console.ts';
 import type { Status } from './messages.ts';
 

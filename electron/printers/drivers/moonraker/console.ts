@@ -2,7 +2,7 @@
  * What only Klipper's console tells: why a print stopped, what a macro is asking, and which command is running.
  * Times are monotonic ms.
  */
-import { type BusyWith, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+import { type BusyWith, MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 
 /** A line of Moonraker's `gcode_store`. Commands are not pushed, so they are known only from there. */
 export type ConsoleLine = Readonly<{ text: string; isCommand: boolean; at: number }>;

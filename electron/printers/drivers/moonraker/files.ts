@@ -1,8 +1,8 @@
 /** Reads the files that Moonraker stores. See `components/file_manager/metadata.py`. */
 import { posix } from 'node:path';
-import { MaterialName } from '../../../../shared/domain/filaments/schema.ts';
-import { MAX_TOOLS } from '../../../../shared/domain/files/metadata.ts';
-import { PositiveMg } from '../../../../shared/domain/quantities.ts';
+import { MaterialName } from '#shared/domain/filaments/schema.ts';
+import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { PositiveMg } from '#shared/domain/quantities.ts';
 import type { Download, StoredFileInfo } from '../driver.ts';
 import { fetchPicture } from '../host-records.ts';
 import { type HttpClient, contentLength, encodePath, optionalJson } from '../http.ts';

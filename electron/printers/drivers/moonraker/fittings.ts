@@ -1,6 +1,6 @@
 /** What a Klipper printer's configuration lets a person control. See https://www.klipper3d.org/G-Codes.html. */
 import { z } from 'zod';
-import { type Limits, SAFE_LIMITS } from '../../../../shared/contract/printer-status.ts';
+import { type Limits, SAFE_LIMITS } from '#shared/contract/printer-status.ts';
 import { orNull, Positive } from '../fields.ts';
 import type { RawStatus } from './messages.ts';
 

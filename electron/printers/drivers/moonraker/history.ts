@@ -1,5 +1,5 @@
 /** Reads Moonraker's history, which is ordered by id and not by its clock. See `components/history.py`. */
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { HistoryEntry } from '../driver.ts';
 import { ageOf } from '../host-records.ts';
 import { type HttpClient, parseJson } from '../http.ts';

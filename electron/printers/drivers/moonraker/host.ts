@@ -1,6 +1,6 @@
 /** What Moonraker knows apart from Klipper. All of it is optional, so a failure to read it is not an error. */
 import type { z } from 'zod';
-import type { Storage } from '../../../../shared/contract/printer-status.ts';
+import type { Storage } from '#shared/contract/printer-status.ts';
 import { type HttpClient, optionalJson } from '../http.ts';
 import type { ConsoleLine } from './console.ts';
 import {

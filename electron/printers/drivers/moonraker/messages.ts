@@ -1,6 +1,6 @@
 /** The parts of Moonraker's API that PrintRaft reads. See https://moonraker.readthedocs.io/en/latest/web_api/. */
 import { z } from 'zod';
-import { MAX_SKIPPED } from '../../../../shared/contract/printer-status.ts';
+import { MAX_SKIPPED } from '#shared/contract/printer-status.ts';
 import { Degrees, Positive, Seconds, Text, orNull } from '../fields.ts';
 
 const result = <T>(schema: z.ZodType<T>) => z.object({ result: schema }).transform((body) => body.result);

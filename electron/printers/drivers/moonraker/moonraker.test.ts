@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';

@@ -5,8 +5,8 @@ import {
   MAX_OUTLINE_POINTS,
   type PlateLayout,
   type PlateObject,
-} from '../../../../shared/contract/printer-control.ts';
-import { MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-control.ts';
+import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../driver.ts';
 import { orNull } from '../fields.ts';
 import { boxOutline } from '../gcode.ts';

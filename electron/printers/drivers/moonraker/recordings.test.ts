@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocketServer } from 'ws';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { createHttpServer } from '../../simulator/server.ts';
 import type { ConnectOptions, Driver } from '../driver.ts';
 import { openDriver, problemOf, testUpload } from '../testing/contract.ts';

@@ -4,7 +4,7 @@ import {
   type PrinterFault,
   type PrinterReport,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import type { PastRun } from '../driver.ts';
 import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';

@@ -1,7 +1,7 @@
 /** Keeps a `Tracker` up to date from Moonraker's WebSocket, and passes on its reports. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { type HttpClient, encodePath, optionalJson } from '../http.ts';
 import { Poller } from '../poller.ts';

@@ -1,6 +1,6 @@
 /** The controls that OctoPrint passes on to the firmware. */
-import { MAX_OBJECTS, type PlateLayout } from '../../../../shared/contract/printer-control.ts';
-import { type Limits, SAFE_LIMITS } from '../../../../shared/contract/printer-status.ts';
+import { MAX_OBJECTS, type PlateLayout } from '#shared/contract/printer-control.ts';
+import { type Limits, SAFE_LIMITS } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../driver.ts';
 import { boxOutline } from '../gcode.ts';
 import { type HttpClient, parseJson } from '../http.ts';

@@ -1,5 +1,5 @@
 /** Turns a printer profile into nozzles and trays. */
-import { type PrinterReport, unknownTray } from '../../../../shared/contract/printer-status.ts';
+import { type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
 import { MAX_TOOLS, type Profile } from './messages.ts';
 
 /** OctoPrint knows only what its printer profile says, and always feeds tool n from its own extruder. */

@@ -3,7 +3,7 @@
  * shapes of 1.x unless asked otherwise.
  */
 import { z } from 'zod';
-import { MAX_SKIPPED, type Temperature } from '../../../../shared/contract/printer-status.ts';
+import { MAX_SKIPPED, type Temperature } from '#shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Positive, Progress, Seconds, Text, orNull } from '../fields.ts';
 
 export const MAX_TOOLS = 10;

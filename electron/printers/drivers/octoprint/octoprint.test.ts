@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { type OctoPrintOptions, serveOctoPrint } from './simulator/octoprint.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';

@@ -1,8 +1,8 @@
 /** The driver for OctoPrint 1.x and 2.0. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
-import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { NO_MARKS } from '#shared/domain/printers/identity.ts';
 import {
   type CameraSource,
   type Connect,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { problemOf, testUpload } from '../testing/contract.ts';
 import { connectToPlayback } from '../testing/playback.ts';
 import { readRecording } from '../testing/recordings.ts';

@@ -1,6 +1,6 @@
 /** What OctoPrint remembers of its files and their prints. It has no other history. */
 import { posix } from 'node:path';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { HistoryEntry, StoredFileInfo } from '../driver.ts';
 import { ageOf, fetchPicture } from '../host-records.ts';
 import { type HttpClient, encodePath, parseJson } from '../http.ts';

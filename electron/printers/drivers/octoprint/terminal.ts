@@ -2,7 +2,7 @@
  * Reads what the firmware is doing from OctoPrint's terminal, because OctoPrint itself says "Operational" whenever no
  * file is printing. It sends one command at a time, and the firmware answers `ok` once it has carried that out.
  */
-import { type BusyWith, MAX_SKIPPED, MAX_STATUS_TEXT } from '../../../../shared/contract/printer-status.ts';
+import { type BusyWith, MAX_SKIPPED, MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 
 /** Commands that hold back their `ok` (reprap.org/wiki/G-code). */
 const SLOW_COMMANDS: readonly (readonly [RegExp, BusyWith['kind']])[] = [

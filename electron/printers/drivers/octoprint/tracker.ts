@@ -11,7 +11,7 @@ import {
   type PrinterReport,
   type ReportedState,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import type { Current, Job, LastPrint, Printer, PushedEvent } from './messages.ts';
 import { findCancel } from './records.ts';
 import { Terminal } from './terminal.ts';

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { type PrusaLinkOptions, type PrusaLinkServer, servePrusaLink } from './simulator/prusalink.ts';
 import { type Serve, storeUpload } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';

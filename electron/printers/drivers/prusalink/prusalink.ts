@@ -1,7 +1,7 @@
 /** The driver for PrusaLink: in the Buddy firmware (MINI, MK4, XL, CORE One), or on a Raspberry Pi (MK3). */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ControlParams } from '../../../../shared/contract/controls.ts';
-import { storageProblem } from '../../../../shared/contract/printer-status.ts';
+import type { ControlParams } from '#shared/contract/controls.ts';
+import { storageProblem } from '#shared/contract/printer-status.ts';
 import {
   type Connect,
   type ConnectOptions,

@@ -4,8 +4,8 @@ import {
   type PrinterInfo,
   type PrinterReport,
   unknownTray,
-} from '../../../../shared/contract/printer-status.ts';
-import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
+} from '#shared/contract/printer-status.ts';
+import { NO_MARKS } from '#shared/domain/printers/identity.ts';
 import { DriverError } from '../driver.ts';
 import { type HttpClient, optionalJson, parseJson } from '../http.ts';
 import {

@@ -6,7 +6,7 @@ import {
   type PrinterReport,
   type ReportedState,
   type Temperature,
-} from '../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import type { Job, Status } from './messages.ts';
 
 /** In a longer gap between two reads, a person could accept a print, stop it and dismiss the result. */

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
-import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Connect, Driver } from '../driver.ts';
 import type { RecordedLine } from './recordings.ts';
 

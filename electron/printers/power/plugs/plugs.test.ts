@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { PlugKind } from '../../../../shared/domain/power/schema.ts';
+import type { PlugKind } from '#shared/domain/power/schema.ts';
 import { hasRecordings, readRecording } from '../../drivers/testing/recordings.ts';
 import { createHttpServer, type HttpReply } from '../../simulator/server.ts';
 import { type PlugFirmware, servePlug } from '../testing/plug-servers.ts';

@@ -5,9 +5,9 @@ import {
   type PlugReading,
   type PrinterReport,
   type PrinterStatus,
-} from '../../../../shared/contract/printer-status.ts';
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { AutoOff } from '../../../../shared/domain/power/schema.ts';
+} from '#shared/contract/printer-status.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { AutoOff } from '#shared/domain/power/schema.ts';
 import { Dispatcher } from '../../dispatcher.ts';
 import { type Driver, DriverError } from '../../drivers/driver.ts';
 import { Observer } from '../../observer.ts';

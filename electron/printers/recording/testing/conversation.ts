@@ -5,7 +5,7 @@
 import { createServer } from 'node:http';
 import { createServer as createTcpServer } from 'node:net';
 import { WebSocketServer } from 'ws';
-import type { Manifest } from '../../../../shared/drivers/manifest.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
 import { readJson } from '../../../platform/json.ts';
 import type { RecordedLine } from '../../drivers/testing/recordings.ts';
 import { answerHttp, listen, serialise, serveMqttClient } from './replay-servers.ts';

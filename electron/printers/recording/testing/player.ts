@@ -1,7 +1,7 @@
 /** The driver's side of one replayed connection. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { vi } from 'vitest';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Connect, type Driver, DriverError } from '../../drivers/driver.ts';
 import type { RecordedLine } from '../../drivers/testing/recordings.ts';
 

@@ -1,7 +1,7 @@
 /** Records a simulated printer through its real driver. */
 import { expect, onTestFinished } from 'vitest';
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
-import { type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../../drivers/drivers.ts';
 import { eventually, testUpload } from '../../drivers/testing/contract.ts';
 import type { Traffic } from '../../drivers/traffic.ts';

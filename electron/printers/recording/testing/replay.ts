@@ -1,7 +1,7 @@
 /** Plays a file from "Record this printer" to the real driver, as fast as the driver reads it. */
 import { vi } from 'vitest';
-import { PrinterReport } from '../../../../shared/contract/printer-status.ts';
-import type { Manifest } from '../../../../shared/drivers/manifest.ts';
+import { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
 import { type Driver, DriverError } from '../../drivers/driver.ts';
 import { DRIVERS } from '../../drivers/drivers.ts';
 import type { RecordedLine } from '../../drivers/testing/recordings.ts';

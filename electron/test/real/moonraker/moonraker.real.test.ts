@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 import {
   describePrinterContract,

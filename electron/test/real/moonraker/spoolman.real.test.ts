@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { RECORDS } from '../../../../shared/contract/v2.ts';
+import { RECORDS } from '#shared/contract/v2.ts';
 import { openPrinterShop, PATIENT, SPOOL_MG } from '../../support/printer-shop.ts';
 import { managePrograms } from '../program.ts';
 import { gcode, startKlipperPrinter } from './moonraker.ts';

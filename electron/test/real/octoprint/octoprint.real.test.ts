@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
 import {
   describePrinterContract,

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 import {

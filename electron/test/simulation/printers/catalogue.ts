@@ -2,9 +2,9 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { zipSync } from 'fflate';
-import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
-import { file, fileId, fileRecord, plate } from '../../../../shared/domain/testing/files.ts';
-import { spool } from '../../../../shared/domain/testing/shop-fixture.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import { file, fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { LibraryError, type PrintableFiles } from '../../../api/library-interface.ts';
 import { endOfCommands, withText } from '../../../files/slicer/add-text.ts';
 import { buildProfile } from '../../../files/usage/profile.ts';

@@ -1,6 +1,6 @@
 /** Counts the log entries that each print costs. */
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import type { LiveState } from '../../../../shared/domain/model.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { LiveState } from '#shared/domain/model.ts';
 import type { Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 
 /** For one print without faults. */

@@ -1,5 +1,5 @@
 /** Compares the shop's records with what the printers physically did. */
-import type { Change, LiveState, Print } from '../../../../shared/domain/model.ts';
+import type { Change, LiveState, Print } from '#shared/domain/model.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import type { Machine } from './machine.ts';
 

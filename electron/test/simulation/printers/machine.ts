@@ -5,10 +5,10 @@ import {
   type PrinterReport,
   type Tray,
   unknownTray,
-} from '../../../../shared/contract/printer-status.ts';
-import { NO_MARKS } from '../../../../shared/domain/printers/identity.ts';
-import { nozzle } from '../../../../shared/domain/testing/connected.ts';
-import type { DriverKind } from '../../../../shared/drivers/manifests.ts';
+} from '#shared/contract/printer-status.ts';
+import { NO_MARKS } from '#shared/domain/printers/identity.ts';
+import { nozzle } from '#shared/domain/testing/connected.ts';
+import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
 import { type Run, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { memoryDriver, reportOf, sendStart, type Wire } from '../../../printers/testing/memory-driver.ts';

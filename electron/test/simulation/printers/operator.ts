@@ -1,13 +1,13 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
-import type { CommandInput, InternalCommand } from '../../../../shared/domain/commands.ts';
-import { isAutomatic, isHeld, unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
-import type { LiveState, Printer } from '../../../../shared/domain/model.ts';
-import { ShopFacts } from '../../../../shared/domain/preflight/facts.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { type AttemptedPrint, hasLiveAttempt } from '../../../../shared/domain/prints/schema.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
-import { clearPlate, connect } from '../../../../shared/domain/testing/connected.ts';
-import { printer } from '../../../../shared/domain/testing/shop-fixture.ts';
+import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
+import { isAutomatic, isHeld, unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import type { LiveState, Printer } from '#shared/domain/model.ts';
+import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { clearPlate, connect } from '#shared/domain/testing/connected.ts';
+import { printer } from '#shared/domain/testing/shop-fixture.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { MG_PER_MM, ORDERS, type Reel, SPOOL_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';

@@ -1,5 +1,5 @@
 /** The smart plug of one machine. It really cuts the power, and judges each cut by what the machine was doing. */
-import type { Temperature } from '../../../../shared/contract/printer-status.ts';
+import type { Temperature } from '#shared/contract/printer-status.ts';
 import type { Random } from '../../../cluster/raft/testing/random.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { type SimulatedPlug, SimulatedRelay } from '../../../printers/power/testing/simulated-plug.ts';

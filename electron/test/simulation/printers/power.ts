@@ -1,9 +1,9 @@
 /** Puts some machines on smart plugs, and plays the network and the people around them. See docs/development/power.md. */
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
-import { unconfirmedReason } from '../../../../shared/domain/dispatch/rules.ts';
-import type { LiveState } from '../../../../shared/domain/model.ts';
-import { shutdownOf } from '../../../../shared/domain/power/rules.ts';
-import { clearPlate } from '../../../../shared/domain/testing/connected.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { shutdownOf } from '#shared/domain/power/rules.ts';
+import { clearPlate } from '#shared/domain/testing/connected.ts';
 import { DriverError } from '../../../printers/drivers/driver.ts';
 import type { PlugClient } from '../../../printers/power/plugs/plug.ts';
 import { memoryPlugClient } from '../../../printers/power/testing/simulated-plug.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { isFullDepth } from '../../../../shared/testing/depth.ts';
+import { isFullDepth } from '#shared/testing/depth.ts';
 import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
 import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { EJECTION_EVENTS } from './ejector.ts';

@@ -7,12 +7,12 @@ import {
   CommandSchema,
   InternalCommand,
   isInternalCommand,
-} from '../../../../shared/domain/commands.ts';
-import type { LiveState } from '../../../../shared/domain/model.ts';
-import { MAX_UNOBSERVED_MS } from '../../../../shared/domain/dispatch/rules.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { token } from '../../../../shared/domain/testing/people.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+} from '#shared/domain/commands.ts';
+import type { LiveState } from '#shared/domain/model.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { token } from '#shared/domain/testing/people.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { defaultRules } from '../../../cluster/membership/policy/types.ts';
 import { Random } from '../../../cluster/raft/testing/random.ts';
 import type { RunOptions } from '../../../cluster/raft/testing/run-options.ts';

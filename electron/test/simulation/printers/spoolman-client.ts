@@ -1,5 +1,5 @@
 /** Moonraker's Spoolman client. It reports every few seconds, and adds what it could not deliver to its next report. */
-import type { InternalCommand } from '../../../../shared/domain/commands.ts';
+import type { InternalCommand } from '#shared/domain/commands.ts';
 import { MG_PER_MM, type Reel } from './catalogue.ts';
 import type { Floor } from './disturbances.ts';
 import type { Machine } from './machine.ts';

@@ -2,9 +2,9 @@
  * Compares the books with what really left each spool, print by print, so that errors cannot cancel out. It never asks
  * the product's meter. See docs/development/testing.md.
  */
-import type { LiveState, Print } from '../../../../shared/domain/model.ts';
-import { isUncertain } from '../../../../shared/domain/prints/figures.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
+import type { LiveState, Print } from '#shared/domain/model.ts';
+import { isUncertain } from '#shared/domain/prints/figures.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { ESTIMATE_SECONDS, MG_PER_MM, type Reel, SPOOL_MG } from './catalogue.ts';

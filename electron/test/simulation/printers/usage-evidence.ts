@@ -2,7 +2,7 @@
  * What one machine has revealed of its runs. `usage-checker.ts` excuses only what it has not.
  * See docs/development/testing.md.
  */
-import type { PrinterReport } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { hasRunIds, listsEveryRun } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';

@@ -2,7 +2,7 @@
  * Generates a long-running shop: 200 printers, 5,000 spools, any number of finished jobs with their prints,
  * 150 running jobs and 1,000 queued ones.
  */
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 
 const PRINTERS = 200;
 const SPOOLS = 5_000;

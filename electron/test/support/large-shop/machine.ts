@@ -1,6 +1,6 @@
 /** Builds a state machine by applying the whole generated history. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { RULES_VERSION } from '../../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { ClusterFile } from '../../../node/config/cluster-file.ts';
 import {
   encodeEnvelope,

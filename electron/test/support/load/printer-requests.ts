@@ -1,7 +1,7 @@
 /** Requests that create printers. A request applied twice shows up as a duplicate model. */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { SocketClient } from './socket-client.ts';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { fetchAsOwner } from '../owner.ts';
 
 export type PostResult = Readonly<{ status: number; retryAfter: string | null }>;

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
 import { z } from 'zod';
-import { PROTOCOL_VERSION } from '../../../../shared/contract/protocol.ts';
+import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 import { ownerHeaders } from '../owner.ts';
 
 const Reply = z.compile(

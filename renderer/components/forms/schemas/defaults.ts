@@ -1,8 +1,8 @@
 /** Initial values of the entity forms: those of a record, or of a new one if it is null. */
-import { editableFilamentFields, type Filament } from '../../../../shared/domain/filaments/schema.ts';
-import { type Job, jobFields } from '../../../../shared/domain/jobs/schema.ts';
-import type { Printer } from '../../../../shared/domain/printers/schema.ts';
-import type { Spool } from '../../../../shared/domain/spools/schema.ts';
+import { editableFilamentFields, type Filament } from '#shared/domain/filaments/schema.ts';
+import { type Job, jobFields } from '#shared/domain/jobs/schema.ts';
+import type { Printer } from '#shared/domain/printers/schema.ts';
+import type { Spool } from '#shared/domain/spools/schema.ts';
 import { formValues } from '../entity-form.ts';
 import { printerFormFields, spoolFormFields } from './entity-schemas.ts';
 import { materialValues } from './material-list.ts';

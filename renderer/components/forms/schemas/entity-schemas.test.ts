@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fuzzRuns } from '../../../../shared/testing/depth.ts';
+import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { z } from 'zod';
-import { CommandSchema } from '../../../../shared/domain/commands.ts';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
-import { MATERIALS } from '../../../../shared/domain/model.ts';
+import { CommandSchema } from '#shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { MATERIALS } from '#shared/domain/model.ts';
 import { aFilament, aJob, aPrinter, aSpool } from '../../../test/support/records.ts';
 import { filamentDefaults, jobDefaults, printerDefaults, spoolDefaults } from './defaults.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formsOf } from '../../../test/support/forms.ts';
 import type { Form } from '../../../test/support/forms.ts';
 import { formatIssue } from '../format-issue.ts';

@@ -3,13 +3,13 @@
  * adds only the parsing, which depends on the decimal separator.
  */
 import { z } from 'zod';
-import { Commands } from '../../../../shared/domain/commands.ts';
-import { printerEjectionFields } from '../../../../shared/domain/ejection/schema.ts';
-import { fieldNames, omitFields } from '../../../../shared/domain/fields.ts';
-import { editableFilamentFields, filamentFields } from '../../../../shared/domain/filaments/schema.ts';
-import { printerFields } from '../../../../shared/domain/printers/schema.ts';
-import { editableSpoolFields } from '../../../../shared/domain/spools/schema.ts';
-import { Id } from '../../../../shared/domain/text.ts';
+import { Commands } from '#shared/domain/commands.ts';
+import { printerEjectionFields } from '#shared/domain/ejection/schema.ts';
+import { fieldNames, omitFields } from '#shared/domain/fields.ts';
+import { editableFilamentFields, filamentFields } from '#shared/domain/filaments/schema.ts';
+import { printerFields } from '#shared/domain/printers/schema.ts';
+import { editableSpoolFields } from '#shared/domain/spools/schema.ts';
+import { Id } from '#shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 

@@ -1,14 +1,14 @@
 /** A job's library files as form values. Each alternate file has a field of its own, which holds `ID:PLATE`. */
 import { z } from 'zod';
-import type { Plate } from '../../../../shared/domain/files/metadata.ts';
+import type { Plate } from '#shared/domain/files/metadata.ts';
 import {
   formatPlateRef,
   jobFromFile,
   MAX_ALTERNATE_FILES,
   parsePlateRef,
   type PlateRef,
-} from '../../../../shared/domain/jobs/files.ts';
-import type { LibraryFile } from '../../../../shared/domain/model.ts';
+} from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { formatDurationInput, formatNumberInput } from '../format-input.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
 import type { Values } from '../resolver.ts';

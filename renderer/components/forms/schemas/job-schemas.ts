@@ -1,12 +1,12 @@
 /** Schemas of the job forms. */
 import { z } from 'zod';
-import { Commands } from '../../../../shared/domain/commands.ts';
-import { jobFields } from '../../../../shared/domain/jobs/schema.ts';
+import { Commands } from '#shared/domain/commands.ts';
+import { jobFields } from '#shared/domain/jobs/schema.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 import { materialList, SHORTHAND, toolField } from './material-list.ts';
 import { alternateList } from './job-files.ts';
-import { Parts } from '../../../../shared/domain/quantities.ts';
+import { Parts } from '#shared/domain/quantities.ts';
 import type { Values } from '../resolver.ts';
 
 /** The fields offered for a finished job. All are text, so the decimal separator does not matter. */

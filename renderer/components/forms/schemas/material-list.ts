@@ -3,7 +3,7 @@
  * `0,2`, and each row's fields are named after its tool.
  */
 import { z } from 'zod';
-import { jobFields, type JobMaterial } from '../../../../shared/domain/jobs/schema.ts';
+import { jobFields, type JobMaterial } from '#shared/domain/jobs/schema.ts';
 import { formSchema } from '../entity-form.ts';
 import { formatNumberInput } from '../format-input.ts';
 import type { DecimalSeparator, Reason } from '../parse-input.ts';

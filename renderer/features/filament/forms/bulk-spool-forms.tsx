@@ -1,8 +1,8 @@
 /** Bulk spool dialogs. Each sends a single command for all selected spools. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { Commands } from '../../../../shared/domain/commands.ts';
-import type { Spool } from '../../../../shared/domain/model.ts';
+import { Commands } from '#shared/domain/commands.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { commonText, batchFor, formatSpoolIds } from '../spool-batch.ts';

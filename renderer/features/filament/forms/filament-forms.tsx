@@ -1,4 +1,4 @@
-import type { Filament } from '../../../../shared/domain/model.ts';
+import type { Filament } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';

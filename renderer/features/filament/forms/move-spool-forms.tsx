@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import type { Spool } from '../../../../shared/domain/model.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { useReplica } from '../../../store/replica/replica-store.ts';

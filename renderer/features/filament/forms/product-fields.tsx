@@ -1,5 +1,5 @@
 import type { ComponentProps } from 'react';
-import { MATERIALS } from '../../../../shared/domain/model.ts';
+import { MATERIALS } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { materialsOf } from '../selectors.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import { productName } from '../../../../shared/contract/refusal-messages.ts';
-import type { Spool } from '../../../../shared/domain/model.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { filamentsInOrder } from '../selectors.ts';

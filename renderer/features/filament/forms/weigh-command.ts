@@ -1,4 +1,4 @@
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 
 /** Output of the weigh form, in milligrams. `emptyReelMg` is set if the form asked for it. */
 type Weighing = Readonly<{

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useRef } from 'react';
-import type { Spool } from '../../../../shared/domain/model.ts';
+import type { Spool } from '#shared/domain/model.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { FormHealth } from '../../../components/forms/form-health.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';

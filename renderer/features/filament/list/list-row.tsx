@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { Filament, Spool } from '../../../../shared/domain/model.ts';
+import type { Filament, Spool } from '#shared/domain/model.ts';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
 import { SpoolBar } from '../spool-bar.tsx';

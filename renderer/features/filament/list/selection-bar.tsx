@@ -1,6 +1,6 @@
 import { Archive, ArchiveRestore, ArrowRightLeft, Pencil, QrCode, Scale, X } from 'lucide-react';
 import { useMemo } from 'react';
-import { MAX_BATCH } from '../../../../shared/domain/commands.ts';
+import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { openDialog } from '../../../store/ui-store.ts';

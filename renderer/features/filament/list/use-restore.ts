@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatRefusal } from '../../../../shared/contract/refusal-messages.ts';
+import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { newKey } from '../../../store/commands/command-client.ts';
 import { createShopNotifier } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

@@ -3,7 +3,7 @@ import { FileUp } from 'lucide-react';
 import { type ReactNode, useEffect, useEffectEvent } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { LibraryFile } from '../../../../shared/domain/model.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

@@ -1,10 +1,10 @@
 import { X } from 'lucide-react';
 import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { Tone } from '../../../../shared/contract/health-messages.ts';
-import type { TransferError } from '../../../../shared/contract/uploads.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import type { Tone } from '#shared/contract/health-messages.ts';
+import type { TransferError } from '#shared/contract/uploads.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { ToneIcon } from '../../../components/tone-icon.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

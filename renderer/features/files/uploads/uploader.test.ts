@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { ShopTables } from '../../../../shared/domain/state/tables.ts';
-import { fileId, fileRecord } from '../../../../shared/domain/testing/files.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
 import { withChanges } from '../../../store/replica/tables.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { createUploader, type Upload } from './uploader.ts';

@@ -1,9 +1,9 @@
 /** Uploads files one at a time, tracks their progress and queues their jobs. */
 import { createStore, type StoreApi } from 'zustand';
-import { MAX_LIBRARY_FILE_BYTES } from '../../../../shared/contract/library.ts';
-import type { TransferError } from '../../../../shared/contract/uploads.ts';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
-import type { LibraryFile } from '../../../../shared/domain/model.ts';
+import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
+import type { TransferError } from '#shared/contract/uploads.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';

@@ -1,6 +1,6 @@
 import { ArrowDown, RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import type { HistorySearchState } from '../history-search-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import type { HistoryQuery } from '../../../store/archive/archive-reader.ts';

@@ -1,6 +1,6 @@
 import { CopyPlus, PackageX } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Job } from '../../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';

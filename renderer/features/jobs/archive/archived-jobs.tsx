@@ -1,7 +1,7 @@
 import { ArrowDown } from 'lucide-react';
 import { useState } from 'react';
-import { MAX_SEARCH } from '../../../../shared/contract/protocol.ts';
-import { type TimeRange, normaliseQuery } from '../../../../shared/domain/jobs/search.ts';
+import { MAX_SEARCH } from '#shared/contract/protocol.ts';
+import { type TimeRange, normaliseQuery } from '#shared/domain/jobs/search.ts';
 import { LoadMore } from '../../../components/load-more.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useArchive } from '../../../store/archive/use-archive.ts';

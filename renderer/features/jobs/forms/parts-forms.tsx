@@ -1,8 +1,8 @@
 import { useId } from 'react';
 import { useWatch } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
-import { goodPartsOn, requiredCopies } from '../../../../shared/domain/jobs/parts.ts';
-import type { Job, Print } from '../../../../shared/domain/model.ts';
+import { goodPartsOn, requiredCopies } from '#shared/domain/jobs/parts.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';

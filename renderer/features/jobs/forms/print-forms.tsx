@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import { productName } from '../../../../shared/contract/refusal-messages.ts';
-import { expectedUsageMg, reservationsOf } from '../../../../shared/domain/prints/usage.ts';
-import { readingWhenEnded } from '../../../../shared/domain/prints/checkpoint.ts';
-import { sumOf } from '../../../../shared/domain/quantities.ts';
-import type { Job, Print, PrintMaterial } from '../../../../shared/domain/model.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import { expectedUsageMg, reservationsOf } from '#shared/domain/prints/usage.ts';
+import { readingWhenEnded } from '#shared/domain/prints/checkpoint.ts';
+import { sumOf } from '#shared/domain/quantities.ts';
+import type { Job, Print, PrintMaterial } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

@@ -4,11 +4,11 @@
  */
 import { useWatch } from 'react-hook-form';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { formatBlocker } from '../../../../shared/contract/blocker-messages.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { recordBlockers, statusBlockers } from '../../../../shared/domain/preflight/availability.ts';
-import { severityOf } from '../../../../shared/domain/preflight/blockers.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { formatBlocker } from '#shared/contract/blocker-messages.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { recordBlockers, statusBlockers } from '#shared/domain/preflight/availability.ts';
+import { severityOf } from '#shared/domain/preflight/blockers.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { useQueueShop } from '../queue-store.ts';
 import type { QueueShop } from '../start-plan.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

@@ -1,13 +1,13 @@
 /** One tool in the start form: what it needs, the choice of its slot or spool, and what it will get. */
-import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
-import { productName } from '../../../../shared/contract/refusal-messages.ts';
-import type { Filament, Spool } from '../../../../shared/domain/model.ts';
-import { isHard } from '../../../../shared/domain/preflight/blockers.ts';
-import { contentBlockers, isPrintingElsewhere } from '../../../../shared/domain/preflight/filament.ts';
-import type { MappedMaterial } from '../../../../shared/domain/preflight/mapping.ts';
-import { canFeed, type ToolNeed } from '../../../../shared/domain/preflight/requirements.ts';
-import { contentOf, type SlotState } from '../../../../shared/domain/printers/slot-states.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import type { Filament, Spool } from '#shared/domain/model.ts';
+import { isHard } from '#shared/domain/preflight/blockers.ts';
+import { contentBlockers, isPrintingElsewhere } from '#shared/domain/preflight/filament.ts';
+import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
+import { canFeed, type ToolNeed } from '#shared/domain/preflight/requirements.ts';
+import { contentOf, type SlotState } from '#shared/domain/printers/slot-states.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { formatRunOut } from '../../../lib/format-job.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
-import { usageQuestions } from '../../../../shared/domain/prints/questions.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../../../../shared/domain/testing/connected.ts';
-import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { withUsageChecked } from './usage-checked.ts';
 
 const ID = 'P-0001';

@@ -1,5 +1,5 @@
-import type { CommandInput, SingleInput } from '../../../../shared/domain/commands.ts';
-import type { Print } from '../../../../shared/domain/model.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { Print } from '#shared/domain/model.ts';
 
 /**
  * Adds to the ending of a print of unknown outcome that a person has seen its grams, so that nobody is asked for them

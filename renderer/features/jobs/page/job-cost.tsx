@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import type { Cost, ReportQuery } from '../../../../shared/contract/reports.ts';
-import { DAY } from '../../../../shared/dispatch/hours.ts';
-import { estimateCost } from '../../../../shared/domain/jobs/cost.ts';
-import type { Job } from '../../../../shared/domain/model.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
-import { dayOf } from '../../../../shared/i18n/zoned-time.ts';
+import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
+import { DAY } from '#shared/dispatch/hours.ts';
+import { estimateCost } from '#shared/domain/jobs/cost.ts';
+import type { Job } from '#shared/domain/model.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { dayOf } from '#shared/i18n/zoned-time.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { Job } from '../../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';

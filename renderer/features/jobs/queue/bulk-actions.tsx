@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
-import type { Job } from '../../../../shared/domain/model.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { Modal } from '../../../components/modal.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';

@@ -11,7 +11,7 @@ import {
 } from '@dnd-kit/core';
 import { SortableContext, sortableKeyboardCoordinates, verticalListSortingStrategy } from '@dnd-kit/sortable';
 import { type ReactNode, useMemo, useRef, useState } from 'react';
-import type { Job } from '../../../../shared/domain/model.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { dropOn } from '../queue-moves.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY } from '../../../../shared/dispatch/hours.ts';
+import { DAY } from '#shared/dispatch/hours.ts';
 import { gapsIn, placeIn, ticksIn } from './time-scale.ts';
 
 const period = (startAt: number, endAt: number) => ({ startAt, endAt });

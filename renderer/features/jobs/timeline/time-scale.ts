@@ -1,5 +1,5 @@
 /** Maps times, in epoch milliseconds, to positions on the timeline. */
-import { DAY, type Period } from '../../../../shared/dispatch/hours.ts';
+import { DAY, type Period } from '#shared/dispatch/hours.ts';
 
 /** A period's CSS position, cut off at the edges of the view. Null if it is out of view. */
 export function placeIn(view: Period, { startAt, endAt }: Period) {

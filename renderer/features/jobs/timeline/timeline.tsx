@@ -1,8 +1,8 @@
 import { RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
-import type { Forecast, TimelineEntry } from '../../../../shared/dispatch/forecast.ts';
-import { DAY, type Period, periodsOf } from '../../../../shared/dispatch/hours.ts';
-import { settingsOf } from '../../../../shared/domain/settings/schema.ts';
+import type { Forecast, TimelineEntry } from '#shared/dispatch/forecast.ts';
+import { DAY, type Period, periodsOf } from '#shared/dispatch/hours.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { type RowPosition, VirtualList } from '../../../components/virtual-list.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

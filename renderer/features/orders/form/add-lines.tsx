@@ -1,8 +1,8 @@
 import { Package } from 'lucide-react';
 import { useCallback } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { plateName } from '../../../../shared/domain/jobs/files.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../../components/forms/picker-rows.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';

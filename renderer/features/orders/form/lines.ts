@@ -2,9 +2,9 @@
  * An order's lines as form values, which are flat text. A stored line's key is its id. `added` lists the keys of new
  * lines and `removed` those of stored ones, so that a draft still fits after someone else has edited the order.
  */
-import { findPlate, formatPlateRef, parsePlateRef } from '../../../../shared/domain/jobs/files.ts';
-import type { LibraryFile } from '../../../../shared/domain/model.ts';
-import type { OrderLine, Product } from '../../../../shared/domain/orders/schema.ts';
+import { findPlate, formatPlateRef, parsePlateRef } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
 import { formatNumberInput, formatPriceInput } from '../../../components/forms/format-input.ts';
 import { type DecimalSeparator, GRAMS } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';

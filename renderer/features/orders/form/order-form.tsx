@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
-import { isActive, type Order, orderFields } from '../../../../shared/domain/orders/schema.ts';
+import { isActive, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { formValues } from '../../../components/forms/entity-form.ts';
 import { DeadlineField, TextField } from '../../../components/forms/fields.tsx';

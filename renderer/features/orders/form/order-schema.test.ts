@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { orderFields } from '../../../../shared/domain/orders/schema.ts';
-import { file, fileId, plate } from '../../../../shared/domain/testing/files.ts';
-import { ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+import { orderFields } from '#shared/domain/orders/schema.ts';
+import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { formValues } from '../../../components/forms/entity-form.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { addLines, linesForFile, removeLine, storedLineValues } from './lines.ts';

@@ -1,11 +1,11 @@
 /** Turns the order form's values into a command. */
 import { z } from 'zod';
-import type { CommandInput } from '../../../../shared/domain/commands.ts';
-import { MaterialName } from '../../../../shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '../../../../shared/domain/jobs/files.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '../../../../shared/domain/orders/schema.ts';
-import { Parts, PositiveMg, Price } from '../../../../shared/domain/quantities.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { MaterialName } from '#shared/domain/filaments/schema.ts';
+import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
+import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
 import { formSchema } from '../../../components/forms/entity-form.ts';
 import {
   amount,

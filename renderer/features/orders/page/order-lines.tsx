@@ -1,7 +1,7 @@
-import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
-import { goodPartsOf, hasUnknownSku } from '../../../../shared/domain/orders/schema.ts';
-import type { LineSummary, OrderSummary } from '../../../../shared/domain/orders/summary.ts';
-import { joinFacts } from '../../../../shared/i18n/bidi.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { goodPartsOf, hasUnknownSku } from '#shared/domain/orders/schema.ts';
+import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

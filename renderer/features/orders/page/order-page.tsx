@@ -1,7 +1,7 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import type { Order } from '../../../../shared/domain/orders/schema.ts';
-import type { OrderSummary } from '../../../../shared/domain/orders/summary.ts';
-import { joinFacts } from '../../../../shared/i18n/bidi.ts';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import type { OrderSummary } from '#shared/domain/orders/summary.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';

@@ -1,6 +1,6 @@
 import { Video, VideoOff } from 'lucide-react';
 import { useRef, useState } from 'react';
-import { formatCameraProblem } from '../../../../shared/contract/camera.ts';
+import { formatCameraProblem } from '#shared/contract/camera.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { EnlargeablePicture } from './enlargeable-picture.tsx';

@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useState } from 'react';
-import { CAMERA_STALE_MS, type CameraProblem, type CameraSize } from '../../../../shared/contract/camera.ts';
+import { CAMERA_STALE_MS, type CameraProblem, type CameraSize } from '#shared/contract/camera.ts';
 import { poll } from '../../../lib/poll.ts';
 import { useClients } from '../../../store/clients.ts';
 

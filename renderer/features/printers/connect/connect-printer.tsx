@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';

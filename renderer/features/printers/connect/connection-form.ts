@@ -1,11 +1,11 @@
 /** The state of the connection fields. It contains a key, so it stays in memory and never becomes a draft. */
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
-import { ConnectionInput } from '../../../../shared/contract/printer-control.ts';
-import { isSameEndpoint } from '../../../../shared/domain/printers/connection.ts';
-import { normaliseAddress } from '../../../../shared/drivers/address.ts';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
+import { ConnectionInput } from '#shared/contract/printer-control.ts';
+import { isSameEndpoint } from '#shared/domain/printers/connection.ts';
+import { normaliseAddress } from '#shared/drivers/address.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 

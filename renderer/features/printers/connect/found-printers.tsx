@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { DiscoveredPrinter } from '../../../../shared/contract/printer-discovery.ts';
-import { MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { poll } from '../../../lib/poll.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

@@ -1,8 +1,8 @@
 import { MapPin, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
-import type { ConnectionInput } from '../../../../shared/contract/printer-control.ts';
-import type { Connection } from '../../../../shared/domain/printers/connection.ts';
-import { DRIVER_KINDS } from '../../../../shared/drivers/manifests.ts';
+import type { ConnectionInput } from '#shared/contract/printer-control.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { useClients } from '../../../store/clients.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Printer } from '../../../../shared/domain/model.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { SelectField } from '../../../components/forms/fields.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

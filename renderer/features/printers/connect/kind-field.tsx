@@ -1,9 +1,9 @@
 import { FlaskConical, Info, LockOpen } from 'lucide-react';
 import { useState } from 'react';
 import { useController } from 'react-hook-form';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { lacks } from '../../../../shared/drivers/manifest.ts';
-import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { Field } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

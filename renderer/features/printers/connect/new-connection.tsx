@@ -1,6 +1,6 @@
 import { useId, useRef } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import type { PrinterInfo } from '../../../../shared/contract/printer-status.ts';
+import type { PrinterInfo } from '#shared/contract/printer-status.ts';
 import { formatNumberListInput } from '../../../components/forms/format-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { RecordingStatus } from '../../../../shared/contract/recordings.ts';
+import type { RecordingStatus } from '#shared/contract/recordings.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { ErrorAlert } from '../../../components/error-alert.tsx';
 import { Modal } from '../../../components/modal.tsx';

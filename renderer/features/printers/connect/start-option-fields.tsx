@@ -1,6 +1,6 @@
 import { useWatch } from 'react-hook-form';
-import { type DriverKind, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
-import { optionFor } from '../../../../shared/drivers/start-options.ts';
+import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { optionFor } from '#shared/drivers/start-options.ts';
 import { SelectField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';

@@ -1,10 +1,10 @@
 /** What `PrinterControls` shows. It leaves out the readings that change every second. */
-import { type ControlAction, CONTROLS } from '../../../../shared/contract/controls.ts';
-import { CONTROL_ACTIONS } from '../../../../shared/contract/printer-control.ts';
-import type { FilamentUnit, Limits, PrinterStatus } from '../../../../shared/contract/printer-status.ts';
-import { materialFamily } from '../../../../shared/domain/filaments/matching.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { isPreheated } from '../../../../shared/domain/printers/preheat.ts';
+import { type ControlAction, CONTROLS } from '#shared/contract/controls.ts';
+import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
+import type { FilamentUnit, Limits, PrinterStatus } from '#shared/contract/printer-status.ts';
+import { materialFamily } from '#shared/domain/filaments/matching.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { isPreheated } from '#shared/domain/printers/preheat.ts';
 import type { LivePrinter } from '../../../store/live/live-state.ts';
 
 const USUAL_SPEEDS = [25, 50, 75, 90, 100, 110, 125, 150, 200];

@@ -1,8 +1,8 @@
 import { Droplets } from 'lucide-react';
 import { useState } from 'react';
-import { MAX_DRYING_HOURS, MIN_DRYING_C } from '../../../../shared/contract/controls.ts';
-import type { FilamentUnit } from '../../../../shared/contract/printer-status.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { MAX_DRYING_HOURS, MIN_DRYING_C } from '#shared/contract/controls.ts';
+import type { FilamentUnit } from '#shared/contract/printer-status.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

@@ -1,4 +1,4 @@
-import type { PlateLayout, PlateObject } from '../../../../shared/contract/printer-control.ts';
+import type { PlateLayout, PlateObject } from '#shared/contract/printer-control.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
 /** Both are shares of the picture's longer side. */

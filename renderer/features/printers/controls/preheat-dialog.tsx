@@ -1,5 +1,5 @@
 import { useFormContext, useWatch } from 'react-hook-form';
-import type { Limits } from '../../../../shared/contract/printer-status.ts';
+import type { Limits } from '#shared/contract/printer-status.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { ObjectsResult, PrintObjects } from '../../../../shared/contract/printer-control.ts';
-import { formatPrinterProblem } from '../../../../shared/contract/printer-messages.ts';
+import type { ObjectsResult, PrintObjects } from '#shared/contract/printer-control.ts';
+import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
 import { Modal } from '../../../components/modal.tsx';
 import { useClients } from '../../../store/clients.ts';
 import { useLive } from '../../../store/live/live-store.ts';

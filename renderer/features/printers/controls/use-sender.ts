@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ControlAction } from '../../../../shared/contract/controls.ts';
+import type { ControlAction } from '#shared/contract/controls.ts';
 import { useClients } from '../../../store/clients.ts';
 
 type Params = Readonly<Record<string, unknown>>;

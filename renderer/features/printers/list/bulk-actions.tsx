@@ -1,6 +1,6 @@
 import { BrushCleaning, Plus, Wrench, X, Zap, ZapOff } from 'lucide-react';
 import { useState } from 'react';
-import type { SingleInput } from '../../../../shared/domain/commands.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { newKey } from '../../../store/commands/command-client.ts';

@@ -5,7 +5,7 @@ import {
   type Control,
   type ControlParams,
   CONTROLS,
-} from '../../../../shared/contract/controls.ts';
+} from '#shared/contract/controls.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../../components/forms/parse-input.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';

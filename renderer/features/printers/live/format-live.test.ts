@@ -4,10 +4,10 @@ import {
   OFFLINE_REPORT,
   type PrinterReport,
   unknownTray,
-} from '../../../../shared/contract/printer-status.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
-import { connect } from '../../../../shared/domain/testing/connected.ts';
-import { printer, ShopFixture } from '../../../../shared/domain/testing/shop-fixture.ts';
+} from '#shared/contract/printer-status.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import type { LivePrinter } from '../../../store/live/live-state.ts';
 import {
   formatAlerts,

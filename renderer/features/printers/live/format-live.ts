@@ -1,22 +1,22 @@
 /** Texts for connected printers. */
-import type { AttentionItem } from '../../../../shared/attention/item.ts';
-import { allowForShutdown } from '../../../../shared/attention/power.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { allowForShutdown } from '#shared/attention/power.ts';
 import {
   formatBusyWith,
   formatPrinterFault,
   formatPrinterProblem,
   formatReportedProblems,
-} from '../../../../shared/contract/printer-messages.ts';
+} from '#shared/contract/printer-messages.ts';
 import {
   faultDetail,
   type Nozzle,
   type Temperature,
   type Tray,
-} from '../../../../shared/contract/printer-status.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { runName } from '../../../../shared/domain/prints/names.ts';
-import { unique } from '../../../../shared/domain/text.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+} from '#shared/contract/printer-status.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { runName } from '#shared/domain/prints/names.ts';
+import { unique } from '#shared/domain/text.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { type LivePrinter, runStatusOf } from '../../../store/live/live-state.ts';
 
 /** `Nozzle`, or `Nozzle 2` if there are several. */

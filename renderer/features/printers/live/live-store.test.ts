@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { OFFLINE_REPORT, type PrinterStatus } from '../../../../shared/contract/printer-status.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import type { Connection } from '../../../../shared/domain/printers/connection.ts';
-import type { Attempt } from '../../../../shared/domain/prints/schema.ts';
-import { ShopTables } from '../../../../shared/domain/state/tables.ts';
-import { fileRecord } from '../../../../shared/domain/testing/files.ts';
-import { ENGLISH } from '../../../../shared/i18n/translator.ts';
+import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Attempt } from '#shared/domain/prints/schema.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { controlTargetOf, type LivePrinter, liveStateOf } from '../../../store/live/live-state.ts';
 import { applyStatuses, markStatusesStale, useLive } from '../../../store/live/live-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

@@ -1,6 +1,6 @@
 import { CircleStop, type LucideIcon, Pause, Play } from 'lucide-react';
 import { useState } from 'react';
-import type { ButtonControl } from '../../../../shared/contract/controls.ts';
+import type { ButtonControl } from '#shared/contract/controls.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { type ControlTarget, controlTargetOf } from '../../../store/live/live-state.ts';

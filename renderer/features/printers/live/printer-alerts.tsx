@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { AttentionItem } from '../../../../shared/attention/item.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { AddressAlert, LookalikeAlert } from '../connect/identity-alerts.tsx';

@@ -1,7 +1,7 @@
 import { CircleAlert, Palette, Pause, Pin, Play, Plus, Zap } from 'lucide-react';
 import { useMemo } from 'react';
-import { isAutomatic, needsTrialPrint } from '../../../../shared/domain/dispatch/rules.ts';
-import type { Job, Printer } from '../../../../shared/domain/model.ts';
+import { isAutomatic, needsTrialPrint } from '#shared/domain/dispatch/rules.ts';
+import type { Job, Printer } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { MiddleCut } from '../../../components/middle-cut.tsx';

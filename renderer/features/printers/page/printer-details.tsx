@@ -1,8 +1,8 @@
 import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { DRIVER_KINDS, MANIFESTS } from '../../../../shared/drivers/manifests.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';

@@ -1,9 +1,9 @@
 import { ArrowLeft, X } from 'lucide-react';
 import { useEffect } from 'react';
 import { Trans } from 'react-i18next';
-import type { AttentionItem } from '../../../../shared/attention/item.ts';
-import { formatItem } from '../../../../shared/attention/messages.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
+import type { AttentionItem } from '#shared/attention/item.ts';
+import { formatItem } from '#shared/attention/messages.ts';
+import type { Printer } from '#shared/domain/model.ts';
 import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';

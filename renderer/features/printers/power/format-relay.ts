@@ -1,5 +1,5 @@
-import type { FoundRelay } from '../../../../shared/contract/plugs.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import type { FoundRelay } from '#shared/contract/plugs.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /** `On, 12 W`, `Off` or `Unknown`. */
 export function formatRelayState({ t }: Translator, { on, watts }: Pick<FoundRelay, 'on' | 'watts'>): string {

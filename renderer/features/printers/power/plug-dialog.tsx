@@ -6,10 +6,10 @@ import {
   hasOwnAddress,
   type PlugAction,
   plugKindsFor,
-} from '../../../../shared/contract/plugs.ts';
-import { isAutomatic } from '../../../../shared/domain/dispatch/rules.ts';
-import type { Printer } from '../../../../shared/domain/model.ts';
-import { plugOf } from '../../../../shared/domain/power/rules.ts';
+} from '#shared/contract/plugs.ts';
+import { isAutomatic } from '#shared/domain/dispatch/rules.ts';
+import type { Printer } from '#shared/domain/model.ts';
+import { plugOf } from '#shared/domain/power/rules.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';

@@ -1,8 +1,8 @@
 /** The state of the plug's fields. It contains a password, so it stays in memory and never becomes a draft. */
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
-import { hasOwnAddress, PlugInput } from '../../../../shared/contract/plugs.ts';
-import { AutoOff, DEFAULT_AUTO_OFF, type Plug, PLUG_KINDS } from '../../../../shared/domain/power/schema.ts';
+import { hasOwnAddress, PlugInput } from '#shared/contract/plugs.ts';
+import { AutoOff, DEFAULT_AUTO_OFF, type Plug, PLUG_KINDS } from '#shared/domain/power/schema.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 
 export type PlugForm = UseFormReturn<Values, unknown, PlugInput>;

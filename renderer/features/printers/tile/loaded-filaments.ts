@@ -1,9 +1,9 @@
-import { formatMaterial } from '../../../../shared/contract/blocker-messages.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
-import { UNKNOWN_MACHINE } from '../../../../shared/domain/printers/machine.ts';
-import { slotStates } from '../../../../shared/domain/printers/slot-states.ts';
-import { unique } from '../../../../shared/domain/text.ts';
-import type { Translator } from '../../../../shared/i18n/translator.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
+import { slotStates } from '#shared/domain/printers/slot-states.ts';
+import { unique } from '#shared/domain/text.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 
 /**
  * The filament in each of a printer's slots that has any. The printer's word counts where it contradicts the records.

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { formatItem } from '../../../../shared/attention/messages.ts';
+import { formatItem } from '#shared/attention/messages.ts';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
 import { useRouteItem } from '../../../shell/route.ts';

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { MembershipAction } from '../../../../shared/contract/membership.ts';
+import type { MembershipAction } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';

@@ -1,6 +1,6 @@
 import { KeyRound, Ticket } from 'lucide-react';
 import { useState } from 'react';
-import type { OpenInvitation } from '../../../../shared/contract/membership.ts';
+import type { OpenInvitation } from '#shared/contract/membership.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatInvitation } from '../format-membership.ts';
 import { ActionDialog } from './action-dialog.tsx';

@@ -1,5 +1,5 @@
-import { formatAddress } from '../../../../shared/contract/address.ts';
-import type { Member } from '../../../../shared/contract/health.ts';
+import { formatAddress } from '#shared/contract/address.ts';
+import type { Member } from '#shared/contract/health.ts';
 import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

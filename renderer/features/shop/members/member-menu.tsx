@@ -1,5 +1,5 @@
 import { LogOut, MonitorX, Pencil, Pin, PinOff, Replace as Swap, Search } from 'lucide-react';
-import type { Member } from '../../../../shared/contract/health.ts';
+import type { Member } from '#shared/contract/health.ts';
 import { ActionMenu, type MenuAction } from '../../../components/action-menu.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useMembershipAction } from '../../../store/membership/membership-context.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { fileRecord } from '../../../../shared/domain/testing/files.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
 import { countOnlyCopies } from './only-copies.ts';
 
 it('counts the files that no other member holds', () => {

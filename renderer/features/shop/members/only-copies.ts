@@ -1,5 +1,5 @@
-import type { Member } from '../../../../shared/contract/health.ts';
-import type { Shop } from '../../../../shared/domain/model.ts';
+import type { Member } from '#shared/contract/health.ts';
+import type { Shop } from '#shared/domain/model.ts';
 
 /** Counts the library files that the shop would lose together with the workstation `id`. */
 export function countOnlyCopies(

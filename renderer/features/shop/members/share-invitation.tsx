@@ -1,7 +1,7 @@
 import { Copy, Link, Terminal } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
-import type { NewInvitation } from '../../../../shared/contract/membership.ts';
+import type { NewInvitation } from '#shared/contract/membership.ts';
 import { invitationLink } from '../../onboarding/invitation-link.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { closeDialog } from '../../../store/ui-store.ts';

@@ -1,5 +1,5 @@
 import { useSyncExternalStore } from 'react';
-import type { Health, Latency } from '../../../../shared/contract/health.ts';
+import type { Health, Latency } from '#shared/contract/health.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { createClock } from '../../../lib/clock.ts';
 import { useTrends } from '../trends-store.ts';

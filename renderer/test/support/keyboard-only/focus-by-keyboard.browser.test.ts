@@ -2,7 +2,7 @@
 import { chromium } from 'playwright-core';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findBrowser, launchOptions } from '../../../../build/tools/test/browser.ts';
+import { findBrowser, launchOptions } from '#build/tools/test/browser.ts';
 import { focusByKeyboard } from './focus-by-keyboard.ts';
 import { chooseOption, typeInto } from './typing.ts';
 

@@ -2,7 +2,7 @@
  * A simulated shop: the Raft core on simulated disks and network, with the real voter manager, policy and
  * roster on every machine. Time is virtual, in ms.
  */
-import { RULES_VERSION } from '../../../../../shared/domain/versions.ts';
+import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { isQuorum } from '../../../raft/configuration.ts';
 import { Cluster } from '../../../raft/testing/cluster.ts';
 import type { SimNode } from '../../../raft/testing/node.ts';

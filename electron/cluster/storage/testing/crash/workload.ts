@@ -8,7 +8,7 @@ import { LogFullError } from '../../errors.ts';
 import { quarantineData } from '../../quarantine.ts';
 import { openStorage, type StorageOptions } from '../../open.ts';
 import { createSnapshotFile } from '../../snapshot-file.ts';
-import { errorDetail } from '../../../../../shared/contract/system-errors.ts';
+import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { Storage } from '../../types.ts';
 import {
   applyOperation,

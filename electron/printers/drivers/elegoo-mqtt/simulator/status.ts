@@ -1,5 +1,5 @@
 /** How a Centauri Carbon 2 describes itself. The shapes follow a capture of firmware 01.03.02.51. */
-import type { PrinterFault } from '../../../../../shared/contract/printer-status.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 
 export const TRAYS_PER_CANVAS = 4;

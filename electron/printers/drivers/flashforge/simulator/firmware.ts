@@ -1,5 +1,5 @@
 /** A FlashForge printer's firmware, without its network. */
-import type { PrinterFault } from '../../../../../shared/contract/printer-status.ts';
+import type { PrinterFault } from '#shared/contract/printer-status.ts';
 import type { Run, SimulatedPrinter, StartResult } from '../../../simulator/printer.ts';
 import type { ServerOptions } from '../../../simulator/server.ts';
 import type { Command, Job } from './requests.ts';

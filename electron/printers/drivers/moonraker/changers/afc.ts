@@ -1,6 +1,6 @@
 /** AFC, which runs the Box Turtle and its relatives. See `extras/AFC.py`, `AFC_lane.py` and `AFC_spool.py` in AFC-Klipper-Add-On. */
 import { z } from 'zod';
-import { MAX_STATUS_TEXT } from '../../../../../shared/contract/printer-status.ts';
+import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../../driver.ts';
 import { Text, orNull } from '../../fields.ts';
 import {

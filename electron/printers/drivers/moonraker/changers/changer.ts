@@ -5,7 +5,7 @@ import {
   type PrinterFault,
   type Tray,
   unknownTray,
-} from '../../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import type { StartRequest, TraySetting } from '../../driver.ts';
 import { orNull } from '../../fields.ts';
 import type { RawStatus } from '../messages.ts';

@@ -1,6 +1,6 @@
 /** Reads objects as the changers' sources write them, including what the simulated ones never say. */
 import { describe, expect, it } from 'vitest';
-import { OFFLINE_REPORT, PrinterReport } from '../../../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, PrinterReport } from '#shared/contract/printer-status.ts';
 import type { RawStatus } from '../messages.ts';
 import { Equipment } from './equipment.ts';
 

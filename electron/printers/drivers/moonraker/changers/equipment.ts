@@ -5,7 +5,7 @@ import type {
   PrinterReport,
   Temperature,
   Tray,
-} from '../../../../../shared/contract/printer-status.ts';
+} from '#shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { findFittings, type Fittings, isLit, NO_FITTINGS } from '../fittings.ts';

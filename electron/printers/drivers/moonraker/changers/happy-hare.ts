@@ -1,7 +1,7 @@
 /** Happy Hare, which runs the ERCF, Tradrack and many other changers. See `extras/mmu/mmu.py` in moggieuk/Happy-Hare. */
 import { z } from 'zod';
-import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
-import { colourHex } from '../../../../../shared/domain/filaments/matching.ts';
+import type { BusyWith } from '#shared/contract/printer-status.ts';
+import { colourHex } from '#shared/domain/filaments/matching.ts';
 import { Text, orNull } from '../../fields.ts';
 import {
   type FindChanger,

@@ -1,6 +1,6 @@
 /** The QIDI Box. Its modules are closed, so this follows the printers' macros and OrcaSlicer's `QidiPrinterAgent.cpp`. */
 import { z } from 'zod';
-import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
+import type { BusyWith } from '#shared/contract/printer-status.ts';
 import { Text, orNull } from '../../fields.ts';
 import { type FindChanger, Flag, Integer, hexOf, onlyNozzle, pauseFault, trayOf } from './changer.ts';
 

@@ -1,6 +1,6 @@
 /** The Snapmaker U1, which has a slot for each head. See `klippy/extras/print_task_config.py` in Snapmaker/u1-klipper. */
 import { z } from 'zod';
-import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
+import type { BusyWith } from '#shared/contract/printer-status.ts';
 import { Text, orNull } from '../../fields.ts';
 import { type FindChanger, Flag, Integer, hexOf, listOf, pauseFault, trayOf } from './changer.ts';
 

@@ -1,6 +1,6 @@
 /** What can happen between the map and the start. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { OFFLINE_REPORT, type PrinterReport } from '../../../../../shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { DriverError } from '../../driver.ts';
 import { trayOf } from './changer.ts';
 import { sendToolMap } from './tool-map.ts';

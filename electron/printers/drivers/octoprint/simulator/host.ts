@@ -1,5 +1,5 @@
 /** A simulated printer as OctoPrint sees and describes it. */
-import type { BusyWith } from '../../../../../shared/contract/printer-status.ts';
+import type { BusyWith } from '#shared/contract/printer-status.ts';
 import type { PrinterEvent, Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 import { toolLengths } from '../../../simulator/program.ts';
 
