@@ -15,7 +15,7 @@ import { readNotices } from './recovery/notice.ts';
 import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
 import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
-import { openControlJournal, openJournal } from '../printers/journal-file.ts';
+import { openControlJournal, openJournal } from '../printers/journal/journal-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage, restoreReserve } from '../cluster/storage/open.ts';

@@ -3,11 +3,11 @@ import type { CameraSize } from '#shared/contract/camera.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { sleep } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
-import { type DialerPorts, readKey } from './dialer.ts';
+import { type DialerPorts, readKey } from './connection/dialer.ts';
 import { networkError } from './drivers/address.ts';
-import type { Holders } from './holders.ts';
+import type { Holders } from './ownership/holders.ts';
 import { type PhotoPorts, Photos } from './photos/photos.ts';
-import { toProblem } from './supervisor.ts';
+import { toProblem } from './connection/supervisor.ts';
 import { type CameraRoute, Cameras } from './cameras/cameras.ts';
 import { CameraMessage } from './cameras/messages.ts';
 

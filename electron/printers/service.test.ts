@@ -10,8 +10,8 @@ import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
-import { ControlJournal } from './control-journal.ts';
-import { Journal } from './journal.ts';
+import { ControlJournal } from './journal/control-journal.ts';
+import { Journal } from './journal/journal.ts';
 import { PrinterService } from './service.ts';
 import { MEMORY_LIBRARY } from './testing/memory-driver.ts';
 

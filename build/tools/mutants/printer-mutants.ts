@@ -10,7 +10,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'only the process that committed `starting` sends the start, once',
     caughtBy: /^double start/,
     foundAt: 2,
-    file: 'printers/print-loop.ts',
+    file: 'printers/print-loop/print-loop.ts',
     find: "      case 'lookUp':\n",
     replace: `      case 'lookUp':
         if (from === 'starting' && !memory.uploaded)
@@ -109,7 +109,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: "the start names the job's plate of the file",
     caughtBy: /^wrong file/,
     foundAt: 2,
-    file: 'printers/print-loop.ts',
+    file: 'printers/print-loop/print-loop.ts',
     find: 'plateIndex: print.plateIndex ?? 1,',
     replace: 'plateIndex: 1,',
   },

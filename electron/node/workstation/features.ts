@@ -6,7 +6,7 @@ import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
 import { filesDir, photosDir } from '../data-dir/access.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
-import type { Journal } from '../../printers/journal.ts';
+import type { Journal } from '../../printers/journal/journal.ts';
 import { PrinterService } from '../../printers/service.ts';
 import { FolderWatcher } from '../../files/folder/watcher.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';

@@ -5,7 +5,7 @@ import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { NO_PARAMS, refuse } from '#shared/domain/handler.ts';
 import { ServiceList } from '../service-list.ts';
 import type { Address } from '../../cluster/transport/types.ts';
-import { checkLiveStart } from '../../printers/live-preflight.ts';
+import { checkLiveStart } from '../../printers/dispatch/live-preflight.ts';
 import type { PrinterService } from '../../printers/service.ts';
 import { restoreOrBootstrap } from '../bootstrap-log.ts';
 import { RollingRestart } from '../../cluster/service/rolling-restart.ts';

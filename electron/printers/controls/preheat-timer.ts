@@ -3,8 +3,8 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Preheat } from '#shared/domain/printers/connection.ts';
 import { PREHEAT_MS } from '#shared/domain/printers/preheat.ts';
 import type { Driver } from '../drivers/driver.ts';
-import type { ShopAccess } from '../journal.ts';
-import { isRunning } from '../runs.ts';
+import type { ShopAccess } from '../journal/journal.ts';
+import { isRunning } from '../print-loop/runs.ts';
 import { mayBePrinting, type Situation } from './rules.ts';
 
 /** How long a printer may take to report a new target. */

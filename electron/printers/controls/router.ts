@@ -15,12 +15,12 @@ import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schem
 import type { CommandResult } from '#shared/domain/results.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { sleep, within } from '../../platform/deadline.ts';
-import type { ControlJournal } from '../control-journal.ts';
+import type { ControlJournal } from '../journal/control-journal.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { FAILOVER_MS, type Holders } from '../holders.ts';
-import type { Journal, ShopAccess } from '../journal.ts';
-import { toProblem } from '../supervisor.ts';
-import { isLive, TICK_MS } from '../telemetry.ts';
+import { FAILOVER_MS, type Holders } from '../ownership/holders.ts';
+import type { Journal, ShopAccess } from '../journal/journal.ts';
+import { toProblem } from '../connection/supervisor.ts';
+import { isLive, TICK_MS } from '../status/telemetry.ts';
 import { valuesOf } from './rules.ts';
 
 /** A cancellation that takes longer to commit is sent to the printer directly. */

@@ -6,7 +6,7 @@ import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
 import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
 import { standingFault } from '#shared/domain/printers/machine.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
-import { isRunning, matchesKey, mayBeSameRun } from '../runs.ts';
+import { isRunning, matchesKey, mayBeSameRun } from '../print-loop/runs.ts';
 
 type Refusal = readonly [code: PrinterProblemCode, detail?: string];
 

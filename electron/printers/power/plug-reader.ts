@@ -4,7 +4,7 @@ import type { PlugReading } from '#shared/contract/printer-status.ts';
 import type { Plug } from '#shared/domain/power/schema.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { toProblem } from '../supervisor.ts';
+import { toProblem } from '../connection/supervisor.ts';
 import type { PlugClient, Relay } from './plugs/plug.ts';
 
 /** A plug on Wi-Fi misses a request now and then. */

@@ -12,9 +12,9 @@ import type { Connection } from '#shared/domain/printers/connection.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { HTTP_ADDRESS, normaliseAddress } from '#shared/drivers/address.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
-import type { DialerPorts } from '../dialer.ts';
+import type { DialerPorts } from '../connection/dialer.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { toProblem } from '../supervisor.ts';
+import { toProblem } from '../connection/supervisor.ts';
 import type { PlugState } from './plugs/plug.ts';
 import { openPlug, type PlugTarget } from './plugs/plugs.ts';
 

@@ -6,7 +6,7 @@ import { DEFAULT_AUTO_OFF, type Plug } from '#shared/domain/power/schema.ts';
 import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
-import type { LoopPorts } from '../loop-ports.ts';
+import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { type CheckedRelay, PlugReader, type ReaderPorts } from './plug-reader.ts';
 import {
   hasJobSoon,

@@ -10,7 +10,7 @@ import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { allBlockers, preflight } from '#shared/domain/preflight/preflight.ts';
 import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { isRunning } from '../runs.ts';
+import { isRunning } from '../print-loop/runs.ts';
 
 /** In ms. */
 export const POWER_TIMING = {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
-import type { Dial } from '../supervisor.ts';
+import type { Dial } from '../connection/supervisor.ts';
 import { Recorder } from './recorder.ts';
 import { formatStates, parseRecording, replay } from './testing/replay.ts';
 

@@ -5,7 +5,7 @@
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { Driver } from '../drivers/driver.ts';
 import type { Traffic } from '../drivers/traffic.ts';
-import { type Dial, toProblem } from '../supervisor.ts';
+import { type Dial, toProblem } from '../connection/supervisor.ts';
 import { capture, type Captured, type Marker, toLine } from './format.ts';
 import type { PrivateValues } from './redactor.ts';
 

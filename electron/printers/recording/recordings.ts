@@ -13,10 +13,10 @@ import { Id } from '#shared/domain/text.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import { type DialerPorts, readKey } from '../dialer.ts';
+import { type DialerPorts, readKey } from '../connection/dialer.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { definePrinterRequest } from '../peer-requests.ts';
-import { toProblem } from '../supervisor.ts';
+import { definePrinterRequest } from '../ownership/peer-requests.ts';
+import { toProblem } from '../connection/supervisor.ts';
 import type { Recorder } from './recorder.ts';
 
 /** On one workstation. A new one replaces the oldest that has ended. */

@@ -9,10 +9,10 @@ import { file, fileId } from '#shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import type { Driver, StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
-import { Journal, type JournalEntry, type ShopAccess } from '../journal.ts';
+import { Journal, type JournalEntry, type ShopAccess } from '../journal/journal.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
-import type { LoopPorts } from '../loop-ports.ts';
-import { PrintLoop } from '../print-loop.ts';
+import type { LoopPorts } from '../print-loop/loop-ports.ts';
+import { PrintLoop } from '../print-loop/print-loop.ts';
 import { MEMORY_LIBRARY, memoryDriver, type Operation, reportOf } from './memory-driver.ts';
 
 /** A request to the printer, or a command. `print.advance` goes by the state that it leads to. */

@@ -10,10 +10,10 @@ import { type Driver, DriverError, type StartRequest } from '../drivers/driver.t
 import { DRIVERS } from '../drivers/drivers.ts';
 import { eventually } from '../drivers/testing/contract.ts';
 import { startFaultyLink } from '../drivers/testing/faulty-link.ts';
-import { Journal } from '../journal.ts';
-import { PrintLoop } from '../print-loop.ts';
+import { Journal } from '../journal/journal.ts';
+import { PrintLoop } from '../print-loop/print-loop.ts';
 import { startSimulatedPrinter } from '../simulator/simulated-printers.ts';
-import { type Session, Supervisor, toProblem } from '../supervisor.ts';
+import { type Session, Supervisor, toProblem } from '../connection/supervisor.ts';
 import { FILE_MM, MEMORY_LIBRARY } from './memory-driver.ts';
 
 const CONTENT = Buffer.from(`M83\n${`;LAYER_CHANGE\nG1 X1 E${FILE_MM / 100}\n`.repeat(100)}`);

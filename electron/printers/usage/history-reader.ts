@@ -24,7 +24,7 @@ import { Task, type TaskPorts } from './task.ts';
 import { NEW_TRACK } from './track.ts';
 import { reportedMachine } from '#shared/domain/printers/machine.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { isBlank, isInProgress } from '../runs.ts';
+import { isBlank, isInProgress } from '../print-loop/runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;

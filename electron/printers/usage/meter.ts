@@ -5,7 +5,7 @@ import type { Reading } from '#shared/domain/prints/figures.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
 import type { Stretch } from '#shared/domain/prints/track.ts';
 import { isSameValue } from '#shared/domain/state/canonical.ts';
-import type { Run } from '../runs.ts';
+import type { Run } from '../print-loop/runs.ts';
 import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 
 /** A process that has not looked for this long was asleep. */

@@ -6,8 +6,8 @@ import type { Print } from '#shared/domain/model.ts';
 import { type Library, LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import type { Picture } from '../../api/printers-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
-import type { ShopAccess } from '../journal.ts';
-import { type Session, toProblem } from '../supervisor.ts';
+import type { ShopAccess } from '../journal/journal.ts';
+import { type Session, toProblem } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from './file-reader.ts';
 
 /** In Base64, it has to fit into one message between workstations. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '#shared/contract/printer-status.ts';
-import { type Run, trackRun } from '../../runs.ts';
+import { type Run, trackRun } from '../../print-loop/runs.ts';
 import { hasRecordings, readRecording } from '../testing/recordings.ts';
 import { Frame } from './messages.ts';
 import { reportOf } from './report.ts';

@@ -8,9 +8,9 @@ import {
 } from '#shared/contract/printer-status.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { AutoOff } from '#shared/domain/power/schema.ts';
-import { Dispatcher } from '../../dispatcher.ts';
+import { Dispatcher } from '../../dispatch/dispatcher.ts';
 import { type Driver, DriverError } from '../../drivers/driver.ts';
-import { Observer } from '../../observer.ts';
+import { Observer } from '../../ownership/observer.ts';
 import { LoopFixture } from '../../testing/loop-fixture.ts';
 import { PowerLoop } from '../power-loop.ts';
 import { memoryPlugClient, type SimulatedPlug, SimulatedRelay } from './simulated-plug.ts';

@@ -1,0 +1,239 @@
+/** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
+import { uptime } from 'node:os';
+import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
+import {
+  type NewAddress,
+  NO_CONNECTION_STATUS,
+  OFFLINE_REPORT,
+} from '#shared/contract/printer-status.ts';
+import { needsIdentifying } from '#shared/domain/printers/connection.ts';
+import type { Manifest } from '#shared/drivers/manifest.ts';
+import { webPageOf } from '#shared/drivers/web-page.ts';
+import { Controller } from '../controls/controller.ts';
+import { type Driver, DriverError } from '../drivers/driver.ts';
+import type { Logger } from '../../platform/logging/logger.ts';
+import { type DialerPorts, dialPrinter, UNPINNED } from './dialer.ts';
+import { openPlug } from '../power/plugs/plugs.ts';
+import { PowerLoop } from '../power/power-loop.ts';
+import type { LoopPorts } from '../print-loop/loop-ports.ts';
+import { PrintLoop } from '../print-loop/print-loop.ts';
+import { Recorder } from '../recording/recorder.ts';
+import { type Session, Supervisor, toProblem } from './supervisor.ts';
+import { type Reading as SharedReading, TICK_MS } from '../status/telemetry.ts';
+
+export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | 'onUpload' | 'onError'> &
+  DialerPorts &
+  Readonly<{ log: Logger }>;
+
+type Reading = Omit<SharedReading, 'revision'>;
+
+const DISCONNECTED: Reading = {
+  ...NO_CONNECTION_STATUS,
+  connected: false,
+  silent: false,
+  report: OFFLINE_REPORT,
+};
+
+/** Two missed signs of life. It is counted in ticks, so that a frozen process does not blame its printers. */
+const SILENT_TICKS = 4_250 / TICK_MS;
+
+/** Connects at once. Each revision of the connection's settings needs a new instance. */
+export class PrinterConnection {
+  readonly recorder = new Recorder();
+  readonly controller: Controller;
+  readonly power: PowerLoop;
+  readonly #id: string;
+  readonly #ports: ConnectionPorts;
+  /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
+  readonly #manifest: Manifest | undefined;
+  readonly #publish: (reading: Reading | null) => void;
+  readonly #supervisor: Supervisor;
+  readonly #loop: PrintLoop;
+  #session: Session | null = null;
+  #reading: Reading;
+  #seen = UNPINNED;
+  #silentTicks = 0;
+  /** The generation and number of slots at which the current session's identity was submitted. */
+  #identifiedAt: string | null = null;
+
+  constructor(id: string, ports: ConnectionPorts, publish: (reading: Reading | null) => void) {
+    this.#id = id;
+    this.#ports = ports;
+    this.#publish = publish;
+    this.#manifest = ports.drivers.get(this.#record()?.kind ?? '')?.manifest;
+    const webUrl = webPageOf(this.#manifest ?? {}, this.#record()?.url ?? '');
+    this.#reading = { ...DISCONNECTED, webUrl };
+    this.controller = new Controller({ ...ports, printer: id, report: () => this.#reading.report });
+    this.#loop = new PrintLoop({
+      ...ports,
+      printer: id,
+      manifest: this.#manifest,
+      now: () => performance.now(),
+      onUpload: (uploadProgress) => {
+        // A small printer may answer nothing else while it receives a file.
+        if (uploadProgress) this.#onAlive();
+        this.#update({ uploadProgress });
+      },
+      onError: (err) => ports.log.error({ err }, `Could not manage the print on printer ${id}.`),
+    });
+    this.power = new PowerLoop({
+      ...ports,
+      printer: id,
+      uptime: () => uptime() * 1_000,
+      report: () => (this.isLive ? this.#reading.report : OFFLINE_REPORT),
+      settledReport: () => this.#loop.settledReport(),
+      driver: () => this.#session?.driver ?? null,
+      openPlug: (...args) => openPlug(ports, ...args),
+      onPlug: (plug) => {
+        this.#update({ plug });
+        // Until the first attempt to connect has failed, a reading would show the printer as offline.
+        if (this.#session === null && this.#reading.report.problem !== null) this.#publish(this.#reading);
+      },
+      onError: (err) => ports.log.error({ err }, `Could not manage the plug of printer ${id}.`),
+    });
+    const dial = this.recorder.tap((options) => dialPrinter(ports, id, this.#seen)(options));
+    this.#supervisor = new Supervisor(dial, {
+      report: (report) => {
+        this.#update({ report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) });
+        this.#loop.report(report);
+        this.controller.observe();
+        this.power.wake();
+      },
+      connected: (session) => this.#onConnected(session),
+      alive: () => this.#onAlive(),
+      disconnected: (cause) => this.#onDisconnected(cause),
+    });
+  }
+
+  get session(): Session | null {
+    return this.#session;
+  }
+
+  /** Whether the printer is connected and has been heard from lately. */
+  get isLive(): boolean {
+    return this.#session !== null && !this.#reading.silent;
+  }
+
+  /** Call every `TICK_MS`. */
+  tick(): void {
+    if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
+    const facts = this.#cameraFacts();
+    if (facts.cameraObstacle !== this.#reading.cameraObstacle) this.#update(facts);
+  }
+
+  /** Shows where the printer was found, until it connects. */
+  offer(newAddress: NewAddress | null): void {
+    if (this.#session !== null) return;
+    this.#reading = { ...this.#reading, newAddress };
+    this.#publish(this.#reading);
+  }
+
+  /** Skips the backoff. */
+  retry(): void {
+    this.#supervisor.retry();
+  }
+
+  /** Call about once a second, and when the printer's records change. */
+  wake(): void {
+    this.#identify();
+    this.#loop.wake();
+    this.power.wake();
+    if (this.#session !== null) this.controller.wake(this.#session.driver);
+  }
+
+  stop(): void {
+    this.#session = null;
+    this.#loop.stop();
+    this.power.stop();
+    this.#supervisor.stop();
+    this.recorder.stop();
+    this.#publish(null);
+  }
+
+  #onAlive(): void {
+    this.#silentTicks = 0;
+    if (this.#reading.silent) this.#update({ silent: false });
+  }
+
+  #update(fields: Partial<Reading>): void {
+    this.#reading = { ...this.#reading, ...fields };
+    if (this.#session !== null) this.#publish(this.#reading);
+  }
+
+  #onConnected(session: Session): void {
+    const { info } = session.driver;
+    this.#session = session;
+    this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
+    this.#identifiedAt = null;
+    this.#silentTicks = 0;
+    this.#update({
+      connected: true,
+      newAddress: null,
+      ...this.#cameraFacts(),
+      simulated: /simulated/i.test(info.version ?? ''),
+      controls: controlsOf(session.driver),
+    });
+    this.#identify();
+    this.#loop.connected(session.driver);
+  }
+
+  #onDisconnected(cause: unknown): void {
+    const problem = toProblem(cause);
+    if (problem.code !== this.#reading.report.problem?.code) {
+      if (cause instanceof DriverError)
+        this.#ports.log.info(`Printer ${this.#id} is offline: ${problem.code}.`);
+      else this.#ports.log.error({ err: cause }, `Could not connect to printer ${this.#id}.`);
+    }
+    this.#session = null;
+    const { newAddress, webUrl, plug } = this.#reading;
+    this.#reading = {
+      ...DISCONNECTED,
+      ...this.#cameraFacts(),
+      newAddress,
+      webUrl,
+      plug,
+      report: { ...OFFLINE_REPORT, problem },
+    };
+    this.#publish(this.#reading);
+    this.#loop.disconnected(problem);
+  }
+
+  /** A camera with an address of its own works without the printer. */
+  #cameraFacts(): Pick<Reading, 'camera' | 'cameraObstacle'> {
+    if (this.#record()?.cameraUrl) return { camera: true, cameraObstacle: null };
+    const driver = this.#session?.driver;
+    if (driver?.hasUnsupportedCamera) return { camera: false, cameraObstacle: 'unsupported' };
+    const source = driver?.camera ?? null;
+    if (source?.kind === 'rtsp' && source.isOff()) return { camera: false, cameraObstacle: 'liveViewOff' };
+    return { camera: source !== null, cameraObstacle: null };
+  }
+
+  #record() {
+    return this.#ports.shop().printers.get(this.#id)?.connection;
+  }
+
+  /** Records the printer's identity and details on first contact, and later any new slots or changed traits. */
+  #identify(): void {
+    const connection = this.#record();
+    const [info, traits] = [this.#session?.driver.info, this.#manifest?.traits];
+    if (info === undefined || traits === undefined || connection?.owner !== this.#ports.self) return;
+    const { generation } = connection;
+    // A changer may be added later, or be unknown while the printer's firmware is down.
+    const slots = Math.max(info.slots ?? 0, this.#reading.report.trays.length) || null;
+    const hasMoreSlots = (slots ?? 0) > (this.#ports.shop().printers.get(this.#id)?.slots ?? Infinity);
+    const key = `${generation} ${slots}`;
+    if (this.#identifiedAt === key || !(hasMoreSlots || needsIdentifying(connection, info, traits))) return;
+    this.#identifiedAt = key;
+    const { name, version, ...details } = { ...info, slots };
+    this.#ports.submit({ type: 'printer.identify', printer: this.#id, generation, traits, ...details }).then(
+      (result) => {
+        if (!result.ok && result.refusal.code === 'duplicatePrinter')
+          this.#session?.close(new DriverError('duplicate'));
+      },
+      () => (this.#identifiedAt = null),
+    );
+  }
+}
+
+const controlsOf = ({ controls }: Driver) =>
+  CONTROL_ACTIONS.filter((action) => controls[action] !== undefined);

@@ -1,0 +1,112 @@
+/** Keeps one printer connected. */
+import { setMaxListeners } from 'node:events';
+import {
+  MAX_STATUS_TEXT,
+  PrinterProblem,
+  PrinterReport,
+  storageProblem,
+} from '#shared/contract/printer-status.ts';
+import { type ConnectOptions, type Driver, DriverError } from '../drivers/driver.ts';
+
+const MIN_BACKOFF_MS = 250;
+const MAX_BACKOFF_MS = 10_000;
+/** A connection that breaks sooner does not reset the backoff. */
+const STABLE_MS = 10_000;
+
+/** Opens a connection to a particular printer. */
+export type Dial = (
+  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost' | 'onTraffic'>,
+) => Promise<Driver>;
+
+/** An open connection. `signal` aborts when it closes. */
+export type Session = Readonly<{ driver: Driver; signal: AbortSignal; close: (cause: DriverError) => void }>;
+
+export type SupervisorEvents = Readonly<{
+  /** Receives valid reports only, the first just before `connected`. */
+  report: (report: PrinterReport) => void;
+  connected: (session: Session) => void;
+  /** The printer was heard from. */
+  alive: () => void;
+  /** The connection broke, or an attempt to connect failed. */
+  disconnected: (cause: unknown) => void;
+}>;
+
+/** The text of an unexpected error is left out, because it might contain the key. */
+export function toProblem(cause: unknown): PrinterProblem {
+  if (!(cause instanceof DriverError)) return { code: 'badResponse', detail: '' };
+  return PrinterProblem.parse({ code: cause.code, detail: cause.detail.slice(0, MAX_STATUS_TEXT) });
+}
+
+/** Validates a driver's report, and adds the problem that its storage implies. Returns undefined if it is invalid. */
+export function checkReport(value: PrinterReport): PrinterReport | undefined {
+  const report = PrinterReport.safeParse(value).data;
+  return report && { ...report, problem: report.problem ?? storageProblem(report) };
+}
+
+export class Supervisor {
+  readonly #dial: Dial;
+  readonly #events: SupervisorEvents;
+  #attempt = new AbortController();
+  #timer: NodeJS.Timeout | undefined;
+  #backoffMs = MIN_BACKOFF_MS;
+
+  constructor(dial: Dial, events: SupervisorEvents) {
+    this.#dial = dial;
+    this.#events = events;
+    void this.#connect();
+  }
+
+  /** Skips the backoff. Do not call it after `stop`. */
+  retry(): void {
+    if (!this.#attempt.signal.aborted) return;
+    clearTimeout(this.#timer);
+    void this.#connect();
+  }
+
+  stop(): void {
+    clearTimeout(this.#timer);
+    this.#attempt.abort();
+  }
+
+  async #connect(): Promise<void> {
+    const attempt = (this.#attempt = new AbortController());
+    const { signal } = attempt;
+    setMaxListeners(0, signal);
+    let connectedAt: number | undefined;
+    let first: PrinterReport | undefined;
+
+    const onLost = (cause: unknown) => {
+      if (signal.aborted) return;
+      attempt.abort();
+      if (connectedAt !== undefined && performance.now() - connectedAt >= STABLE_MS)
+        this.#backoffMs = MIN_BACKOFF_MS;
+      // The jitter spreads out printers that lost power together.
+      this.#timer = setTimeout(() => void this.#connect(), this.#backoffMs * (0.75 + Math.random() / 4));
+      this.#backoffMs = Math.min(this.#backoffMs * 2, MAX_BACKOFF_MS);
+      this.#events.disconnected(cause);
+    };
+    const onAlive = () => {
+      if (!signal.aborted) this.#events.alive();
+    };
+    const onReport = (value: PrinterReport) => {
+      if (signal.aborted) return;
+      onAlive();
+      // Peers would drop the whole batch that contains an invalid report.
+      const report = checkReport(value);
+      if (report === undefined) onLost(new DriverError('badResponse'));
+      // Until the driver has checked the identity, this may be another printer.
+      else if (connectedAt === undefined) first = report;
+      else this.#events.report(report);
+    };
+
+    try {
+      const driver = await this.#dial({ signal, onReport, onAlive, onLost });
+      if (signal.aborted) return;
+      connectedAt = performance.now();
+      if (first !== undefined) this.#events.report(first);
+      this.#events.connected({ driver, signal, close: onLost });
+    } catch (cause) {
+      onLost(cause);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+import { beforeEach, expect, it } from 'vitest';
+import { createFakePrinters } from '../../test/support/fake-printers.ts';
+import { Dispatcher } from './dispatcher.ts';
+import { Observer } from '../ownership/observer.ts';
+import { LoopFixture } from '../testing/loop-fixture.ts';
+
+const printers = createFakePrinters();
+let farm: LoopFixture;
+let leader: Dispatcher | null;
+let observer: Observer;
+
+function elect(halt: 'clock' | null = null) {
+  observer = new Observer({
+    shop: () => farm.shop,
+    submit: (command) => Promise.resolve(farm.shop.try(command)),
+    self: 'a',
+    leader: () => 'a',
+    statuses: printers.statuses(),
+    now: () => farm.machine.now,
+    isClockPlausible: () => true,
+    uptime: () => 3_600_000 + farm.machine.now,
+  });
+  leader = new Dispatcher({
+    shop: () => farm.shop,
+    barrier: () => Promise.resolve(),
+    submit: (command) => Promise.resolve(farm.shop.try(command)),
+    isLeader: () => true,
+    statuses: printers.statuses(),
+    now: () => farm.machine.now,
+    halt: () => halt,
+    onError: (cause) => {
+      throw cause;
+    },
+  });
+}
+
+async function wait(seconds: number) {
+  for (let second = 0; second < seconds; second++) {
+    farm.shop.advance(1_000);
+    await farm.wait(1);
+    if (leader) await Promise.all([observer.tick(), leader.tick()]);
+  }
+}
+
+async function loadSpool() {
+  farm.shop.do({ type: 'spool.move', id: 'S', printer: 'P' });
+  leader?.invalidate();
+  await wait(5);
+}
+
+beforeEach(async () => {
+  farm = new LoopFixture();
+  printers.set('P', { state: 'idle' });
+  elect();
+  await observer.tick();
+  farm.shop.do({ type: 'printer.edit', id: 'P', autoDispatch: true }, { type: 'printer.clear', id: 'P' });
+  await observer.tick();
+});
+
+it.each([
+  ['leader', 45, 1],
+  ['leader', 61, 0],
+  ['printer', 45, 1],
+  ['printer', 61, 0],
+])('after losing the %s for %i s, sends %i starts', async (lost, seconds, starts) => {
+  await wait(200);
+  if (lost === 'leader') leader = null;
+  else printers.set('P', { state: 'offline' });
+  await wait(seconds);
+  elect();
+  printers.set('P', { state: 'idle' });
+  await wait(20);
+  await loadSpool();
+  expect(farm.summary.starts).toBe(starts);
+});
+
+it('dispatches nothing while its clock is implausible', async () => {
+  elect('clock');
+  await loadSpool();
+  expect(farm.summary.starts).toBe(0);
+  elect();
+  await wait(5);
+  expect(farm.summary.starts).toBe(1);
+});
+
+it('keeps the confirmation through a slow upload', async () => {
+  const resume = farm.hold('upload', 'after');
+  await loadSpool();
+  await wait(120);
+  resume();
+  await wait(2);
+  expect(farm.summary).toMatchObject({ attempt: 'printing', starts: 1 });
+});
+
+it('releases an upload that an outage interrupted', async () => {
+  farm.hold('upload', 'after');
+  await loadSpool();
+  leader = null;
+  await wait(61);
+  farm.failOver();
+  elect();
+  await wait(5);
+  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'unobserved', starts: 0 });
+});
+
+it.each(['upload', 'starting'] as const)('sends no start if dispatch is paused after %s', async (call) => {
+  const resume = farm.hold(call, 'after');
+  await loadSpool();
+  farm.shop.do({ type: 'dispatch.pause', paused: true });
+  resume();
+  await wait(5);
+  expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'dispatchStopped', starts: 0 });
+  expect(farm.connection.failures).toBe(0);
+});

@@ -1,0 +1,65 @@
+/** Runs on the leader. It submits the planner's starts. */
+import type { PlanInput } from '#shared/dispatch/model.ts';
+import { canWake, planStarts, printerWait, shopWait } from '#shared/dispatch/planner.ts';
+import { runInSlices } from '../../api/clients/time-slices.ts';
+import type { ShopAccess } from '../journal/journal.ts';
+
+export type DispatcherPorts = ShopAccess &
+  Readonly<{
+    isLeader: () => boolean;
+    statuses: PlanInput['statuses'];
+    /** Epoch ms. */
+    now: () => number;
+    halt?: () => PlanInput['halt'];
+    onError: (cause: unknown) => void;
+  }>;
+
+export class Dispatcher {
+  readonly #ports: DispatcherPorts;
+  /** The printers that were ready for the last plan. Null if the records have changed since. */
+  #plannedFor: string | null = null;
+  #isDispatching = false;
+
+  constructor(ports: DispatcherPorts) {
+    this.#ports = ports;
+  }
+
+  /** Call when records change. */
+  invalidate(): void {
+    this.#plannedFor = null;
+  }
+
+  /** Call several times a second. Calls may overlap, and never reject. */
+  async tick(): Promise<void> {
+    if (this.#ports.isLeader()) await this.#dispatch().catch(this.#ports.onError);
+  }
+
+  #input(): PlanInput {
+    const { shop, statuses, now, halt } = this.#ports;
+    return { shop: shop(), statuses, now: now(), halt: halt?.() };
+  }
+
+  async #dispatch(): Promise<void> {
+    if (this.#isDispatching) return;
+    const { barrier, submit, isLeader } = this.#ports;
+    const input = this.#input();
+    const ready = [...input.shop.printers.values()].filter(
+      (printer) => printerWait(input, printer) === null || canWake(input, printer),
+    );
+    const key = JSON.stringify(ready.map(({ id }) => id));
+    if (ready.length === 0 || key === this.#plannedFor || shopWait(input) !== null) return;
+    this.#isDispatching = true;
+    try {
+      // A new leader may not have applied its predecessor's last start.
+      await barrier();
+      this.#plannedFor = key;
+      const { starts, wakes } = await runInSlices(planStarts(this.#input()));
+      for (const { job, ...start } of starts)
+        // A refusal means that the records have changed, which leads to a new plan.
+        if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
+      for (const wake of wakes) if (isLeader()) await submit({ type: 'printer.wake', ...wake });
+    } finally {
+      this.#isDispatching = false;
+    }
+  }
+}

@@ -1,0 +1,37 @@
+/** The files of the journals. Failures are only logged, so that they cannot stop a workstation. */
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Logger } from '../../platform/logging/logger.ts';
+import { readTextFile, writeAtomically } from '../../platform/files.ts';
+import { ControlEntry, ControlJournal } from './control-journal.ts';
+import { Journal, JournalEntry } from './journal.ts';
+
+type Log = Pick<Logger, 'warn'>;
+
+/** Opens `print-endings.json`. If it is lost, a person is asked how a print ended. */
+export async function openJournal(directory: string, log: Log): Promise<Journal> {
+  const path = join(directory, 'print-endings.json');
+  return new Journal(...(await openList(path, 'endings', JournalEntry, log)));
+}
+
+/** Opens `printer-controls.json`. */
+export async function openControlJournal(directory: string, log: Log): Promise<ControlJournal> {
+  const path = join(directory, 'printer-controls.json');
+  return new ControlJournal(...(await openList(path, 'controls', ControlEntry, log)));
+}
+
+/** Returns the entries under `field`, and the function that replaces them. */
+async function openList<T>(path: string, field: string, Entry: z.ZodType<T>, log: Log) {
+  const File = z.looseObject({ version: z.literal(1) });
+  const stored = await readTextFile(path)
+    .then((text) => (text === null ? [] : z.array(Entry).parse(File.parse(JSON.parse(text))[field])))
+    .catch((cause: unknown) => {
+      log.warn({ err: cause }, `Could not read ${path}.`);
+      return [];
+    });
+  const write = (entries: readonly T[]) =>
+    writeAtomically(path, JSON.stringify({ version: 1, [field]: entries })).catch((cause: unknown) =>
+      log.warn({ err: cause }, `Could not save ${path}.`),
+    );
+  return [stored, write] as const;
+}

@@ -1,0 +1,55 @@
+/** Journals a printer's faults, and tells which known ones are over. See docs/development/dispatch.md. */
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { isDueToShutdown } from '#shared/domain/power/rules.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import { endedFaults, faultKey, type FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
+import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import type { Driver } from '../drivers/driver.ts';
+import type { Journal } from '../journal/journal.ts';
+
+export class FaultTracker {
+  readonly #journal: Journal;
+  /** The keys of the faults in the last report. Null until the printer has answered. */
+  #reported: readonly string[] | null = null;
+  #forgotWhileHeld = false;
+
+  constructor(journal: Journal) {
+    this.#journal = journal;
+  }
+
+  connected(printer: ConnectedPrinter, { lastShutdown }: Driver): void {
+    const source = printer.connection.lastRun === null ? 'baseline' : 'history';
+    if (lastShutdown) this.#note(printer, { fault: lastShutdown.fault, run: lastShutdown.runId, source });
+  }
+
+  /** Must see every report. */
+  observe(printer: ConnectedPrinter, report: PrinterReport): void {
+    if (printer.fault === null) this.#forgotWhileHeld = false;
+    const faults = latchingFaults(report).filter((fault) => !isDueToShutdown(printer, fault));
+    const run = report.outcome === 'failed' ? report.runId : null;
+    for (const fault of faults) {
+      const isOnset = !fault.past && this.#reported?.includes(faultKey(fault)) === false;
+      this.#note(printer, { fault, run, source: isOnset ? 'onset' : 'report' });
+    }
+    if (report.state !== 'offline') this.#reported = faults.map(faultKey);
+  }
+
+  /**
+   * The keys to forget, so that any workstation takes a fault that returns as new. Once for each hold is enough, in case
+   * it comes and goes.
+   */
+  ended({ connection }: ConnectedPrinter, report: PrinterReport): readonly string[] {
+    return this.#forgotWhileHeld ? [] : endedFaults(connection, report);
+  }
+
+  /** Call once the keys from `ended` are forgotten. */
+  forgot(): void {
+    this.#forgotWhileHeld = true;
+  }
+
+  #note(printer: ConnectedPrinter, seen: Omit<FaultSighting, 'printer'>): void {
+    const sighting = { printer: printer.id, ...seen };
+    // The printer may be released before this workstation hears of it, so the journal decides about an onset.
+    if (seen.source === 'onset' || isNews(printer, sighting)) this.#journal.addFault(sighting);
+  }
+}

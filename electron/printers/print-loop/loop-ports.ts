@@ -1,0 +1,31 @@
+/** What a print loop needs from its workstation. */
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { PrintableFiles } from '../../api/library-interface.ts';
+import type { Journal, ShopAccess } from '../journal/journal.ts';
+import type { Facts } from './reconciler.ts';
+
+export type LoopPorts = ShopAccess &
+  Readonly<{
+    printer: string;
+    /** This workstation's id. Unless it is the owner, the loop only journals endings and faults. */
+    self: string;
+    manifest: Facts['manifest'];
+    library: PrintableFiles;
+    journal: Journal;
+    /** What the previous connection last reported, on whichever workstation. */
+    lastReport?: PrinterReport | undefined;
+    /** Whether another printer's upload to the same host goes first. */
+    mustWaitForHost?: () => boolean;
+    /** See `Observer.unobservedMs`. */
+    unobservedMs?: () => number;
+    /** Whether the shop goes on elsewhere, and may be using this printer. */
+    isSuperseded?: () => boolean;
+    /** Monotonic ms. */
+    now: () => number;
+    /** Epoch ms, by the clock that dates commands. */
+    shopTime: () => number;
+    /** From 0 to 1, then null when the upload is over. */
+    onUpload: (fraction: number | null) => void;
+    /** Receives unexpected errors. The loop carries on. */
+    onError: (cause: unknown) => void;
+  }>;

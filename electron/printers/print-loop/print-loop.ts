@@ -1,0 +1,445 @@
+/** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
+import {
+  OFFLINE_REPORT,
+  type PrinterProblem,
+  type PrinterReport,
+} from '#shared/contract/printer-status.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
+import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { lacks } from '#shared/drivers/manifest.ts';
+import { blockedBy, preflightFailure, revocationOf, toReason } from './attempt-reasons.ts';
+import { type Driver, DriverError, START_REFUSALS } from '../drivers/driver.ts';
+import { type EmptiedTray, trackEmptied, withEmptied } from './emptied-trays.ts';
+import { FaultTracker } from './fault-tracker.ts';
+import { commit, NotCommitted, notCommitted } from '../journal/journal.ts';
+import type { LoopPorts } from './loop-ports.ts';
+import {
+  type Action,
+  type AttemptMemory,
+  endingOf,
+  type Facts,
+  matchRun,
+  newAttemptMemory,
+  reconcile,
+  TIMING,
+  trackQuestion,
+  usesFile,
+  whyNotSend,
+} from './reconciler.ts';
+import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
+import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
+import { RunTracker } from './run-tracker.ts';
+import { runKey } from './runs.ts';
+import { type DueTray, dueTray, TraySetter, traysFor } from './tray-settings.ts';
+import { Uploader } from '../uploads/uploader.ts';
+import { UsageRecorder } from '../usage/recorder.ts';
+
+type Context = Facts &
+  Readonly<{ printer: ConnectedPrinter; print: AttemptedPrint | null; memory: AttemptMemory }>;
+
+/** The pause after a failed action. */
+const BACKOFF_MS = 500;
+
+export class PrintLoop {
+  readonly #ports: LoopPorts;
+  #driver: Driver | null = null;
+  #report = OFFLINE_REPORT;
+  #machine: TrackedMachine | null = null;
+  #emptied: readonly EmptiedTray[] = [];
+  readonly #restarts = new RestartDetector();
+  #recordedRestarts = 0;
+  readonly #faults: FaultTracker;
+  readonly #usage: UsageRecorder;
+  readonly #runs: RunTracker;
+  readonly #trays: TraySetter;
+  /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
+  #wasCutOff: boolean;
+  #memory: AttemptMemory;
+  #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
+  readonly #uploader: Uploader;
+  #failedRemoval: Facts['failedRemoval'] = null;
+  #canDelete: boolean;
+  #isBusy = false;
+  #isStopped = false;
+  #resumeAt = -Infinity;
+
+  constructor(ports: LoopPorts) {
+    this.#ports = ports;
+    this.#memory = newAttemptMemory(ports.now());
+    this.#canDelete = !lacks(ports.manifest, 'deletion');
+    this.#faults = new FaultTracker(ports.journal);
+    this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
+    this.#runs = new RunTracker(ports, this.#usage);
+    this.#trays = new TraySetter(ports, ports.printer);
+    this.#uploader = new Uploader({
+      ...ports,
+      report: () => this.#report,
+      driver: () => this.#requireDriver(),
+    });
+    // If the print ends during a failover, the printer may no longer tell its name or how far it got.
+    const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
+    this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
+    const printer = printers.get(ports.printer);
+    const print = prints.get(printer?.print ?? '');
+    const attempt = print?.attempt;
+    if (
+      isConnected(printer) &&
+      hasLiveAttempt(print) &&
+      attempt?.state === 'printing' &&
+      last?.file === attempt.fileName
+    ) {
+      const report = { ...last, state: 'printing', outcome: null } as const;
+      this.#runs.report(report);
+      const latestRun = this.#runs.latest;
+      this.#usage.inherit({ printer, report, latestRun, attempt: print, attemptRun: 1, doubtedRun: null });
+    }
+    if (attempt && last)
+      this.#memory.question = trackQuestion(null, { now: ports.now(), attempt, report: last });
+  }
+
+  /** Must receive every report, because an outcome may appear in only one. */
+  report(report: PrinterReport): void {
+    if (report.state !== this.#report.state || report.file !== this.#report.file)
+      this.#memory.changedAt = this.#ports.now();
+    this.#report = report;
+    this.#machine = trackMachine(this.#machine, report, this.#ports.now());
+    this.#runs.report(report);
+    this.wake();
+  }
+
+  connected(driver: Driver): void {
+    this.#driver = driver;
+    this.#failedRemoval = null;
+    const printer = this.#ports.shop().printers.get(this.#ports.printer);
+    if (isConnected(printer)) {
+      if (this.#wasCutOff && mayHideRestart(printer.connection, driver.uptime?.() ?? null))
+        this.#restarts.count += 1;
+      this.#faults.connected(printer, driver);
+    }
+    this.wake();
+  }
+
+  disconnected(problem: PrinterProblem | null): void {
+    this.#driver = null;
+    this.#restarts.disconnected();
+    this.report({ ...OFFLINE_REPORT, problem });
+    this.#wasCutOff = true;
+  }
+
+  /** Call it when the printer's or its print's record changes, and about once a second. */
+  wake(): void {
+    const { now, onError } = this.#ports;
+    const context = this.#observe();
+    if (context === null) return;
+    const isSettled = !this.#isBusy && this.#next(context) === null;
+    this.#usage.work(context.printer, this.#driver, context.report, isSettled);
+    if (isSettled || this.#isBusy || now() < this.#resumeAt) return;
+    this.#isBusy = true;
+    void this.#step()
+      .catch((cause: unknown) => {
+        this.#resumeAt = now() + BACKOFF_MS;
+        if (!(cause instanceof DriverError || cause instanceof NotCommitted)) onError(cause);
+      })
+      .then(() => {
+        this.#isBusy = false;
+        this.wake();
+      });
+  }
+
+  /** Reads the printer now. Null unless this is its owner, and all that it shows is recorded. Rejects with DriverError. */
+  async settledReport(): Promise<PrinterReport | null> {
+    await this.#refresh();
+    const context = this.#observe();
+    return context !== null && !this.#isBusy && this.#next(context) === null ? context.report : null;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#usage.stop();
+    this.#uploader.abort();
+  }
+
+  /** Brings memory and the journal up to date. Returns null unless this workstation is the owner. */
+  #observe(): Context | null {
+    if (this.#isStopped) return null;
+    const { self, journal, manifest } = this.#ports;
+    const [shop, now] = [this.#ports.shop(), this.#ports.now()];
+    const printer = shop.printers.get(this.#ports.printer);
+    if (!isConnected(printer)) return null;
+    const { connection } = printer;
+    const running = shop.prints.get(printer.print ?? '');
+    const print = hasLiveAttempt(running) ? running : null;
+    const attempt = print?.attempt ?? null;
+    const settings = settingsOf(shop);
+    const { printerControl } = settings;
+    const revocation = print && revocationOf(printer, print, settings);
+    const isSuperseded = this.#ports.isSuperseded?.() ?? false;
+    if (!printerControl || isSuperseded || revocation !== null) this.#uploader.abort();
+    const unobservedMs = () => this.#ports.unobservedMs?.() ?? 0;
+    const uptime = this.#driver?.uptime?.() ?? null;
+    if (this.#driver !== null) this.#restarts.observe(this.#report, uptime, now, unobservedMs);
+    if (this.#driver !== null) this.#canDelete = this.#driver.remove !== undefined;
+    this.#faults.observe(printer, this.#report);
+    const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#runs.latest];
+
+    Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
+    memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
+    this.#runs.observe(connection, this.#report, memory.run);
+    const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
+    const settled = settledMachine(this.#machine, connection.machine, now);
+    const emptied = (this.#emptied = trackEmptied(this.#emptied, settled, printer, this.#report));
+    this.#usage.observe({ printer, report: this.#report, attempt: print, emptied, ...runs });
+    const ending = endingOf(memory);
+    if (print !== null && ending !== null && !journal.has(print.attempt.fileName)) {
+      const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
+      const [{ outcome, fault }, figures] = [ending, this.#usage.endAttempt(printer, print, ending)];
+      journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
+    }
+    if (connection.owner !== self) return null;
+    return {
+      now,
+      manifest,
+      printer,
+      connection,
+      print,
+      attempt,
+      printerControl,
+      revocation,
+      latestRun,
+      memory,
+      canDelete: this.#canDelete,
+      isOverdue: attempt?.state === 'uploading' && unobservedMs() > MAX_UNOBSERVED_MS,
+      sentAgo: typeof attempt?.sentAt === 'number' ? this.#ports.shopTime() - attempt.sentAt : null,
+      hasRestarted:
+        this.#restarts.count > this.#recordedRestarts ||
+        hasRestartedSinceRecognised(connection, uptime, now, this.#ports.shopTime()),
+      isHistoryBehind: this.#driver?.listRuns !== undefined && this.#usage.mayHaveNewRun(printer),
+      hasFault: journal.hasFault(printer.id),
+      endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
+      report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
+      isRecorded: this.#runs.isRecorded,
+      wasWatched: this.#runs.wasWatched(connection),
+      hasEnding: attempt !== null && journal.has(attempt.fileName),
+      failedRemoval: this.#failedRemoval,
+      isSuperseded,
+      machine: withEmptied(settled, connection.machine, emptied),
+      tray: this.#driver?.setTray ? dueTray(shop, printer, this.#report) : null,
+    };
+  }
+
+  /** Replaces the memory when it no longer applies, so that an action still in flight cannot affect its successor. */
+  #memoryFor(current: Pick<Facts, 'attempt' | 'connection'>, now: number): AttemptMemory {
+    const previous = this.#previous ?? current;
+    this.#previous = current;
+    const isSameAttempt = previous.attempt?.fileName === current.attempt?.fileName;
+    if (!isSameAttempt || previous.connection.generation !== current.connection.generation) {
+      const { run, doubtedRun, question } = this.#memory;
+      this.#memory = { ...newAttemptMemory(now), ...(isSameAttempt && { run, doubtedRun, question }) };
+      this.#uploader.abort();
+    } else if (previous.attempt?.state !== current.attempt?.state) {
+      this.#memory.enteredAt = now;
+      this.#memory.changedAt = now;
+    }
+    return this.#memory;
+  }
+
+  async #step(): Promise<void> {
+    // After a restart or a freeze, local state may still name this workstation as the owner of an attempt long over.
+    await this.#ports.barrier().catch(notCommitted);
+    const context = this.#observe();
+    if (context === null) return;
+    const action = this.#next(context);
+    if (action !== null) await this.#perform(action, context);
+  }
+
+  #next(context: Context): Action | null {
+    const action = reconcile(context);
+    return action?.type === 'upload' && this.#ports.mustWaitForHost?.() ? null : action;
+  }
+
+  async #perform(action: Action, context: Context): Promise<void> {
+    const { print, memory, now } = context;
+    const { generation } = context.connection;
+    if (action.type === 'latchFault') return this.#latchFault();
+    if (action.type === 'recordRestart') return this.#recordRestart();
+    if (action.type === 'forgetFaults') {
+      const { printer } = this.#ports;
+      await commit(this.#ports, {
+        type: 'printer.faultsEnded',
+        printer,
+        generation,
+        keys: context.endedFaults,
+      });
+      this.#faults.forgot();
+      return;
+    }
+    if (action.type === 'remove') return this.#remove(action.name, context);
+    if (action.type === 'recordRun') return this.#runs.record(context.printer, action.run, action.active);
+    if (action.type === 'setTray') return this.#setTray(action.tray);
+    if (action.type === 'reportMachine') {
+      const { printer } = this.#ports;
+      return commit(this.#ports, { type: 'printer.report', printer, generation, machine: action.machine });
+    }
+    if (print === null) return;
+    const { state: from, fileName } = print.attempt;
+    const subject = { print: print.id, generation, from };
+    switch (action.type) {
+      case 'upload':
+        return this.#uploader.upload(print, memory);
+      case 'start':
+        return this.#start(print, context);
+      case 'cancel':
+        memory.cancelledAt = now;
+        return this.#requireDriver().controls.cancel();
+      case 'lookUp':
+        return this.#lookUp(fileName, memory);
+      case 'withdraw':
+        return this.#withdraw(fileName, memory);
+      case 'markPrinting':
+        return commit(this.#ports, {
+          type: 'print.advance',
+          ...subject,
+          to: 'printing',
+          runId: memory.run?.runId,
+        });
+      case 'markUnknown':
+        return commit(this.#ports, {
+          type: 'print.advance',
+          ...subject,
+          to: 'unknown',
+          reason: toReason(action.reason),
+        });
+      case 'release':
+        return commit(this.#ports, { type: 'print.release', ...subject, reason: toReason(action.reason) });
+      case 'end':
+        await this.#ports.journal.flush(this.#ports);
+        if (this.#ports.journal.has(fileName)) throw new NotCommitted();
+    }
+  }
+
+  /** The only place that starts a print. The right to send lives in this call, so no later call or process has it. */
+  async #start(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
+    const { shop, submit, now, shopTime } = this.#ports;
+    const driver = this.#requireDriver();
+    await this.#refresh().catch((cause: unknown) => {
+      if (cause instanceof DriverError && now() - memory.enteredAt >= TIMING.ready) memory.failure = cause;
+      throw cause;
+    });
+    const before = this.#observe();
+    if (before?.memory !== memory || reconcile(before)?.type !== 'start') return;
+    memory.failure = preflightFailure(shop(), print, this.#report);
+    if (memory.failure !== null) return;
+
+    const [proposedAt, proposedTime] = [now(), shopTime()];
+    memory.unsent = true;
+    const subject = { print: print.id, generation: connection.generation };
+    const result = await submit({
+      type: 'print.advance',
+      ...subject,
+      from: 'uploading',
+      to: 'starting',
+    }).catch(notCommitted);
+    if (!result.ok) {
+      const { refusal } = result;
+      if (refusal.code === 'doesNotFit') memory.failure = blockedBy(refusal.params.reasons);
+      throw new NotCommitted();
+    }
+
+    await this.#refresh();
+    // Nothing may be awaited between this check and the start.
+    const after = this.#observe();
+    if (after?.memory !== memory) return;
+    memory.failure =
+      whyNotSend(after, before.latestRun, proposedAt) ??
+      preflightFailure(shop(), after.print ?? print, this.#report);
+    if (memory.failure !== null) return;
+    memory.unsent = false;
+    const ensureInTime = () => {
+      // On some systems, the monotonic clock stands still during sleep.
+      if (Math.max(now() - proposedAt, shopTime() - proposedTime) <= TIMING.write) return;
+      memory.unsent = true;
+      throw new DriverError('timeout');
+    };
+    try {
+      await driver.start({
+        name: print.attempt.fileName,
+        plateIndex: print.plateIndex ?? 1,
+        trays: traysFor(after.print ?? print, this.#report),
+        options: after.connection.startOptions,
+        ensureInTime,
+      });
+    } catch (cause) {
+      if (cause instanceof DriverError && START_REFUSALS.includes(cause.code)) memory.failure = cause;
+      else throw cause;
+    }
+  }
+
+  async #lookUp(name: string, memory: AttemptMemory): Promise<void> {
+    memory.lookedUpAt = this.#ports.now();
+    memory.history = (await this.#requireDriver().findRun?.(name)) ?? memory.history;
+  }
+
+  /** Makes a late start impossible if the printer can delete files, then checks that none arrived first. */
+  async #withdraw(name: string, memory: AttemptMemory): Promise<void> {
+    memory.withdrawals += 1;
+    memory.withdrawalAt = this.#ports.now();
+    await this.#refresh();
+    // Some printers keep a file's history with the file.
+    await this.#lookUp(name, memory);
+    if (usesFile(this.#report, name) || endingOf(memory) !== null) return;
+    await this.#requireDriver().remove?.(name);
+    await this.#refresh();
+    await this.#lookUp(name, memory);
+    memory.withdrawn = true;
+  }
+
+  async #remove(name: string, { connection }: Context): Promise<void> {
+    const { printer, now } = this.#ports;
+    try {
+      await this.#requireDriver().remove?.(name);
+    } catch (cause) {
+      this.#failedRemoval = { name, at: now() };
+      throw cause;
+    }
+    await commit(this.#ports, {
+      type: 'printer.fileRemoved',
+      printer,
+      generation: connection.generation,
+      name,
+    });
+  }
+
+  async #setTray(tray: DueTray): Promise<void> {
+    await this.#refresh();
+    const context = this.#observe();
+    if (context !== null && isSameValue(reconcile(context), { type: 'setTray', tray }))
+      await this.#trays.set(tray, () => this.#requireDriver());
+  }
+
+  async #latchFault(): Promise<void> {
+    const { journal, printer } = this.#ports;
+    await journal.flush(this.#ports);
+    if (journal.hasFault(printer)) throw new NotCommitted();
+  }
+
+  async #recordRestart(): Promise<void> {
+    const { count } = this.#restarts;
+    await commit(this.#ports, { type: 'printer.restarted', printer: this.#ports.printer });
+    this.#recordedRestarts = count;
+  }
+
+  async #refresh(): Promise<void> {
+    const previous = this.#report;
+    const report = await this.#requireDriver().status();
+    // Drivers report every change, so one that came meanwhile is at least as new.
+    if (this.#report === previous) this.report(report);
+  }
+
+  #requireDriver(): Driver {
+    if (this.#driver === null || this.#isStopped) throw new DriverError('unreachable');
+    return this.#driver;
+  }
+}

@@ -1,0 +1,65 @@
+/** Follows a printer's latest run for its print loop, and records those that are no attempt's. */
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import type { Connection } from '#shared/domain/printers/connection.ts';
+import { commit, NotCommitted } from '../journal/journal.ts';
+import type { LoopPorts } from './loop-ports.ts';
+import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';
+import type { UsageRecorder } from '../usage/recorder.ts';
+
+export class RunTracker {
+  latest: Run | null = null;
+  readonly #ports: LoopPorts;
+  readonly #usage: UsageRecorder;
+  /** The number of the last run that the log is known to account for. */
+  #recorded = 0;
+  /** The last run that it saw running as the owner, and its generation at the time. */
+  #watched: Readonly<{ number: number | undefined; generation: number }> | null = null;
+
+  constructor(ports: LoopPorts, usage: UsageRecorder) {
+    this.#ports = ports;
+    this.#usage = usage;
+  }
+
+  get isRecorded(): boolean {
+    return this.latest?.number === this.#recorded;
+  }
+
+  wasWatched({ generation }: Connection): boolean {
+    return this.#watched?.generation === generation && this.#watched.number === this.latest?.number;
+  }
+
+  report(report: PrinterReport): void {
+    this.latest = trackRun(this.latest, report, this.#ports.manifest);
+  }
+
+  /** Compares the latest run with the log. */
+  observe(connection: Connection, report: PrinterReport, attemptRun: Run | null): void {
+    const { latest } = this;
+    if (latest !== null && (latest === attemptRun || isLastRun(latest, connection)))
+      this.#recorded = latest.number;
+    if (connection.owner === this.#ports.self && isRunning(report))
+      this.#watched = { number: latest?.number, generation: connection.generation };
+  }
+
+  /** @throws NotCommitted */
+  async record(printer: ConnectedPrinter, run: Run | null, active: boolean): Promise<void> {
+    const { journal } = this.#ports;
+    if (journal.hasRun(printer.id)) {
+      // The ending of an earlier run goes first, and may leave nothing to record.
+      await journal.flush(this.#ports);
+      if (journal.hasRun(printer.id)) throw new NotCommitted();
+      return;
+    }
+    const number = this.latest?.number ?? 0;
+    const subject = {
+      printer: printer.id,
+      generation: printer.connection.generation,
+      run: runKey(run),
+      active,
+    };
+    const sighting = run === null ? { file: null } : this.#usage.sighting(printer, active);
+    await commit(this.#ports, { type: 'printer.run', ...subject, ...sighting });
+    this.#recorded = Math.max(this.#recorded, number);
+  }
+}

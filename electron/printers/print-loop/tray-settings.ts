@@ -1,0 +1,68 @@
+/** What the owner tells a printer about its trays: a spool that was loaded in PrintRaft, and the slots for a print. */
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { colourHex } from '#shared/domain/filaments/matching.ts';
+import { familyOf } from '#shared/domain/filaments/materials.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
+import { descriptionOf } from '#shared/domain/printers/slot-states.ts';
+import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
+import { type Driver, DriverError, type TraySetting } from '../drivers/driver.ts';
+import { commit, type ShopAccess } from '../journal/journal.ts';
+
+const MAX_LOST_SETTINGS = 3;
+
+export type DueTray = TraySetting & Readonly<{ spool: string }>;
+
+/** Returns null unless the printer is idle. Some firmware refuses the change during a print. */
+export function dueTray(
+  { spools, filaments }: Shop,
+  printer: Printer,
+  report: PrinterReport,
+): DueTray | null {
+  if (report.state !== 'idle' || report.problem !== null) return null;
+  for (const committed of printer.connection?.machine.trays ?? []) {
+    const { slot, label } = committed;
+    const spool = spools.get(printer.loaded[slot - 1] ?? '');
+    const filament = spool?.link.setsTray ? filaments.get(spool.filament) : undefined;
+    if (spool === undefined || filament === undefined || spool.doubt !== null) continue;
+    const tray = report.trays.find((one) => one.slot === slot && one.label === label);
+    // A change that has yet to be committed may be someone's own setting.
+    if (tray === undefined || tray.loaded === false || descriptionOf(tray) !== descriptionOf(committed))
+      continue;
+    const hex = filament.hex ?? colourHex(filament.colour);
+    return { spool: spool.id, slot, material: familyOf(filament), colourHex: hex, nozzleC: filament.nozzleC };
+  }
+  return null;
+}
+
+export const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: PrinterReport) =>
+  toolMapping === 'mapped' && trays.length > 0
+    ? materials.flatMap(({ tool, slot }) => (slot === null ? [] : { tool, slot }))
+    : [];
+
+export class TraySetter {
+  readonly #access: ShopAccess;
+  readonly #printer: string;
+  #lostSettings = 0;
+
+  constructor(access: ShopAccess, printer: string) {
+    this.#access = access;
+    this.#printer = printer;
+  }
+
+  /** The tray stays due only if the connection was lost, or the owner changed, before the outcome was committed. */
+  async set({ spool, ...setting }: DueTray, driver: () => Driver): Promise<void> {
+    try {
+      await driver().setTray?.(setting);
+    } catch (cause) {
+      const isLost = cause instanceof DriverError && cause.code === 'unreachable';
+      if (isLost ? ++this.#lostSettings < MAX_LOST_SETTINGS : !(cause instanceof DriverError)) throw cause;
+    }
+    this.#lostSettings = 0;
+    await commit(this.#access, {
+      type: 'printer.traySet',
+      printer: this.#printer,
+      spool,
+      slot: setting.slot,
+    });
+  }
+}

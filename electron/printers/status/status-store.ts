@@ -1,0 +1,114 @@
+/** The printer statuses and temperature history that this workstation serves to its clients. */
+import { isDeepStrictEqual } from 'node:util';
+import {
+  TEMPERATURE_HISTORY_MS,
+  TEMPERATURE_INTERVAL_MS,
+  type TemperatureSample,
+} from '#shared/contract/printer-control.ts';
+import {
+  NO_CONNECTION_STATUS,
+  OFFLINE_REPORT,
+  type PrinterStatus,
+} from '#shared/contract/printer-status.ts';
+import type { StatusListener } from '../../api/printers-interface.ts';
+import { isLive, type Reading } from './telemetry.ts';
+
+const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;
+const NEVER_SEEN = { ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, updatedAt: null };
+
+/** Whether listeners should hear of a change at once. Temperatures, progress and the like can wait for the next batch. */
+const isUrgent = (before: PrinterStatus | undefined, after: PrinterStatus | undefined) =>
+  (['state', 'outcome', 'file', 'stale', 'owner', 'light', 'speedPercent'] as const).some(
+    (field) => before?.[field] !== after?.[field],
+  ) ||
+  before?.problem?.code !== after?.problem?.code ||
+  before?.faults.length !== after?.faults.length;
+
+export class StatusStore {
+  readonly #statuses = new Map<string, PrinterStatus>();
+  readonly #history = new Map<string, TemperatureSample[]>();
+  readonly #listeners = new Set<StatusListener>();
+  readonly #changed = new Set<string>();
+
+  get statuses(): ReadonlyMap<string, PrinterStatus> {
+    return this.#statuses;
+  }
+
+  watch(listener: StatusListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /**
+   * Without a connection, or while the printer is silent, the last values remain and are marked as stale.
+   * @param reading undefined while no workstation knows whether the printer is reachable, as during a failover
+   */
+  update(printer: string, owner: string | null, reading: Reading | undefined): void {
+    const before = this.#statuses.get(printer);
+    if (reading !== undefined && isLive(reading)) {
+      const { revision, connected, silent, report, ...rest } = reading;
+      this.#statuses.set(printer, {
+        printer,
+        owner,
+        ...report,
+        ...rest,
+        updatedAt: Date.now(),
+        stale: false,
+      });
+      if (!this.#history.has(printer)) this.#sample(printer);
+    } else {
+      const last = before ?? NEVER_SEEN;
+      const status: PrinterStatus = {
+        ...last,
+        ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
+        camera: reading?.camera === true || last.camera,
+        newAddress: reading?.newAddress ?? null,
+        plug: reading?.plug ?? null,
+        webUrl: reading?.webUrl ?? last.webUrl,
+        printer,
+        owner,
+        uploadProgress: null,
+        stale: last.updatedAt !== null,
+      };
+      if (isDeepStrictEqual(status, last)) return;
+      this.#statuses.set(printer, status);
+    }
+    this.#notify(printer, isUrgent(before, this.#statuses.get(printer)));
+  }
+
+  remove(id: string): void {
+    this.#history.delete(id);
+    if (this.#statuses.delete(id)) this.#notify(id, true);
+  }
+
+  temperatures(id: string): readonly TemperatureSample[] {
+    const oldest = Date.now() - TEMPERATURE_HISTORY_MS;
+    return this.#history.get(id)?.filter(({ at }) => at >= oldest) ?? [];
+  }
+
+  /** Call every `TEMPERATURE_INTERVAL_MS`. */
+  sampleTemperatures(): void {
+    for (const id of this.#statuses.keys()) this.#sample(id);
+  }
+
+  #sample(id: string): void {
+    const status = this.#statuses.get(id);
+    if (status === undefined || status.stale || status.temperatures.length === 0) return;
+    const samples = this.#history.get(id) ?? [];
+    if (samples.push({ at: Date.now(), temperatures: status.temperatures }) > MAX_SAMPLES) samples.shift();
+    this.#history.set(id, samples);
+  }
+
+  #notify(id: string, urgent: boolean): void {
+    this.#changed.add(id);
+    if (urgent) queueMicrotask(() => this.flush());
+  }
+
+  /** Tells the listeners what has changed. Call every `TICK_MS`. */
+  flush(): void {
+    if (this.#changed.size === 0) return;
+    const ids = [...this.#changed];
+    this.#changed.clear();
+    for (const listener of [...this.#listeners]) listener(ids);
+  }
+}
