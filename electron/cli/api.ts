@@ -16,7 +16,7 @@ import {
   exportPath,
   type ExportTarget,
   type FileKind,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { ImportResponse } from '#shared/contract/imports.ts';
 import {
   type MembershipAction,

@@ -4,7 +4,7 @@
  */
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
-import type { SaveResult } from '#shared/contract/files.ts';
+import type { SaveResult } from '#shared/contract/import-export.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { FileToSave, Saver } from '../api/clients/files.ts';
 import { coalesceChunks } from '../api/clients/time-slices.ts';

@@ -18,7 +18,7 @@ import { PRODUCT_DIALOGS } from '../features/products/dialogs.tsx';
 import { RECOVERY_DIALOGS } from '../features/recovery/dialogs.tsx';
 import { REPORT_DIALOGS } from '../features/reports/dialogs.tsx';
 import { SHOP_DIALOGS } from '../features/shop/dialogs.tsx';
-import { TASK_DIALOGS } from '../features/tasks/dialogs.tsx';
+import { TASK_DIALOGS } from '../features/today/dialogs.tsx';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { type OpenDialog, useUiStore } from '../store/ui-store.ts';
 import { OperatorForm } from './operator-form.tsx';

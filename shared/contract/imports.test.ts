@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { FilePosition } from './files.ts';
+import type { FilePosition } from './import-export.ts';
 import { formatErrorCount, problemErrors } from './imports.ts';
 
 type ProblemError = ReturnType<typeof problemErrors>[number];

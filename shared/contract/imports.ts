@@ -1,6 +1,6 @@
 /** Response schema for `/api/v2/import`. */
 import { z } from 'zod';
-import { FILE_KINDS, type FileNote, MAX_LISTED, ORDER_PRESETS } from './files.ts';
+import { FILE_KINDS, type FileNote, MAX_LISTED, ORDER_PRESETS } from './import-export.ts';
 import type { Problem } from './problem.ts';
 
 const position = {

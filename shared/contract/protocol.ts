@@ -32,7 +32,7 @@ import {
 import type { PageActionId } from './actions.ts';
 import { BackupAction, type BackupResult } from './backups.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
-import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './files.ts';
+import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './import-export.ts';
 import type { Health } from './health.ts';
 import { LanChange, LanListener, type LanResult } from './lan.ts';
 import { MembershipAction, type MembershipResult } from './membership.ts';

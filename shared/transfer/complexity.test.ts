@@ -1,7 +1,7 @@
 /** Import planning must take linear time and yield often. */
 import { expect, it, vi } from 'vitest';
 import { startStopwatch } from '../testing/stopwatch.ts';
-import type { SheetName } from '../contract/files.ts';
+import type { SheetName } from '../contract/import-export.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { parseCsv } from './csv.ts';
 import { planSteps } from './plan.ts';

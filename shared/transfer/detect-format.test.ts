@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SHEET_NAMES } from '../contract/files.ts';
+import { SHEET_NAMES } from '../contract/import-export.ts';
 import { checkIsText, detectFormat } from './detect-format.ts';
 import { SHEETS } from './sheets/index.ts';
 import { writeSheet } from './sheets/write.ts';

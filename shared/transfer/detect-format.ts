@@ -1,7 +1,7 @@
 /** Detects a file's format from its contents. File names are unreliable and ignored. */
 import { EXPORT_FORMAT } from '../contract/full-export.ts';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import { type FileKind, type ImportOptions, MAX_COLUMNS, SHEET_NAMES } from '../contract/files.ts';
+import { type FileKind, type ImportOptions, MAX_COLUMNS, SHEET_NAMES } from '../contract/import-export.ts';
 import { parseCsv } from './csv.ts';
 import { SHEETS } from './sheets/index.ts';
 import { matchHeaders } from './sheets/headers.ts';

@@ -1,5 +1,5 @@
 /** An export's file name, media type and contents. */
-import { exportFileName, type ExportTarget } from '../contract/files.ts';
+import { exportFileName, type ExportTarget } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
 import { exportShop } from './export.ts';
 import { writeOrders } from './orders/export.ts';

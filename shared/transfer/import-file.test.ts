@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { FILE_KINDS, type FileKind, type FileNote } from '../contract/files.ts';
+import { FILE_KINDS, type FileKind, type FileNote } from '../contract/import-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH, MAX_BATCH_SPOOLS } from '../domain/commands.ts';
 import {

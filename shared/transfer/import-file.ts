@@ -13,7 +13,7 @@ import {
   isSheet,
   type OrderPreset,
   type Remainder,
-} from '../contract/files.ts';
+} from '../contract/import-export.ts';
 import { hasTooManyValues } from '../contract/json-bounds.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { countCreatedSpools, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from '../domain/commands.ts';

@@ -1,6 +1,6 @@
 /** Builds an import plan by dry-running one row at a time and collecting errors by line. */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { FileColumn } from '../contract/files.ts';
+import type { FileColumn } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun, DryRunResult, DryRunError } from './dry-run.ts';

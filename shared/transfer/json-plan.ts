@@ -3,7 +3,7 @@
  * of by line.
  */
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
-import type { Remainder } from '../contract/files.ts';
+import type { Remainder } from '../contract/import-export.ts';
 import type { SingleCommand } from '../domain/commands.ts';
 import type { Id } from '../domain/text.ts';
 import type { DryRun } from './dry-run.ts';

@@ -1,7 +1,7 @@
 /** Tables from other programs and from spreadsheets, from detection to the resulting records. */
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import type { ImportOptions } from '../contract/files.ts';
+import type { ImportOptions } from '../contract/import-export.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
 import { exportShop } from './export.ts';

@@ -1,6 +1,6 @@
 /** Behaviour common to all CSV imports. Each sheet also has its own tests. */
 import { describe, expect, it } from 'vitest';
-import { SHEET_NAMES } from '../contract/files.ts';
+import { SHEET_NAMES } from '../contract/import-export.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { parseCsv } from './csv.ts';
 import { planSteps } from './plan.ts';

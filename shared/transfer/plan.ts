@@ -6,7 +6,7 @@
  * required fields, leave values unchanged. Unknown finished jobs are skipped (`sheets/jobs.ts`). Cells are
  * never evaluated: `=cmd|' /C calc'!A0` is an ordinary note.
  */
-import type { ImportOptions } from '../contract/files.ts';
+import type { ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
 import type { CsvSyntaxError, CsvRow } from './csv.ts';
 import { type ImportPlan, ImportPlanner } from './import-planner.ts';

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { withoutHistory } from '../contract/full-export.ts';
-import { SHEET_NAMES } from '../contract/files.ts';
+import { SHEET_NAMES } from '../contract/import-export.ts';
 import { type CommandInput, CommandSchema } from '../domain/commands.ts';
 import { isFinished } from '../domain/state/indexes.ts';
 import type { Job } from '../domain/model.ts';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
-import { SHEET_NAMES, type SheetName } from '../contract/files.ts';
+import { SHEET_NAMES, type SheetName } from '../contract/import-export.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import { withMaterials } from '../domain/jobs/materials.ts';
 import type { Job, Shop } from '../domain/model.ts';

@@ -1,6 +1,6 @@
 /** Reads a sheet's rows and sorts them into import order. */
 import { fileMessage } from '../contract/file-issues.ts';
-import type { FileColumn, ImportOptions } from '../contract/files.ts';
+import type { FileColumn, ImportOptions } from '../contract/import-export.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { MAX_ERRORS } from './limits.ts';
 import type { State } from '../domain/model.ts';

@@ -3,7 +3,7 @@
  * keys of its JSON export, so each row is converted to such a record. The cells are read like those of any other
  * table, because a spreadsheet may have saved them in a local format.
  */
-import type { ImportOptions } from '../contract/files.ts';
+import type { ImportOptions } from '../contract/import-export.ts';
 import type { State } from '../domain/model.ts';
 import { parseCsv } from './csv.ts';
 import { failedJsonPlan } from './json-plan.ts';

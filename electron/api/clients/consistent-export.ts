@@ -1,4 +1,4 @@
-import type { ExportTarget } from '#shared/contract/files.ts';
+import type { ExportTarget } from '#shared/contract/import-export.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { type ExportedFile, exportFile } from '#shared/transfer/export-file.ts';
 

@@ -1,6 +1,6 @@
 /** Import and export requests over a client connection. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { ImportPreview } from '#shared/contract/files.ts';
+import type { ImportPreview } from '#shared/contract/import-export.ts';
 import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH, MAX_MESSAGE_LENGTH } from '#shared/contract/limits.ts';
 import { splitIntoChunks } from '#shared/contract/chunking.ts';
 import { PROTOCOL_VERSION, type RequestName, type Results } from '#shared/contract/protocol.ts';

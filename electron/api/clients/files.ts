@@ -8,7 +8,7 @@ import {
   type PlanParams,
   type SaveResult,
   type SaveParams,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '#shared/transfer/csv.ts';
 import { exportConsistently } from './consistent-export.ts';

@@ -5,7 +5,7 @@ import {
   type ImportOptions,
   type ImportPreview,
   MAX_LISTED,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { type FilePlan, planFileSteps } from '#shared/transfer/import-file.ts';
 import { runInSlices } from './time-slices.ts';

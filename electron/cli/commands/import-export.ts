@@ -7,7 +7,7 @@ import {
   EXPORTS,
   FILE_KINDS,
   type FileKind,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { formatErrorCount, type ImportResponse, problemErrors } from '#shared/contract/imports.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { ImportSettings } from '../api.ts';

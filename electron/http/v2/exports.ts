@@ -1,7 +1,7 @@
 /** `GET /api/v2/export…` streams a table as CSV or all data as JSON, without blocking the event loop. */
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
-import { type ExportTarget, SHEET_NAMES } from '#shared/contract/files.ts';
+import { type ExportTarget, SHEET_NAMES } from '#shared/contract/import-export.ts';
 import { Id } from '#shared/domain/text.ts';
 import type { ExportedFile } from '#shared/transfer/export-file.ts';
 import { exportConsistently } from '../../api/clients/consistent-export.ts';

@@ -6,7 +6,7 @@ import {
   type ImportOptions,
   isSheet,
   MAX_LISTED,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { formatErrorCount, problemErrors } from '#shared/contract/imports.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { type State, TABLES } from '#shared/domain/model.ts';

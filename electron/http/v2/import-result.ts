@@ -1,5 +1,5 @@
 /** Derives an import's actual result from the activity log rather than from its plan. */
-import type { FilePosition, FileRow } from '#shared/contract/files.ts';
+import type { FilePosition, FileRow } from '#shared/contract/import-export.ts';
 import type { Activity, Archive } from '#shared/domain/model.ts';
 import type { Id } from '#shared/domain/text.ts';
 

@@ -4,7 +4,7 @@
 import { Buffer } from 'node:buffer';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
-import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '#shared/contract/files.ts';
+import { FILE_KINDS, type FileKind, ImportOptions, MAX_COLUMNS } from '#shared/contract/import-export.ts';
 import { ImportResponse } from '#shared/contract/imports.ts';
 import { MAX_UPLOAD_BYTES } from '#shared/contract/limits.ts';
 import { detectKindSteps } from '#shared/transfer/import-file.ts';

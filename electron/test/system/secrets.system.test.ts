@@ -7,7 +7,7 @@ import { get, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
-import { SHEET_NAMES } from '#shared/contract/files.ts';
+import { SHEET_NAMES } from '#shared/contract/import-export.ts';
 import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
 import { TABLES } from '#shared/domain/entities.ts';
 import { shopKeysDir } from '../../node/data-dir/access.ts';

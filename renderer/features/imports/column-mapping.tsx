@@ -4,7 +4,7 @@ import {
   DECIMAL_MARKS,
   type ImportOptions,
   type ImportPreview,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatImportField } from './format-import.ts';
 import { withColumn } from './import-steps.ts';

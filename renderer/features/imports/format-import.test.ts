@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportPreview } from '#shared/contract/files.ts';
+import type { ImportPreview } from '#shared/contract/import-export.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import {
   formatImportResult,

@@ -5,7 +5,7 @@ import {
   type FilePosition,
   isSheet,
   type ImportPreview,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';

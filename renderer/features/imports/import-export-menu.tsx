@@ -1,5 +1,5 @@
 import { Download, Upload } from 'lucide-react';
-import type { ExportName, ExportTarget } from '#shared/contract/files.ts';
+import type { ExportName, ExportTarget } from '#shared/contract/import-export.ts';
 import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';

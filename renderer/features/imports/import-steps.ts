@@ -5,7 +5,7 @@ import {
   ImportOptions,
   type ImportPreview,
   isPersonalColumn,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';

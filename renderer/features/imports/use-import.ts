@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
-import type { FileKind, ImportOptions, ImportPreview } from '#shared/contract/files.ts';
+import type { FileKind, ImportOptions, ImportPreview } from '#shared/contract/import-export.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
 import { formatDraftWarning } from '../../components/forms/draft-warning.ts';

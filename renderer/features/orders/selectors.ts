@@ -1,5 +1,5 @@
 /** Counts, sorts and searches orders. */
-import { ORDER_PRESETS } from '#shared/contract/files.ts';
+import { ORDER_PRESETS } from '#shared/contract/import-export.ts';
 import { normaliseQuery } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';

@@ -1,7 +1,7 @@
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { TaskAction } from '../tasks/task-action.tsx';
+import { TaskAction } from '../today/task-action.tsx';
 import { EndButtons } from './running-job.tsx';
 
 /** The one button of a tile or a row: what fixes the printer's item, or ends a print that is tracked by hand. */

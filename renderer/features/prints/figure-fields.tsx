@@ -10,8 +10,8 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { SpoolPicker } from '../tasks/record-pickers.tsx';
-import { rankedIds } from '../tasks/spool-ranking.ts';
+import { SpoolPicker } from '../today/record-pickers.tsx';
+import { rankedIds } from '../today/spool-ranking.ts';
 import { gramsInput, parseRows, rowField } from './correction-form.ts';
 
 type Props = Readonly<{ print: Print; defaults: Values }>;

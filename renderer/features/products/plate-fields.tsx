@@ -7,7 +7,7 @@ import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { fileOption } from '../tasks/record-pickers.tsx';
+import { fileOption } from '../today/record-pickers.tsx';
 import { lackingFields, rowField } from './part-rows.ts';
 
 export const useRowValue = (row: number, field: string): string =>

@@ -6,8 +6,8 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { PlatePicture } from '../tasks/print-summary.tsx';
-import { TaskAction } from '../tasks/task-action.tsx';
+import { PlatePicture } from './print-summary.tsx';
+import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
 

@@ -7,7 +7,7 @@ import {
   type FileKind,
   type ImportOptions,
   type ImportPreview,
-} from '#shared/contract/files.ts';
+} from '#shared/contract/import-export.ts';
 import { MAX_FILE_BYTES, MAX_CHUNKED_LENGTH } from '#shared/contract/limits.ts';
 import { chunkedLength } from '#shared/contract/chunking.ts';
 import { drain } from '#shared/domain/steps.ts';

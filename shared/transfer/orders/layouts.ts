@@ -3,7 +3,7 @@
  * Etsy's those of "Download Data > Order Items". Every layout has the same fields, so any column can be mapped.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { OrderPreset } from '../../contract/files.ts';
+import type { OrderPreset } from '../../contract/import-export.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
 import { parseDate } from '../sheets/dates.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ImportOptions } from '../../contract/files.ts';
+import type { ImportOptions } from '../../contract/import-export.ts';
 import { drain } from '../../domain/steps.ts';
 import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
 import { detectFormat } from '../detect-format.ts';

@@ -3,7 +3,7 @@
  * changed by a later import. If any row has an error, there are no commands.
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
-import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/files.ts';
+import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
 import { byExternalId } from '../../domain/orders/keys.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';

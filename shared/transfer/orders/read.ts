@@ -1,6 +1,6 @@
 /** Reads a file's rows, and groups them into orders. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { FileColumn, ImportOptions } from '../../contract/files.ts';
+import type { FileColumn, ImportOptions } from '../../contract/import-export.ts';
 import { parseCsv } from '../csv.ts';
 import { rowError } from '../import-planner.ts';
 import { MAX_ERRORS } from '../limits.ts';

@@ -1,6 +1,6 @@
 /** What cell parsers take and return. */
 import type { FileMessage } from '../../contract/file-issues.ts';
-import type { DateOrder, DecimalMark } from '../../contract/files.ts';
+import type { DateOrder, DecimalMark } from '../../contract/import-export.ts';
 
 /** How a column's values are written. Where that is unknown, a cell with two readings is an error. */
 export type CellFormat = Readonly<{

@@ -1,6 +1,6 @@
 /** Formats and parses the dates in cells. Local notations are rewritten as ISO 8601 for `parseZonedTime`. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { DateOrder } from '../../contract/files.ts';
+import type { DateOrder } from '../../contract/import-export.ts';
 import { type DayEdge, parseZonedTime } from '../../i18n/zoned-time.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 

@@ -1,6 +1,6 @@
 /** Formats and parses the numbers in cells, with local separators, units and currency signs. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { DecimalMark } from '../../contract/files.ts';
+import type { DecimalMark } from '../../contract/import-export.ts';
 import type { Unit } from '../../domain/fields.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 

@@ -2,7 +2,7 @@
  * Works out how each column writes numbers and dates, so that `18/3/26` in one row settles `4/3/26` in another. The
  * user's choice comes first, then the column's own cells, then the rest of the file.
  */
-import type { DateOrder, DecimalMark, ImportOptions } from '../../contract/files.ts';
+import type { DateOrder, DecimalMark, ImportOptions } from '../../contract/import-export.ts';
 import type { Delimiter } from '../csv.ts';
 import type { CellFormat } from './cell-format.ts';
 import { patternOrder, provenOrder } from './dates.ts';

@@ -1,5 +1,5 @@
 /** Matches the headers of a CSV file to a sheet's columns. */
-import { type ImportOptions, isPersonalColumn } from '../../contract/files.ts';
+import { type ImportOptions, isPersonalColumn } from '../../contract/import-export.ts';
 import { unescapeFormula } from '../csv.ts';
 import { unitFactor } from './decimals.ts';
 import { type Column, readableColumns, type TableLayout } from './sheet.ts';

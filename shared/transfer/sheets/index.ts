@@ -1,5 +1,5 @@
 /** The tables that support CSV export and import. */
-import type { SheetName } from '../../contract/files.ts';
+import type { SheetName } from '../../contract/import-export.ts';
 import { filamentSheet } from './filament.ts';
 import { jobSheet } from './jobs.ts';
 import { printerSheet } from './printers.ts';

@@ -1,7 +1,7 @@
 /** Matches a CSV header to a sheet's columns and parses each cell with its column's codec. */
 import { type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import { type CsvSyntaxError, type CsvPosition, type CsvRow, unescapeFormula } from '../csv.ts';
-import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract/files.ts';
+import { type FileColumn, type ImportOptions, MAX_COLUMNS } from '../../contract/import-export.ts';
 import type { CellFormat, CellResult } from './cell-format.ts';
 import { amount } from './codecs.ts';
 import { FormatDetector } from './format-detector.ts';

@@ -1,5 +1,5 @@
 /** CSV import and export helpers for tests. */
-import type { SheetName } from '../../contract/files.ts';
+import type { SheetName } from '../../contract/import-export.ts';
 import { apply } from '../../domain/apply.ts';
 import type { Command } from '../../domain/commands.ts';
 import type { State } from '../../domain/model.ts';

@@ -1,6 +1,6 @@
 /** A small fixture shop and helpers for planning imports into it. */
 import { expect } from 'vitest';
-import type { SheetName } from '../../contract/files.ts';
+import type { SheetName } from '../../contract/import-export.ts';
 import { planCsv } from './import-csv.ts';
 import { shopOf } from './shops.ts';
 

@@ -16,7 +16,7 @@ import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { fileOption } from '../../tasks/record-pickers.tsx';
+import { fileOption } from '../../today/record-pickers.tsx';
 
 const NO_FILE: Values = { plateIndex: '', printerModel: '' };
 

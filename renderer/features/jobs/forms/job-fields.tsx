@@ -8,7 +8,7 @@ import { CustomerField } from '../../orders/customer-field.tsx';
 import { PrinterOptions } from './record-options.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 
-const ORDER_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', 'heightMm'];
+const MORE_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', 'heightMm'];
 
 /**
  * Printer, schedule and customer, with the printer requirements collapsed.
@@ -33,7 +33,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
       <PriorityField priority={priority} />
       <CustomerField width={3} />
       <TextField name="note" label={t('forms.fields.note')} width={3} />
-      <MoreFields names={ORDER_FIELDS}>
+      <MoreFields names={MORE_FIELDS}>
         <TextField
           name="nozzleUm"
           label={t('forms.fields.nozzle')}

@@ -15,8 +15,8 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
-import { SpoolPicker } from '../../tasks/record-pickers.tsx';
-import { rankedIds } from '../../tasks/spool-ranking.ts';
+import { SpoolPicker } from '../../today/record-pickers.tsx';
+import { rankedIds } from '../../today/spool-ranking.ts';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 

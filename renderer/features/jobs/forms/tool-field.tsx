@@ -17,8 +17,8 @@ import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { MaterialChips } from '../material-chips.tsx';
 import { needsLoad, slotValue, type StartPlan } from '../start-plan.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { SpoolPicker } from '../../tasks/record-pickers.tsx';
-import { rankedIds } from '../../tasks/spool-ranking.ts';
+import { SpoolPicker } from '../../today/record-pickers.tsx';
+import { rankedIds } from '../../today/spool-ranking.ts';
 
 type ToolFieldProps = Readonly<{ printer: string; plan: StartPlan; need: ToolNeed }>;
 

@@ -10,7 +10,7 @@ import { byName } from '../../../lib/collections.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { FormUploads } from '../../files/uploads/form-uploads.tsx';
-import { fileOption } from '../../tasks/record-pickers.tsx';
+import { fileOption } from '../../today/record-pickers.tsx';
 import { useMoney } from '../figures.tsx';
 import {
   addLines,

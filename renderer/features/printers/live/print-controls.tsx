@@ -9,7 +9,7 @@ import type { ControlInput } from '../../../store/live/printer-client.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
-import { taskBehind } from '../../tasks/control-tasks.ts';
+import { taskBehind } from '../../today/control-tasks.ts';
 import { ConfirmAction, type ConfirmedAction, isConfirmed } from './confirm-action.tsx';
 
 export const CONTROL_ICONS: Readonly<Record<ButtonControl, LucideIcon>> = {
