@@ -38,14 +38,16 @@ function identify(file: string, version: string): Pick<Package, 'type' | 'arch'>
   if (prefix === undefined) return null;
   const [, name = '', extension = ''] =
     /^(?:(?:linux|win|mac)-)?(\w+)\.(\w+)$/.exec(file.slice(prefix.length)) ?? [];
-  const [type, arch] = [TYPES[extension], ARCHITECTURES[name]];
+  const type = TYPES[extension];
+  const arch = ARCHITECTURES[name];
   return type && arch ? { type, arch } : null;
 }
 
 async function describePackage(folder: string, file: string, version: string): Promise<Package[]> {
   const target = identify(file, version);
   if (target === null) return [];
-  const [path, hash] = [join(folder, file), createHash('sha512')];
+  const path = join(folder, file);
+  const hash = createHash('sha512');
   await pipeline(createReadStream(path), hash);
   return [{ ...target, file, sizeBytes: (await stat(path)).size, sha512: hash.digest('base64') }];
 }
@@ -59,7 +61,8 @@ export async function signFeed(
   const packages = (await Promise.all(files.map((file) => describePackage(folder, file, version)))).flat();
   if (packages.length === 0) throw new Error(`${folder} has no package of version ${version}.`);
   const now = Date.now();
-  const [signedAt, expiresAt] = [new Date(now).toISOString(), new Date(now + days * DAY_MS).toISOString()];
+  const signedAt = new Date(now).toISOString();
+  const expiresAt = new Date(now + days * DAY_MS).toISOString();
   await writeFile(join(folder, MANIFEST_FILE), signManifest({ version, signedAt, expiresAt, packages }, key));
   return packages;
 }

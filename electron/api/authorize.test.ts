@@ -4,15 +4,7 @@ import { inspect } from 'node:util';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OWNER, type Principal, ROLES, V1_CLIENT, viaV1 } from '#shared/domain/access/permissions.ts';
 import { CommandSchema } from '#shared/domain/commands.ts';
-import {
-  ADMIN,
-  OPERATOR,
-  PEOPLE,
-  SUBMITTER,
-  token,
-  user,
-  VIEWER,
-} from '#shared/domain/testing/people.ts';
+import { ADMIN, OPERATOR, PEOPLE, SUBMITTER, token, user, VIEWER } from '#shared/domain/testing/people.ts';
 import { job, printer } from '#shared/domain/testing/shop-fixture.ts';
 import { createSolo, type Solo } from '../test/support/solo.ts';
 import { authorize, Forbidden, Unauthenticated } from './authorize.ts';

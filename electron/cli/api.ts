@@ -18,11 +18,7 @@ import {
   type FileKind,
 } from '#shared/contract/import-export.ts';
 import { ImportResponse } from '#shared/contract/imports.ts';
-import {
-  type MembershipAction,
-  MembershipResult,
-  type NewInvitation,
-} from '#shared/contract/membership.ts';
+import { type MembershipAction, MembershipResult, type NewInvitation } from '#shared/contract/membership.ts';
 import { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { CliError } from './errors.ts';
 import type { RestClient } from './client.ts';
@@ -85,7 +81,8 @@ const MEMBERSHIP = '/api/v2/membership';
 const EXPORT_PREFIX = { csv: '\uFEFF', json: '{"format":"printraft-export"' } as const;
 
 function importPath({ kind, map = [], dateOrder, decimal }: ImportSettings, dryRun: boolean): string {
-  const query = new URLSearchParams(map.map((pair) => ['map', pair]));
+  const query = new URLSearchParams();
+  for (const pair of map) query.append('map', pair);
   if (dateOrder !== undefined) query.set('dateOrder', dateOrder);
   if (decimal !== undefined) query.set('decimal', decimal);
   if (dryRun) query.set('dryRun', 'true');

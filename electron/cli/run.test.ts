@@ -279,7 +279,8 @@ describe('import and export', () => {
     const result = await cli('import --json', path);
     expect(result).toMatchObject({ code: 1, stderr: '' });
     expect(JSON.parse(result.stdout)).toMatchObject({
-      ...{ success: false, reason: 'refused' },
+      success: false,
+      reason: 'refused',
       errors: [{ line: 2, character: 12 }, { line: 4 }],
     });
     expect(await csv('filament')).not.toMatch(/Sky|Sea|Mud/);
@@ -310,16 +311,39 @@ describe('import and export', () => {
 describe('client', () => {
   it('runs every menu entry from a pipe', async () => {
     const answers = [
-      ...['1', 'MP', 'Bambu', 'P1S'],
-      ...['1', 'MP', 'Bambu', 'P1S'],
+      '1',
+      'MP',
+      'Bambu',
+      'P1S',
+      '1',
+      'MP',
+      'Bambu',
+      'P1S',
       '2',
-      ...['3', 'MS', 'petg', 'Blue', '800'],
-      ...['3', 'MT', 'petg', 'Blue', 'heavy'],
+      '3',
+      'MS',
+      'petg',
+      'Blue',
+      '800',
+      '3',
+      'MT',
+      'petg',
+      'Blue',
+      'heavy',
       '4',
-      ...['5', 'MJ', 'MP', 'MS', 'b.gcode', '25.5'],
+      '5',
+      'MJ',
+      'MP',
+      'MS',
+      'b.gcode',
+      '25.5',
       '6',
-      ...['7', 'MJ', 'running'],
-      ...['7', 'MJ', 'Queued'],
+      '7',
+      'MJ',
+      'running',
+      '7',
+      'MJ',
+      'Queued',
       'nine',
       '8',
     ];

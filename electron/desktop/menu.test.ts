@@ -36,8 +36,17 @@ describe('buildAppMenu', () => {
   it.each(platforms)('includes the standard edit and view roles on %s', (platform) => {
     expect(buildMenu(platform).roles).toEqual(
       expect.arrayContaining([
-        ...['undo', 'redo', 'cut', 'copy', 'paste', 'selectAll'],
-        ...['reload', 'resetZoom', 'zoomIn', 'zoomOut', 'togglefullscreen'],
+        'undo',
+        'redo',
+        'cut',
+        'copy',
+        'paste',
+        'selectAll',
+        'reload',
+        'resetZoom',
+        'zoomIn',
+        'zoomOut',
+        'togglefullscreen',
       ]),
     );
   });

@@ -5,6 +5,9 @@ import type { Bridge } from '#shared/contract/bridge.ts';
 import { MAX_MESSAGE_LENGTH, UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
 import type { UploadReply } from '#shared/contract/uploads.ts';
 
+/** The page's `window.addEventListener`. This folder is compiled without the DOM's types. */
+declare const addEventListener: EventTarget['addEventListener'];
+
 /** The current session ID. Messages for an earlier session or page may still arrive. */
 let session = '';
 let listener: ((text: string) => void) | null = null;

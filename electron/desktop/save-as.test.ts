@@ -15,7 +15,9 @@ const promptForPath = vi.fn((_defaultName: string) => Promise.resolve(chosenPath
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), 'printraft-save-'));
-  [chosenPath, now, shown] = [join(folder, 'mine.csv'), 0, true];
+  chosenPath = join(folder, 'mine.csv');
+  now = 0;
+  shown = true;
   vi.clearAllMocks();
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));

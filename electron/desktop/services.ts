@@ -62,7 +62,11 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
   };
   const copyDiagnostics = async () => {
     const text = formatDiagnostics({
-      ...{ at: new Date(), version, build, versions: process.versions, home: homedir() },
+      at: new Date(),
+      version,
+      build,
+      versions: process.versions,
+      home: homedir(),
       system: `${process.platform} ${release()} ${arch()}`,
       language: translatorStore.translator().locale,
       uptimeS: process.uptime(),
@@ -79,7 +83,11 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     return workstation !== null && hasPermission(workstation.shop, workstation.principal, permission);
   };
   const handleRequest = createDesktopHandler({
-    ...{ settings, translator: translatorStore.translator, languages, can, log },
+    settings,
+    translator: translatorStore.translator,
+    languages,
+    can,
+    log,
     login: createLoginItem(options.loginArgs),
     updates: options.updates,
     about: { version, build, records: directory },

@@ -80,7 +80,9 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
       setTraySource(() => syncTray(translatorStore.translator(), workstation, tray, allows));
       stops = [
         watchNotifications(workstation, {
-          ...{ notify, isFocused, translator: translatorStore.translator },
+          notify,
+          isFocused,
+          translator: translatorStore.translator,
           // Whoever is at the computer should learn that the shop is read-only.
           isEnabled: (kind) => settings.get().notices[kind] && (kind === 'readOnly' || allows('shop.view')),
         }),

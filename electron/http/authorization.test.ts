@@ -116,7 +116,8 @@ it.each(ROLES)('agrees on what the %s role may do', async (role) => {
       ...(await both('manage', { action })),
       await rest('POST', '/api/v2/membership', action),
     ]);
-  const [printer, connection] = ['missing', { kind: 'moonraker', url: 'voron.local' }];
+  const printer = 'missing';
+  const connection = { kind: 'moonraker', url: 'voron.local' };
   check('connect', 'operator', [
     ...(await both('setConnection', { printer, connection })),
     ...(await both('discover', {})),

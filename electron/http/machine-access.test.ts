@@ -20,7 +20,9 @@ async function serve() {
   const served = await serveIntegrations();
   for (const command of [
     ...CONNECTED_SETUP,
-    ...[printer('P3', { slots: 2 }), connect('P3'), printer('Manual')],
+    printer('P3', { slots: 2 }),
+    connect('P3'),
+    printer('Manual'),
     ...['S3', 'S4', 'S5', 'S6'].map((id) => spool(id, {}, { material: 'PETG' })),
     { type: 'spool.move', id: 'S6', printer: 'P2', slot: 2 },
     file('abs.gcode', { plates: [ABS] }),

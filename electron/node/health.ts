@@ -1,11 +1,5 @@
 /** Computes shop health from this node's view. Pure. */
-import type {
-  HealthWarning,
-  Health,
-  Member,
-  Mode,
-  WorkstationWarning,
-} from '#shared/contract/health.ts';
+import type { HealthWarning, Health, Member, Mode, WorkstationWarning } from '#shared/contract/health.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Membership } from '#shared/contract/membership.ts';

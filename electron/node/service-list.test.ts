@@ -28,7 +28,10 @@ it('starts one service after another, until one fails', async () => {
 
 it('stops the unlisted services first and then each stage, even after a failure', async () => {
   const { list, calls, add } = setUp();
-  const [a, b] = [add('a', true), add('b'), add('c', true), add('d')];
+  const a = add('a', true);
+  const b = add('b');
+  add('c', true);
+  add('d');
   await expect(list.stop([[b], [a]])).rejects.toThrow('stop c');
   expect(calls.join()).toBe('stop c,stop d,done,done,stop b,done,stop a,done');
 });

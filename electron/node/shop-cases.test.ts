@@ -104,7 +104,8 @@ it.each(names)('%s', async (name) => {
     await write('POST', `printers/${printer}/clear`, {});
   };
   const expectList = async (path: string, has: readonly object[], count?: number) => {
-    const [records, filaments] = [await list(path), await list('filaments')];
+    const records = await list(path);
+    const filaments = await list('filaments');
     for (const record of records)
       for (const [field, value] of Object.entries(
         filaments.find(({ id }) => id === record['filament']) ?? {},

@@ -80,7 +80,8 @@ export class SyncTracker {
 
   /** Saves any change. Never rejects. */
   flush(): Promise<void> {
-    const [syncedAt, unreplicated] = [this.#syncedAt, this.hasOnlyCopy ? this.#unreplicated : 0];
+    const syncedAt = this.#syncedAt;
+    const unreplicated = this.hasOnlyCopy ? this.#unreplicated : 0;
     if (syncedAt === this.#saved.syncedAt && unreplicated === this.#saved.unreplicated) return this.#writes;
     this.#saved = { format: 1, syncedAt, unreplicated };
     this.#writes = this.#writes.then(() => this.#save(this.#saved));

@@ -48,11 +48,10 @@ describe('createWorkstationProxy', () => {
   });
 
   it('subscribes to health only while it has listeners', () => {
-    const [first, second] = [createSolo(), createSolo()];
-    const [proxy, subscriptions] = [
-      createWorkstationProxy(first),
-      () => [first, second].map((one) => one.healthWatchers),
-    ];
+    const first = createSolo();
+    const second = createSolo();
+    const proxy = createWorkstationProxy(first);
+    const subscriptions = () => [first, second].map((one) => one.healthWatchers);
     expect(subscriptions()).toEqual([0, 0]);
     const unsubscribe = proxy.watchHealth(() => undefined);
     expect(subscriptions()).toEqual([1, 0]);

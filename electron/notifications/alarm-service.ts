@@ -52,7 +52,9 @@ export class AlarmService {
 
   /** Call about once a second. Calls may overlap. The promise resolves once what was due has been attempted. */
   tick(): Promise<unknown> {
-    const [shop, statuses, now] = [this.#ports.shop(), this.#ports.statuses(), this.#ports.now()];
+    const shop = this.#ports.shop();
+    const statuses = this.#ports.statuses();
+    const now = this.#ports.now();
     if (this.#startedAt === undefined) this.#recall(shop);
     const startedAt = (this.#startedAt ??= now);
     const enabled = new Map([...shop.channels].filter(([, { settings }]) => settings.enabled));

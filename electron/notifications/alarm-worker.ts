@@ -1,11 +1,7 @@
 /** Delivers one channel's alarms from this workstation, unless another does so first. It never waits for the log. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import {
-  type Channel,
-  type DeliveryProblem,
-  isForSoftware,
-} from '#shared/domain/notifications/schema.ts';
+import { type Channel, type DeliveryProblem, isForSoftware } from '#shared/domain/notifications/schema.ts';
 import { AlarmLedger, type DueAlarm, Told } from './alarm-ledger.ts';
 import type { Alarm } from './alarms.ts';
 import type { Event } from './messages.ts';

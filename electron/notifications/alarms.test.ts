@@ -24,7 +24,9 @@ const OFFLINE = { state: 'offline', problem: { code: 'unreachable', detail: '' }
 async function setUp(kind = 'ntfy', events = ['printer.attention', 'shop.attention', 'print.failed']) {
   const shop = new ShopFixture().do(...CONNECTED_SETUP);
   const world = { now: 0, leader: 'c' as string | null, health: aHealth(), entries: 0 };
-  const [printers, network, target] = [createFakePrinters(), new ChannelNetwork(), await startReceiver()];
+  const printers = createFakePrinters();
+  const network = new ChannelNetwork();
+  const target = await startReceiver();
   const services = new Map<string, NotificationService>();
   const stop = (self: string) => {
     void services.get(self)?.stop();
@@ -39,8 +41,12 @@ async function setUp(kind = 'ntfy', events = ['printer.attention', 'shop.attenti
       return shop.try(command);
     };
     const service = createTestService(shop, run, {
-      ...{ self, channel: network.open(self), statuses: () => printers.statuses() },
-      ...{ now: () => world.now, leader: () => world.leader, health: () => world.health },
+      self,
+      channel: network.open(self),
+      statuses: () => printers.statuses(),
+      now: () => world.now,
+      leader: () => world.leader,
+      health: () => world.health,
       ...ports,
     });
     onTestFinished(() => service.stop());

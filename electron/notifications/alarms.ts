@@ -105,7 +105,11 @@ function unrecordedFailures({ printers, prints, jobs }: Shop, statuses: Statuses
     const job = jobs.get(print.job ?? '');
     return [
       {
-        ...{ id: `failed/${id}`, kind: 'failed', severity: 'trouble', action: 'reprint', outcome: 'failed' },
+        id: `failed/${id}`,
+        kind: 'failed',
+        severity: 'trouble',
+        action: 'reprint',
+        outcome: 'failed',
         subject: { type: 'printer', id, name },
         reason: faultDetail(status.faults[0]),
         print: { id: print.id, name: printName(print, job), job: print.job, customer: job?.customer ?? '' },
@@ -182,7 +186,11 @@ export function alarmsFor({ outbox }: Shop, channel: Channel, standing: readonly
     const isShared = !isForSoftware(channel) && (fault !== undefined || job === undefined);
     failures.push({
       ...(isShared ? { key: faultKey, follows: fault?.follows } : { key: `/${event.id}#`, covers: faultKey }),
-      ...{ types: [event.type], graceMs: 0, rank: fault?.rank ?? 2, isTransient: true, event },
+      types: [event.type],
+      graceMs: 0,
+      rank: fault?.rank ?? 2,
+      isTransient: true,
+      event,
     });
   }
   return [...failures, ...standing.filter(({ types }) => types.some((type) => isSubscribed(channel, type)))];

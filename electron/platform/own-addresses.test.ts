@@ -67,7 +67,8 @@ describe('ownAddresses', () => {
 });
 
 describe('LostAddressTracker', () => {
-  const [CABLE, WIFI] = ['192.168.1.7', '192.168.1.57'];
+  const CABLE = '192.168.1.7';
+  const WIFI = '192.168.1.57';
   /** Returns the hosts lost at each poll. */
   const lostWith = (...polls: readonly (readonly string[])[]) => {
     const tracker = new LostAddressTracker();

@@ -299,7 +299,8 @@ describe('ownership', () => {
 describe('telemetry', () => {
   it('batches a flood of reports outside the log', async () => {
     const { solo, world, c, push, status } = await setUp();
-    const [index, listener] = [solo.appliedIndex, vi.fn()];
+    const index = solo.appliedIndex;
+    const listener = vi.fn();
     c.watch(listener);
     world.messages = 0;
     for (let layer = 1; layer <= 100; layer++) push({ layer });
@@ -430,10 +431,8 @@ describe('connections', () => {
 
   it('uses the stored key and identity only at the stored address', async () => {
     const { c, dials, block, status } = await setUp();
-    const [stored, none] = [
-      { secret: 'key', identity: 'SN1' },
-      { secret: '', identity: null },
-    ];
+    const stored = { secret: 'key', identity: 'SN1' };
+    const none = { secret: '', identity: null };
     block();
     await pass(300);
     await c.test({ ...ADDRESS, url: 'MK4.local/' }, ID);
@@ -535,7 +534,8 @@ it.each([
   const { solo, world, b, pause } = await setUp();
   Object.assign(world, situation);
   const { activity } = solo.shop.archive;
-  const [count, at] = [activity.length, Date.now()];
+  const count = activity.length;
+  const at = Date.now();
   await Promise.all([b.control(ID, { action: 'pause' }, { operator: 'Ada' }), pass(10_000)]);
   expect([pause.mock.calls.length, activity.length - count]).toEqual([1, world.leader === null ? 0 : 1]);
   world.leader = 'c';

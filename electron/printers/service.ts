@@ -318,7 +318,8 @@ export class PrinterService implements Printers {
   /** Follows a change of a printer's record. */
   #sync(id: string): void {
     const { self, shop } = this.#ports;
-    const [old, connection] = [this.#records.get(id), shop().printers.get(id)?.connection];
+    const old = this.#records.get(id);
+    const connection = shop().printers.get(id)?.connection;
     if (connection) this.#records.set(id, connection);
     else this.#records.delete(id);
     if (connection && this.#tickMs !== TICK_MS) this.#tickEvery(TICK_MS);

@@ -74,7 +74,10 @@ const connect: Connect = ({ onReport }) => {
 const unused = () => Promise.reject(new Error('unused'));
 
 beforeEach(async () => {
-  [server, machine, fanSpeeds, connections] = [await serveSolo(), new SimulatedPrinter({}), [], 0];
+  server = await serveSolo();
+  machine = new SimulatedPrinter({});
+  fanSpeeds = [];
+  connections = 0;
   const { solo } = server;
   const service = new PrinterService({
     self: 'a',

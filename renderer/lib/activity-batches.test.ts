@@ -3,8 +3,14 @@ import type { Activity } from '#shared/domain/model.ts';
 import { mayEndMidBatch } from './activity-batches.ts';
 
 const at = (at: number): Activity => ({
-  ...{ id: String(at), at, operator: 'Ada', workstation: 'Bench', action: 'spool.create' },
-  ...{ note: '', undoes: null, changes: [] },
+  id: String(at),
+  at,
+  operator: 'Ada',
+  workstation: 'Bench',
+  action: 'spool.create',
+  note: '',
+  undoes: null,
+  changes: [],
 });
 
 it('detects whether a list may end inside a batch', () => {

@@ -20,7 +20,8 @@ export function toggleRow({ ids }: Selection, id: string): Selection {
  */
 export function selectRange(selection: Selection, id: string, order: readonly string[]): Selection {
   const { ids, anchor } = selection;
-  const [from, to] = [anchor === null ? -1 : order.indexOf(anchor), order.indexOf(id)];
+  const from = anchor === null ? -1 : order.indexOf(anchor);
+  const to = order.indexOf(id);
   if (anchor === null || from < 0 || to < 0) return toggleRow(selection, id);
   const range = order.slice(Math.min(from, to), Math.max(from, to) + 1);
   const next = new Set(ids);

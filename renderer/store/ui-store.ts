@@ -97,7 +97,8 @@ export function saveDraft(draft: Draft): void {
  */
 export function setNotice(scope: string, notice: Notice | null): void {
   useUiStore.setState(({ notices, waiting }) => {
-    const [current, queued] = [notices[scope], waiting[scope] ?? []];
+    const current = notices[scope];
+    const queued = waiting[scope] ?? [];
     if (notice === null) {
       const [next, ...rest] = queued;
       return { notices: { ...notices, [scope]: next }, waiting: { ...waiting, [scope]: rest } };

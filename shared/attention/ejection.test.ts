@@ -17,7 +17,9 @@ const print = (shop: ShopFixture) => endAs(shop.do(dispatch(shop, 'A')), 'done')
 const selfClearing = (fields: object) =>
   automaticShop('P1').do(fileJob('A', { copies: 8 }), {
     type: 'printer.edit',
-    ...{ id: 'P1', selfClearing: true, ejectSnippet: 'M400' },
+    id: 'P1',
+    selfClearing: true,
+    ejectSnippet: 'M400',
     ...fields,
   });
 

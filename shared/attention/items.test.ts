@@ -27,8 +27,14 @@ function list(
   const statuses = new Map<string, PrinterStatus>();
   for (const id of shop.printers.keys())
     statuses.set(id, {
-      ...{ ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, printer: id, owner: null, updatedAt: 0, stale: false },
-      ...{ state: 'idle', ...reports[id] },
+      ...OFFLINE_REPORT,
+      ...NO_CONNECTION_STATUS,
+      printer: id,
+      owner: null,
+      updatedAt: 0,
+      stale: false,
+      state: 'idle',
+      ...reports[id],
     });
   const steps = attentionPlan({ shop, statuses, now: shop.now });
   let step = steps.next();
@@ -213,8 +219,18 @@ describe('the queue', () => {
 
 it("lists the shop's own trouble", () => {
   const member = (name: string, reachable: boolean) => ({
-    ...{ id: name, name, self: reachable, voter: true, leader: false, reachable, http: null },
-    ...{ peerAddress: null, lag: null, diskStalled: false, pinned: false, leaving: false },
+    id: name,
+    name,
+    self: reachable,
+    voter: true,
+    leader: false,
+    reachable,
+    http: null,
+    peerAddress: null,
+    lag: null,
+    diskStalled: false,
+    pinned: false,
+    leaving: false,
   });
   const health: Health = {
     ...NO_SHOP,

@@ -199,9 +199,17 @@ const WARNING_TITLES: Partial<
   channelFailing: 'channel',
   diskLow: 'diskLow',
   diskFull: 'diskFull',
-  ...{ diskStalled: 'disk', peerDiskStalled: 'disk', dataDamaged: 'disk', folderMissing: 'disk' },
-  ...{ clockSkew: 'clock', clockImplausible: 'clock', outdated: 'update', peerOutdated: 'update' },
-  ...{ httpUnavailable: 'network', lanUnavailable: 'network', unreachable: 'network' },
+  diskStalled: 'disk',
+  peerDiskStalled: 'disk',
+  dataDamaged: 'disk',
+  folderMissing: 'disk',
+  clockSkew: 'clock',
+  clockImplausible: 'clock',
+  outdated: 'update',
+  peerOutdated: 'update',
+  httpUnavailable: 'network',
+  lanUnavailable: 'network',
+  unreachable: 'network',
 };
 
 function formatOrderItem(
@@ -243,7 +251,8 @@ function formatOrderItem(
 
 function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>): [string, string] {
   const { t, andList } = translator;
-  const [spools, file] = [andList(item.loads.map(({ name }) => name)), cutInMiddle(item.job.name)];
+  const spools = andList(item.loads.map(({ name }) => name));
+  const file = cutInMiddle(item.job.name);
   return [
     t(`attention.titles.${item.action}`),
     spools === '' ? t('attention.next', { file }) : t('attention.spoolsFor', { spools, file }),

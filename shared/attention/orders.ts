@@ -34,7 +34,11 @@ function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
       const id = `unknownSku/${bySku(sku)}`;
       const item = items.get(id) ?? {
         ...about('unknownSku', 'task', SHOP),
-        ...{ id, sku, name, personalised: isPersonalisedSku(sku), orders: [] },
+        id,
+        sku,
+        name,
+        personalised: isPersonalisedSku(sku),
+        orders: [],
         action: 'chooseProduct',
       };
       if (item.orders.at(-1)?.id !== order.id) item.orders.push(named(order));

@@ -302,7 +302,11 @@ function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): Att
     ...about('spoolChange', 'task', subjectOf(printer)),
     action: loads.every(({ link }) => link) ? 'linkSpool' : 'changeSpool',
     job: namedJob(shop, change.job),
-    ...{ loads, unknownSlots, otherColour, jobs, workMs },
+    loads,
+    unknownSlots,
+    otherColour,
+    jobs,
+    workMs,
   };
 }
 
@@ -319,7 +323,9 @@ function slotsItem(
     .map(({ slot, label, reason, recorded, tray }) => {
       const reported = reportedContent(tray);
       return {
-        ...{ slot, label, reason },
+        slot,
+        label,
+        reason,
         recorded: recorded && { material: recorded.material, colour: recorded.colour },
         reported: reported && { material: reported.material, colour: reported.colour },
       };
@@ -339,7 +345,8 @@ function usageItems(shop: Shop): AttentionItem[] {
   return [...open].flatMap(([id, prints]) => {
     const isUnknown = ({ outcome }: Print) => Number(outcome === 'unknown');
     const [first] = prints.sort((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));
-    const [printer, question] = [shop.printers.get(id), first && usageQuestions(first).at(-1)];
+    const printer = shop.printers.get(id);
+    const question = first && usageQuestions(first).at(-1);
     if (!printer || !first || !question) return [];
     return {
       ...about('usage', question === 'outcome' ? 'task' : 'notice', subjectOf(printer)),

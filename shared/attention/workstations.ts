@@ -21,7 +21,8 @@ export function workstationItems({
       });
   const self = members.find((member) => member.self);
   for (const reported of warnings) {
-    const [member, warning] = [reported.code === 'member' ? reported : self, unwrapWarning(reported)];
+    const member = reported.code === 'member' ? reported : self;
+    const warning = unwrapWarning(reported);
     const subject = member ? ({ type: 'workstation', id: member.id, name: member.name } as const) : SHOP;
     if (warning.code === 'channelFailing') {
       const id = `channel/${warning.id}`;

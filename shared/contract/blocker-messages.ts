@@ -36,7 +36,8 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
     case 'spoolElsewhere':
       return t(`blockers.${blocker.code}`, { printer: blocker.printer });
     case 'model': {
-      const [wants, { has }] = [andList(blocker.wants), blocker];
+      const wants = andList(blocker.wants);
+      const { has } = blocker;
       return has === null ? t('blockers.noSuchModel', { wants }) : t('blockers.model', { wants, has });
     }
     case 'format':
@@ -102,7 +103,8 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         tool: blocker.tool + 1,
       });
     case 'notLoaded': {
-      const [wants, { slot, has }] = [product(blocker.wants), blocker];
+      const wants = product(blocker.wants);
+      const { slot, has } = blocker;
       if (blocker.link && slot !== null) return t('blockers.notLinked', { wants, slot });
       return slot === null || has === null
         ? t('blockers.notLoaded', { wants })

@@ -13,7 +13,9 @@ export const EXPORT_START = `{"format":"${EXPORT_FORMAT}","version":${EXPORT_VER
 export const isExport = (bytes: Uint8Array): boolean =>
   new TextDecoder().decode(bytes.subarray(0, EXPORT_START.length)) === EXPORT_START;
 
-const [ORDERS, JOBS, PRINTS] = ['],\n"orders":[', '],\n"jobs":[', '],\n"prints":['];
+const ORDERS = '],\n"orders":[';
+const JOBS = '],\n"jobs":[';
+const PRINTS = '],\n"prints":[';
 /** Cannot match inside a JSON string, where quotes are escaped. */
 const FINISHED_STATUS = /"status":"(?:Done|Cancelled)"/;
 const LINES_PER_STEP = 256;

@@ -12,8 +12,18 @@ const members = fc
   .array(fc.record({ voter: fc.boolean(), reachable: fc.boolean() }), { maxLength: NAMES.length })
   .map((list) =>
     list.map(({ voter, reachable }, index): Member => ({
-      ...{ id: String(index), name: NAMES[index] ?? '', self: index === 0, voter, leader: false, reachable },
-      ...{ http: null, peerAddress: null, lag: null, pinned: false, leaving: false, diskStalled: false },
+      id: String(index),
+      name: NAMES[index] ?? '',
+      self: index === 0,
+      voter,
+      leader: false,
+      reachable,
+      http: null,
+      peerAddress: null,
+      lag: null,
+      pinned: false,
+      leaving: false,
+      diskStalled: false,
     })),
   );
 const waitingFor = fc.option(

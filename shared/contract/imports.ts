@@ -54,7 +54,9 @@ export function problemErrors(errors: readonly FileNote[]): ProblemError[] {
     if (line === undefined) return { path, message };
     const columnLabel = column === undefined || column === null ? '' : String(column);
     return {
-      ...{ path: columnLabel === '' ? `line ${line}` : `line ${line}, ${columnLabel}`, message, line },
+      path: columnLabel === '' ? `line ${line}` : `line ${line}, ${columnLabel}`,
+      message,
+      line,
       // A numeric column is an offset in the line, which `character` already reports.
       ...(/^\d*$/.test(columnLabel) ? {} : { column: columnLabel }),
       ...(character === undefined ? {} : { character }),

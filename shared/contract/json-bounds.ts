@@ -29,7 +29,11 @@ export function hasTooManyValues(text: string): boolean {
   if (text.length <= SAFE_LENGTH) return false;
   const rootShape: Shape = new Map();
   const open: OpenContainer[] = [];
-  let [containers, separators, shapes, from, to] = [0, 0, 0, 0, 0];
+  let containers = 0;
+  let separators = 0;
+  let shapes = 0;
+  let from = 0;
+  let to = 0;
   for (let index = 0; index < text.length; index += 1) {
     switch (text.charAt(index)) {
       case '"':

@@ -23,7 +23,8 @@ export const Reason = z
   });
 
 export function toReason(translator: Translator, blocker: Blocker): z.output<typeof Reason> {
-  const [message, fix] = [formatBlocker(translator, blocker), formatFix(translator, blocker)];
+  const message = formatBlocker(translator, blocker);
+  const fix = formatFix(translator, blocker);
   return {
     ...blocker,
     severity: severityOf(blocker),

@@ -25,7 +25,8 @@ export function feedsOf(shop: Records, printer: Printer, status: Status | undefi
   const print = shop.prints.get(currentPrintId(printer) ?? '');
   const materials = print?.outside === null ? print.materials : [];
   const feeds = Array.from({ length: Math.max(printer.slots, printer.loaded.length) }, (_, index): Feed => {
-    const [slot, loaded] = [index + 1, printer.loaded[index] ?? null];
+    const slot = index + 1;
+    const loaded = printer.loaded[index] ?? null;
     if (print === undefined) return { slot, from: loaded, next: null, isFresh: false };
     const isFresh = loaded !== null && isUnused(printer, print, status, slot, loaded);
     const gone = loaded === null || isFresh ? unrecordedRemoval(shop, print, slot) : undefined;

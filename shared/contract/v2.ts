@@ -49,7 +49,12 @@ export const Settings = z.object(SHAPES.settings);
 const fields = z.record(text, z.unknown()).nullable();
 const Activity = z
   .object({
-    ...{ id: text, at: time, operator: text, workstation: text, action: text, note: text },
+    id: text,
+    at: time,
+    operator: text,
+    workstation: text,
+    action: text,
+    note: text,
     principal: Principal.optional().meta({
       description: 'Who was authenticated. Absent for the owner of a shop without people.',
     }),

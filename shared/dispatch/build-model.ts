@@ -36,7 +36,8 @@ const PAST_DAYS = 3;
 const NO_LIMITS = { cycles: Infinity, plates: Infinity };
 
 export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undefined, Model> {
-  const [shop, statuses] = [copyRecords(input.shop), new Map(input.statuses)];
+  const shop = copyRecords(input.shop);
+  const statuses = new Map(input.statuses);
   const settings = settingsOf(shop);
   const spools = new Map<Id, SpoolState>();
   for (const spool of activeInOrder(shop.spools)) {

@@ -27,12 +27,17 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
   const supply = supplyOf(staffed, group, at);
   const missed = missedOrders(staffed, group, at, supply.meanFreeAt);
   let claims: Claim[] = [];
-  let [priority, totalMs, undatedMs] = [Infinity, 0, 0];
+  let priority = Infinity;
+  let totalMs = 0;
+  let undatedMs = 0;
   for (const fit of group.fits.values()) {
     const { job, waiting, printers, order } = fit.work;
     if (job.priority !== priority) {
       shareSlack(claims, totalMs);
-      [claims, priority, totalMs, undatedMs] = [[], job.priority, totalMs + undatedMs, 0];
+      claims = [];
+      priority = job.priority;
+      totalMs = totalMs + undatedMs;
+      undatedMs = 0;
     }
     // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
     if (job.orderDueAt === null) {
@@ -80,7 +85,8 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
   const times = (inService.length > 0 ? inService : [at]).map((one) =>
     workingTime(staffed, one, nightMs(group)),
   );
-  const [meanFreeAt, lastFreeAt] = [times.reduce((a, b) => a + b) / times.length, Math.max(...times)];
+  const meanFreeAt = times.reduce((a, b) => a + b) / times.length;
+  const lastFreeAt = Math.max(...times);
   const until = (dueAt: number) =>
     dueAt >= lastFreeAt
       ? dueAt - meanFreeAt
@@ -131,8 +137,13 @@ function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState,
 function sacrificeLargest(claims: Claim[]): number {
   const totals = new Map<OrderState, number>();
   for (const { fit, ms } of claims) totals.set(fit.work.order, (totals.get(fit.work.order) ?? 0) + ms);
-  let [largest, largestMs]: [OrderState | null, number] = [null, 0];
-  for (const [order, ms] of totals) if (ms >= largestMs && !order.isMoved) [largest, largestMs] = [order, ms];
+  let largest: OrderState | null = null;
+  let largestMs: number = 0;
+  for (const [order, ms] of totals)
+    if (ms >= largestMs && !order.isMoved) {
+      largest = order;
+      largestMs = ms;
+    }
   if (totals.size === 1) return 0;
   for (const claim of claims.splice(0))
     if (claim.fit.work.order === largest) claim.fit.urgency = 'sacrificed';
@@ -142,7 +153,8 @@ function sacrificeLargest(claims: Claim[]): number {
 
 /** A job can spare no more than any job behind it, since it has to be printed first. */
 function shareSlack(claims: readonly Claim[], totalMs: number): void {
-  let [sharedMs, aheadMs] = [Infinity, totalMs];
+  let sharedMs = Infinity;
+  let aheadMs = totalMs;
   for (const { fit, ms, ownMs, supplyMs } of claims.toReversed()) {
     sharedMs = Math.min(sharedMs, supplyMs - aheadMs);
     aheadMs -= ms;

@@ -19,7 +19,8 @@ export function nearestFilament(
   { facts }: Model,
   pairs: Iterable<readonly [Job, Printer]>,
 ): Nearest | undefined {
-  let [nearest, tried]: [Nearest | undefined, number] = [undefined, 0];
+  let nearest: Nearest | undefined = undefined;
+  let tried: number = 0;
   for (const [job, printer] of pairs) {
     let result = preflight(facts, job, printer);
     // A spool from the shelf lets the blocker name what to load.

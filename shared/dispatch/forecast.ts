@@ -139,7 +139,8 @@ function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, 
           Number(hasUnlinkedSlot(b)) - Number(hasUnlinkedSlot(a)),
       ),
     (match) => {
-      const [printer, job] = [match.printer.printer.id, match.fit.work.job.id];
+      const printer = match.printer.printer.id;
+      const job = match.fit.work.job.id;
       const unblocked = unblockedBy(match);
       const loads = bookNext(round, match, next);
       const unknownSlots = match.unknown.map(({ slot }) => slot.slot);
@@ -205,7 +206,8 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       } = match.fit;
       const startAt = automatic ? nextOutside(quiet, Math.max(at, nextStartAt)) : at;
       if (automatic) nextStartAt = startAt + settings.staggerSeconds * 1_000;
-      const [endAt, loads] = [startAt + ms, round.book(match, startAt)];
+      const endAt = startAt + ms;
+      const loads = round.book(match, startAt);
       const late = endAt > (job.dueAt ?? Infinity);
       timelines
         .get(match.printer.printer.id)

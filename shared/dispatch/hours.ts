@@ -50,13 +50,15 @@ export const isWithin = (periods: readonly Period[], at: number): boolean => nex
 /** The last time up to `at` that is within a period and `marginMs` before its end. Outside the calendar, it is `at`. */
 export function lastWithin(periods: readonly Period[], at: number, marginMs: number): number {
   const index = periods.findIndex(({ endAt }) => endAt - marginMs >= at);
-  const [period, previous] = [periods[index], periods[index - 1]];
+  const period = periods[index];
+  const previous = periods[index - 1];
   return period && previous && period.startAt > at ? previous.endAt - marginMs : at;
 }
 
 /** Reads a clock that stops once a gap between periods has lasted for `gapMs`. Only differences mean anything. */
 export function workingTime(periods: readonly Period[], at: number, gapMs: number): number {
-  let [lostMs, gapAt] = [0, Infinity];
+  let lostMs = 0;
+  let gapAt = Infinity;
   for (const { startAt, endAt } of periods) {
     lostMs += Math.max(0, Math.min(at, startAt) - gapAt - gapMs);
     if (at <= endAt) break;

@@ -40,7 +40,8 @@ function spoolsAfterLoading(printer: PrinterState, supplies: readonly Supply[]):
 
 /** The waiting copies that could use a spool on this printer. */
 function workFor({ group }: PrinterState, spool: SpoolState) {
-  const [ejecting, other] = [noWork(), noWork()];
+  const ejecting = noWork();
+  const other = noWork();
   for (const [requirement, all] of group.demand) {
     if (!requirement.has(spool)) continue;
     addWork(ejecting, all.ejecting);

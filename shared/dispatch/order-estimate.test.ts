@@ -120,7 +120,9 @@ describe('estimateOrder', () => {
     expect(estimateAndSave(command)).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
       summary: { fromStock: 2, expectedCost: { cents: 600 }, margin: { cents: 1_900 } },
-      ...{ toBuy: [], onceSupplied: null, makesLate: [] },
+      toBuy: [],
+      onceSupplied: null,
+      makesLate: [],
     });
   });
 

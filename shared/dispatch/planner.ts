@@ -108,7 +108,8 @@ export function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<I
   const idle = trial.printers.filter(({ freeAt }) => freeAt <= now);
   yield* round.assign(idle, (match) => {
     const { id } = match.printer.printer;
-    const [until, loads] = [candidates.get(id), round.book(match)];
+    const until = candidates.get(id);
+    const loads = round.book(match);
     if (until !== undefined && loads.length > 0 && !match.fit.work.isStock) waiting.set(id, until);
   });
   return waiting;
@@ -151,7 +152,8 @@ function* assignStarts(model: Model): Generator<undefined, Plan> {
   });
 
   const starts: Start[] = [];
-  const [printers, jobs] = [new Map<Id, Wait>(), new Map<Id, Wait>()];
+  const printers = new Map<Id, Wait>();
+  const jobs = new Map<Id, Wait>();
   for (const [printer, until] of awaited) printers.set(printer, { code: 'spoolChange', until });
   let delay = shopWait(model);
   for (const { score, ...start } of chosen.sort((a, b) => b.score - a.score)) {
@@ -176,7 +178,8 @@ function* assignStarts(model: Model): Generator<undefined, Plan> {
 }
 
 function* explainWaits(model: Model, plan: Plan): Generator<undefined, Plan> {
-  const [printers, jobs] = [new Map(plan.printers), new Map(plan.jobs)];
+  const printers = new Map(plan.printers);
+  const jobs = new Map(plan.jobs);
   const incompatible = incompatibilities(model);
   for (const state of model.printers) {
     const { printer } = state;
@@ -205,7 +208,8 @@ function* assignStandby(model: Model, round: Round) {
     yield* round.assign(
       standby.filter(({ printer }) => shutdownOf(printer)?.phase === phase),
       (match) => {
-        const [job, printer] = [match.fit.work.job.id, match.printer.printer.id];
+        const job = match.fit.work.job.id;
+        const printer = match.printer.printer.id;
         assigned.push({ job, printer, isComingUp: phase === 'switchingOn' });
         round.book(match);
       },

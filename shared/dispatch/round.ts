@@ -273,7 +273,8 @@ export class Round {
     const isSomeReported = isReported(printer, need);
     const wantedMg = printer.group.demand.get(requirement)?.mg ?? mg;
     let best: SpoolState | undefined;
-    let [bestFlaws, bestGap] = [Infinity, Infinity];
+    let bestFlaws = Infinity;
+    let bestGap = Infinity;
     for (const [spool, isColour] of requirement) {
       const { holder, leftMg } = spool;
       const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
@@ -287,7 +288,9 @@ export class Round {
       if (leftMg < mg || (flaws - bestFlaws || gap - bestGap) >= 0 || !isUsable(printer, spool, taken))
         continue;
       if (isElsewhere && (holder.busyUntil > this.#at || demandMs(holder, spool) > 0)) continue;
-      [best, bestFlaws, bestGap] = [spool, flaws, gap];
+      best = spool;
+      bestFlaws = flaws;
+      bestGap = gap;
     }
     return best;
   }

@@ -98,7 +98,8 @@ export function demandMs({ printer, group }: PrinterState, spool: SpoolState): n
  */
 export function load({ printer, supplies, unknown }: Match, { need, spool }: Supply): Load {
   const values = printer.present.map((slot, index) => {
-    const [one, { content, tray }] = [printer.slots[index], slot];
+    const one = printer.slots[index];
+    const { content, tray } = slot;
     if (!canFeed(need, slot)) return Infinity;
     if (supplies.some((supply) => supply.spool === one) || unknown.some((other) => other.slot === slot))
       return Number.MAX_VALUE;

@@ -230,7 +230,8 @@ describe('invariants after every command', () => {
           }
         }
         for (const [key, fields] of mirror) {
-          const [table, id] = [key.slice(0, key.indexOf('/')), key.slice(key.indexOf('/') + 1)];
+          const table = key.slice(0, key.indexOf('/'));
+          const id = key.slice(key.indexOf('/') + 1);
           const entity = shop[table as 'jobs'].get(id) as Record<string, unknown> | undefined;
           // This runs for every field after every command, so skip the slow `expect` for identical values.
           for (const [name, value] of Object.entries(fields))
@@ -441,7 +442,8 @@ describe('undo', () => {
   it('undoing a list has the same effect as undoing its activities one by one', () => {
     fc.assert(
       fc.property(commandLogs, (log) => {
-        const [together, oneByOne] = [new Tables(), new Tables()];
+        const together = new Tables();
+        const oneByOne = new Tables();
         const run = (shop: Tables, command: Command, index = log.length + 1) => {
           const { answer, changes, appends } = apply(shop, command, pacedMeta(index));
           shop.commit(changes, appends);

@@ -31,7 +31,8 @@ describe('case conversion', () => {
   });
 
   it('ignores case pairs added in later Unicode versions', () => {
-    const [lower, upper] = ['\u019b', '\ua7dc'];
+    const lower = '\u019b';
+    const upper = '\ua7dc';
     expect(MaterialName.parse(`pla ${lower}`)).toBe(`PLA ${lower}`);
     expect(sameText(lower, upper)).toBe(false);
     expect(productKey({ material: 'PLA', maker: upper, colour: upper })).not.toContain(lower);

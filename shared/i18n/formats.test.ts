@@ -34,7 +34,10 @@ describe('amounts', () => {
 });
 
 describe('durations', () => {
-  const [second, minute, hour, day] = [1_000, 60_000, 3_600_000, 86_400_000];
+  const second = 1_000;
+  const minute = 60_000;
+  const hour = 3_600_000;
+  const day = 86_400_000;
 
   it.each([
     [0, '0 s'],

@@ -73,7 +73,10 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
           useGrouping: 'min2',
         }),
     );
-  const [whole, exact, oneDecimal, twoDecimals] = [numbers(0), numbers(3), numbers(1), numbers(2, 2)];
+  const whole = numbers(0);
+  const exact = numbers(3);
+  const oneDecimal = numbers(1);
+  const twoDecimals = numbers(2, 2);
   const dates = (options: Intl.DateTimeFormatOptions) => lazy(() => new Intl.DateTimeFormat(locale, options));
   const time = dates({ hour: '2-digit', minute: '2-digit' });
   const date = dates({ day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
@@ -86,7 +89,8 @@ export function createFormats(locale: string, t: TFunction, isolate: (name: stri
   // No Oxford comma in any English locale.
   const listLocale = locale.startsWith('en') ? 'en-GB' : locale;
   const lists = (type: Intl.ListFormatType) => lazy(() => new Intl.ListFormat(listLocale, { type }));
-  const [and, or] = [lists('conjunction'), lists('disjunction')];
+  const and = lists('conjunction');
+  const or = lists('disjunction');
   // A tiny amount must not become zero.
   const grams = (mg: number) => `${(Math.abs(mg) < 100 ? exact : oneDecimal)().format(mg / 1_000)} g`;
   return {

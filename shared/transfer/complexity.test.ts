@@ -61,7 +61,8 @@ const MAX_STEP_MS = 250;
 
 /** Counts Map lookups, which any per-row scan of a table or index would multiply. */
 function countLookups(plan: () => void): number {
-  const [get, has] = [vi.spyOn(Map.prototype, 'get'), vi.spyOn(Map.prototype, 'has')];
+  const get = vi.spyOn(Map.prototype, 'get');
+  const has = vi.spyOn(Map.prototype, 'has');
   plan();
   const count = get.mock.calls.length + has.mock.calls.length;
   get.mockRestore();

@@ -28,11 +28,13 @@ export type CsvRow = Readonly<{
 /** A syntax error. Parsing stops after it. */
 export type CsvSyntaxError = CsvPosition & Required<FileMessage> & Readonly<{ kind: 'fault' }>;
 
-const [LF, CR] = [10, 13];
+const LF = 10;
+const CR = 13;
 
 /** Converts an offset to a 1-based line and column. */
 export function positionAt(text: string, offset: number): CsvPosition {
-  let [line, start] = [1, 0];
+  let line = 1;
+  let start = 0;
   for (let index = 0; index < offset; index++) {
     const code = text.charCodeAt(index);
     if (code !== LF && code !== CR) continue;
@@ -84,7 +86,9 @@ export function* parseCsv(
     yield syntaxError(nul, fileMessage('nul'));
     return;
   }
-  let [start, line, size] = [0, 1, CHUNK_LENGTH];
+  let start = 0;
+  let line = 1;
+  let size = CHUNK_LENGTH;
   while (start < source.length) {
     const chunkStart = start;
     // End at a line break if possible: a chunk that ends inside quotes has to be parsed twice.
@@ -100,7 +104,8 @@ export function* parseCsv(
       }
       // This row may be cut off, so the next chunk starts with it.
       if (end === chunkEnd) break;
-      const [rowStart, rowLine] = [start, line];
+      const rowStart = start;
+      const rowLine = line;
       const position = (offset = rowStart): CsvPosition => {
         const within = positionAt(source.slice(rowStart, offset), offset - rowStart);
         return { line: rowLine + within.line - 1, column: within.column };

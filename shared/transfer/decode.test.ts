@@ -37,7 +37,8 @@ describe('decodeSteps', () => {
 
   it('decodes long UTF-16 from a view into a larger buffer', () => {
     const text = 'Größe 🧵\n'.repeat(2_000);
-    const [inner, outer] = [utf16(text, true), new Uint8Array(40_000)];
+    const inner = utf16(text, true);
+    const outer = new Uint8Array(40_000);
     outer.set(inner, 3);
     expect(decode(outer.subarray(3, 3 + inner.length))).toMatchObject({ ok: true, text });
   });

@@ -78,7 +78,10 @@ function* windows1252(bytes: Uint8Array): Generator<undefined, Decoded> {
 function* scanUtf8(
   bytes: Uint8Array,
 ): Generator<undefined, Readonly<{ invalidAt: number; hasMultiByte: boolean }>> {
-  let [offset, invalidAt, hasMultiByte, nextYield] = [0, bytes.length, false, BYTES_PER_STEP];
+  let offset = 0;
+  let invalidAt = bytes.length;
+  let hasMultiByte = false;
+  let nextYield = BYTES_PER_STEP;
   while (offset < bytes.length) {
     if (offset >= nextYield) {
       nextYield = offset + BYTES_PER_STEP;

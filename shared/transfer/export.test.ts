@@ -9,9 +9,20 @@ const parseExport = (shop: Tables) => JSON.parse([...exportShop(shop)].join(''))
 
 it('exports an empty shop', () => {
   expect(parseExport(new Tables())).toEqual({
-    ...{ format: 'printraft-export', version: 1, settings: [] },
-    ...{ filaments: [], spools: [], printers: [], tasks: [], jobs: [], prints: [], files: [], activity: [] },
-    ...{ parts: [], products: [], orders: [] },
+    format: 'printraft-export',
+    version: 1,
+    settings: [],
+    filaments: [],
+    spools: [],
+    printers: [],
+    tasks: [],
+    jobs: [],
+    prints: [],
+    files: [],
+    activity: [],
+    parts: [],
+    products: [],
+    orders: [],
   });
 });
 

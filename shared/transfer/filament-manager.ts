@@ -15,7 +15,8 @@ const MAX_JOINED_CHARACTERS = 4 * MAX_TABLE_BYTES;
 /** Joins the export's tables into a CSV file of spools. Returns null for any other file. */
 export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
   const files = unpack(bytes);
-  const [profiles, spools] = [readTable(files['profiles.csv']), readTable(files['spools.csv'])];
+  const profiles = readTable(files['profiles.csv']);
+  const spools = readTable(files['spools.csv']);
   if (profiles === null || spools?.every((spool) => 'profile_id' in spool) !== true) return null;
   const profileById = new Map(profiles.map((profile) => [profile['id'], profile]));
   const header = [

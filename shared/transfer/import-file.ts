@@ -55,7 +55,12 @@ export type FilePlan = Readonly<{
 
 /** A plan that contains only errors. */
 export const failedFilePlan = (errors: readonly FileNote[]): FilePlan => ({
-  ...{ creates: [], changes: [], same: [], warnings: [], columns: [], commands: [] },
+  creates: [],
+  changes: [],
+  same: [],
+  warnings: [],
+  columns: [],
+  commands: [],
   errors,
 });
 

@@ -9,7 +9,10 @@ const planLegacy = (json: unknown, shop: Tables) => drain(legacySteps(json, shop
 
 /** A state file as the legacy system writes it. */
 const state = {
-  ...{ term: 4, voted_for: 'node_5001', commit_index: 12, log: [{ op: 'add_printer' }] },
+  term: 4,
+  voted_for: 'node_5001',
+  commit_index: 12,
+  log: [{ op: 'add_printer' }],
   printers: {
     P1: { company: 'Creality', model: 'Ender 3' },
     P2: { id: 'P2', company: 'Prusa', model: 'MK4' },
@@ -133,7 +136,8 @@ it('preserves remaining weights and job statuses for any legacy state', () => {
   fc.assert(
     fc.property(jobs, fc.integer({ min: 0, max: 1_000 }), (generated, remaining) => {
       // Apply the legacy rules: one running job per printer, and open jobs had enough filament when created.
-      let [running, openGrams] = [0, 0];
+      let running = 0;
+      let openGrams = 0;
       const valid = generated.filter(({ status, weight }) => {
         const open = status === 'Queued' || status === 'Running';
         if (open && openGrams + weight > 600) return false;

@@ -99,8 +99,10 @@ function importSpool(
     remainingMg: remainingMg < 0 ? remainingMg : Math.min(totalMg, remainingMg + usedMg),
   };
   const names = {
-    ...{ material: 'type', colour: 'color' },
-    ...{ totalMg: 'total_weight_in_grams', remainingMg: 'remaining_weight_in_grams' },
+    material: 'type',
+    colour: 'color',
+    totalMg: 'total_weight_in_grams',
+    remainingMg: 'remaining_weight_in_grams',
   };
   if (builder.create(path, id, [create], names)) created.set(id, filament);
 }

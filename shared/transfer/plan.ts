@@ -45,6 +45,12 @@ export function* planSteps(
 }
 
 export const overflowPlan = (overflow: number): ImportPlan => ({
-  ...{ creates: [], changes: [], same: [], commands: [], errors: [], warnings: [], columns: [] },
+  creates: [],
+  changes: [],
+  same: [],
+  commands: [],
+  errors: [],
+  warnings: [],
+  columns: [],
   overflow,
 });

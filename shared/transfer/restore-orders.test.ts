@@ -38,8 +38,15 @@ it('restores orders, products and stock with their progress, once', () => {
     const { state, externalId, good, wanted, missing, cost, expectedCost, price, unknownSkus } =
       shop.order(id);
     expect(into.order(id)).toMatchObject({
-      ...{ state, externalId, good, wanted, missing },
-      ...{ cost, expectedCost, price, unknownSkus },
+      state,
+      externalId,
+      good,
+      wanted,
+      missing,
+      cost,
+      expectedCost,
+      price,
+      unknownSkus,
     });
   }
   expect([into.stock(), into.products.get('PD')]).toEqual([1, shop.products.get('PD')]);

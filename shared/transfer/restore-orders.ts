@@ -31,7 +31,8 @@ export function* orderRecords(file: State): Generator<OrderRecord> {
 function orderCommand(order: Order, file: State, shop: State): UnvalidatedCommand {
   // A job that was skipped may have left its id to another.
   const isRestored = (id: string) => {
-    const [exported, restored] = [file.jobs.get(id), shop.jobs.get(id)];
+    const exported = file.jobs.get(id);
+    const restored = shop.jobs.get(id);
     return (
       exported !== undefined && restored?.file === exported.file && restored.customer === exported.customer
     );

@@ -47,11 +47,19 @@ function userFields(shop: Tables): ReadonlyMap<string, readonly string[]> {
 
 const product = { material: 'PLA', colour: 'Red' };
 const spool = (id: string, note = ''): CommandInput => ({
-  ...{ type: 'spool.create', id, note, filament: { product } },
-  ...{ totalMg: 1_000_000, remainingMg: 1_000_000 },
+  type: 'spool.create',
+  id,
+  note,
+  filament: { product },
+  totalMg: 1_000_000,
+  remainingMg: 1_000_000,
 });
 const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
-  ...{ type: 'job.create', id, spool: on, file: `${id}.gcode`, weightMg },
+  type: 'job.create',
+  id,
+  spool: on,
+  file: `${id}.gcode`,
+  weightMg,
 });
 
 it('restores every record or warns about it, and is idempotent', () => {
@@ -83,7 +91,8 @@ it('preserves queue order after any moves', () => {
   fc.assert(
     fc.property(fc.array(placed, { minLength: 5, maxLength: 5 }), fc.array(move), (places, moves) => {
       const jobs = ids.map((item, n) => ({ ...job(item, 1), ...places[n] }));
-      const [shop, other] = [shopOf([spool('S'), ...jobs, ...moves]), new Tables()];
+      const shop = shopOf([spool('S'), ...jobs, ...moves]);
+      const other = new Tables();
       const { commands } = restore(exported(shop), other);
       expect(CommandSchema.safeParse({ type: 'batch', commands }).error).toBeUndefined();
       expect(queueOf(other)).toEqual(queueOf(shop));
@@ -251,7 +260,8 @@ it('restores maintenance tasks with their progress, once', () => {
     { type: 'printer.create', id: 'P', maker: 'Prusa', model: 'MK4S' },
     { type: 'task.create', id: 'M', printer: 'P', name: 'Oil', everyHours: 9, sinceAt: 5, usedSeconds: 60 },
   );
-  const [text, into] = [drain(withoutHistory(exported(shop))), new Tables()];
+  const text = drain(withoutHistory(exported(shop)));
+  const into = new Tables();
   restore(text, into);
   expect(into.tasks.get('M')).toMatchObject({ name: 'Oil', everyHours: 9, sinceAt: 5, sinceSeconds: -60 });
   expect(restore(text, into)).toMatchObject({ commands: [], warnings: [] });
@@ -261,7 +271,8 @@ it('restores a spool’s RFID tag, from a full export and from CSV', () => {
   const shop = new ShopFixture().do(...CONNECTED_SETUP);
   const trays = [tray(1, { loaded: true, tag: '00A1B2' })];
   shop.do(reportsOf(shop, 'P1').machine({ trays }), { type: 'spool.link', id: 'S1', printer: 'P1' });
-  const [fromJson, fromCsv] = [new Tables(), new Tables()];
+  const fromJson = new Tables();
+  const fromCsv = new Tables();
   restore(exported(shop), fromJson);
   for (const name of ['filament', 'printers', 'spools'] as const) importCsv(name, csvOf(name, shop), fromCsv);
   expect([shop, fromJson, fromCsv].map(({ spools }) => spools.get('S1')?.tag)).toEqual(

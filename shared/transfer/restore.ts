@@ -82,7 +82,8 @@ class RestorePlanner {
   /** A shop that is already in use keeps its own settings. A file can restrict access, but never widen it. */
   restoreSettings(file: State): void {
     const isNew = Object.values<Sheet>(SHEETS).every(({ table }) => this.#shop[table].size === 0);
-    const [current, exported] = [settingsOf(this.#shop), settingsOf(file)];
+    const current = settingsOf(this.#shop);
+    const exported = settingsOf(file);
     const settings = {
       ...exported,
       approvalRequired: exported.approvalRequired || current.approvalRequired,

@@ -102,7 +102,9 @@ it('open jobs are imported as queued, with their remaining copies', () => {
       for (const { id, status, copies, done } of target.jobs.values()) {
         const original = shop.jobs.get(id);
         expect({ id, status, copies, done }).toEqual({
-          ...{ id, status: 'Queued', done: 0 },
+          id,
+          status: 'Queued',
+          done: 0,
           copies: (original?.copies ?? 0) - (original?.done ?? 0),
         });
       }

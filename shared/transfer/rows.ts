@@ -73,7 +73,9 @@ export function* readRows(
 
 /** The final error, which says that the rest of the file was not checked. */
 export const tooManyErrors = (errors: readonly LineError[]): LineError => ({
-  ...{ line: errors.at(-1)?.line ?? 1, column: null, character: 1 },
+  line: errors.at(-1)?.line ?? 1,
+  column: null,
+  character: 1,
   ...fileMessage('tooManyErrors'),
 });
 

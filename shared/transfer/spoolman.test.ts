@@ -9,63 +9,63 @@ const planSpoolman = (json: unknown, shop: Tables) => drain(spoolmanSteps(json, 
 
 const vendor = { id: 1, registered: '2024-01-01T00:00:00Z', name: 'Prusament', extra: {} };
 const filament = {
-  ...{
-    id: 7,
-    registered: '2024-01-01T00:00:00Z',
-    name: 'Galaxy Black',
-    vendor,
-    material: 'pla',
-    price: 29.99,
-  },
-  ...{
-    density: 1.24,
-    diameter: 1.75,
-    weight: 1000,
-    spool_weight: 186.5,
-    article_number: 'PM-1',
-    comment: 'two\nlines',
-  },
-  ...{ settings_extruder_temp: 215, settings_bed_temp: 60, color_hex: '2A2A2EFF', extra: { nozzle: '"x"' } },
+  id: 7,
+  registered: '2024-01-01T00:00:00Z',
+  name: 'Galaxy Black',
+  vendor,
+  material: 'pla',
+  price: 29.99,
+  density: 1.24,
+  diameter: 1.75,
+  weight: 1000,
+  spool_weight: 186.5,
+  article_number: 'PM-1',
+  comment: 'two\nlines',
+  settings_extruder_temp: 215,
+  settings_bed_temp: 60,
+  color_hex: '2A2A2EFF',
+  extra: { nozzle: '"x"' },
 };
 const spool = {
-  ...{
-    id: 3,
-    registered: '2024-01-01T00:00:00Z',
-    first_used: '2024-02-03T04:05:06.789Z',
-    filament,
-    price: 25,
-  },
-  ...{
-    initial_weight: 1000,
-    spool_weight: 190,
-    used_weight: 250.4567,
-    remaining_weight: 749.5433,
-    location: 'Shelf A',
-  },
-  ...{ lot_nr: 'L-9', comment: null, archived: false, extra: {} },
+  id: 3,
+  registered: '2024-01-01T00:00:00Z',
+  first_used: '2024-02-03T04:05:06.789Z',
+  filament,
+  price: 25,
+  initial_weight: 1000,
+  spool_weight: 190,
+  used_weight: 250.4567,
+  remaining_weight: 749.5433,
+  location: 'Shelf A',
+  lot_nr: 'L-9',
+  comment: null,
+  archived: false,
+  extra: {},
 };
 /** The same spool from `/api/v1/export/spools?fmt=json`, with flat keys and Python-style timestamps. */
 const flat = {
-  ...{
-    id: 3,
-    registered: '2024-01-01 00:00:00',
-    first_used: '2024-02-03 04:05:06.789000',
-    filament_id: 7,
-    price: 25,
-  },
-  ...{ initial_weight: 1000, spool_weight: 190, used_weight: 250.4567, location: 'Shelf A', lot_nr: 'L-9' },
-  ...{ comment: null, archived: false, tags: '' },
+  id: 3,
+  registered: '2024-01-01 00:00:00',
+  first_used: '2024-02-03 04:05:06.789000',
+  filament_id: 7,
+  price: 25,
+  initial_weight: 1000,
+  spool_weight: 190,
+  used_weight: 250.4567,
+  location: 'Shelf A',
+  lot_nr: 'L-9',
+  comment: null,
+  archived: false,
+  tags: '',
   ...Object.fromEntries(
     Object.entries(filament)
       .filter(([name]) => name !== 'vendor' && name !== 'extra')
       .map(([name, value]) => [`filament.${name}`, value]),
   ),
-  ...{
-    'filament.vendor_id': 1,
-    'filament.vendor.id': 1,
-    'filament.vendor.name': 'Prusament',
-    'filament.extra.nozzle': '"x"',
-  },
+  'filament.vendor_id': 1,
+  'filament.vendor.id': 1,
+  'filament.vendor.name': 'Prusament',
+  'filament.extra.nozzle': '"x"',
 };
 
 function runImport(json: unknown, shop = new Tables()) {
@@ -91,31 +91,33 @@ describe('a spool with its filament and vendor', () => {
     const { plan, shop } = runImport(json);
     expect(plan.creates.map(({ id }) => id)).toEqual(['F-SM-7', 'S-SM-3']);
     expect(shop.filaments.get('F-SM-7')).toMatchObject({
-      ...{ maker: 'Prusament', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e', moreHexes: [] },
-      ...{
-        densityMgPerCm3: 1_240,
-        diameterUm: 1_750,
-        priceCents: 2_999,
-        netMg: 1_000_000,
-        emptyReelMg: 186_500,
-      },
-      ...{ nozzleC: 215, bedC: 60, article: 'PM-1', note: 'two lines', spools: 1 },
+      maker: 'Prusament',
+      material: 'PLA',
+      colour: 'Galaxy Black',
+      hex: '#2a2a2e',
+      moreHexes: [],
+      densityMgPerCm3: 1_240,
+      diameterUm: 1_750,
+      priceCents: 2_999,
+      netMg: 1_000_000,
+      emptyReelMg: 186_500,
+      nozzleC: 215,
+      bedC: 60,
+      article: 'PM-1',
+      note: 'two lines',
+      spools: 1,
     });
     expect(shop.spools.get('S-SM-3')).toMatchObject({
-      ...{
-        filament: 'F-SM-7',
-        totalMg: 1_000_000,
-        remainingMg: 749_543,
-        location: 'Shelf A',
-        lot: 'L-9',
-        note: '',
-      },
-      ...{
-        emptyReelMg: 190_000,
-        priceCents: 2_500,
-        openedAt: Date.UTC(2024, 1, 3, 4, 5, 6, 789),
-        retired: false,
-      },
+      filament: 'F-SM-7',
+      totalMg: 1_000_000,
+      remainingMg: 749_543,
+      location: 'Shelf A',
+      lot: 'L-9',
+      note: '',
+      emptyReelMg: 190_000,
+      priceCents: 2_500,
+      openedAt: Date.UTC(2024, 1, 3, 4, 5, 6, 789),
+      retired: false,
     });
   });
 
@@ -145,7 +147,10 @@ describe('other Spoolman versions', () => {
       [
         {
           ...spool,
-          ...{ remaining_length: 1, used_length: 2, external_id: 'x', extra: { dried: '"2026"' } },
+          remaining_length: 1,
+          used_length: 2,
+          external_id: 'x',
+          extra: { dried: '"2026"' },
           filament: { ...filament, multi_color_direction: 'coaxial', finish: { gloss: 1 } },
         },
       ],
@@ -182,7 +187,9 @@ it('imports multiple hex colours and names an unnamed colour after its hex', () 
     { ...filament, name: null, color_hex: null, multi_color_hexes: 'FF0000,00ff00,0000FF' },
   ]);
   expect(shop.filaments.get('F-SM-7')).toMatchObject({
-    ...{ colour: '#ff0000', hex: '#ff0000', moreHexes: ['#00ff00', '#0000ff'] },
+    colour: '#ff0000',
+    hex: '#ff0000',
+    moreHexes: ['#00ff00', '#0000ff'],
   });
 });
 

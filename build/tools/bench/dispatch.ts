@@ -33,7 +33,8 @@ export function planning(): Promise<Record<string, number>> {
     Forecast: forecast,
   })) {
     const steps = compute(planInput(farm));
-    let [totalMs, longestMs] = [0, 0];
+    let totalMs = 0;
+    let longestMs = 0;
     for (let done = false; !done;) {
       const start = performance.now();
       done = steps.next().done === true;

@@ -18,7 +18,8 @@ export function estimate(): Promise<Record<string, number>> {
   const fileIds = [...farm.shop.files.keys()].slice(0, 3);
   const results: Record<string, number> = {};
   function measure<T>(name: string, steps: () => Generator<undefined, T>): T {
-    const [start, cpu] = [performance.now(), process.cpuUsage()];
+    const start = performance.now();
+    const cpu = process.cpuUsage();
     const result = drain(steps());
     const { user, system } = process.cpuUsage(cpu);
     results[`${name} (ms, target ≤ 1,000)`] = performance.now() - start;

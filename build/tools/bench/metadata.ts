@@ -11,7 +11,8 @@ const READS = 15;
 /** Repeats the layers of a sample until the file has the given size. */
 export async function writeGcode(directory: string, megabytes: number) {
   const sample = await readFile(samplePath('cable-clips.gcode'));
-  const [start, end] = [sample.indexOf(';LAYER_CHANGE'), sample.lastIndexOf(';LAYER_CHANGE')];
+  const start = sample.indexOf(';LAYER_CHANGE');
+  const end = sample.lastIndexOf(';LAYER_CHANGE');
   const layers = Array<Buffer>(Math.round((megabytes * 1e6) / (end - start))).fill(
     sample.subarray(start, end),
   );
@@ -23,7 +24,8 @@ export async function writeGcode(directory: string, megabytes: number) {
 export async function metadata(): Promise<Record<string, number>> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-bench-'));
   try {
-    const [small, large] = [await writeGcode(directory, 2), await writeGcode(directory, 200)];
+    const small = await writeGcode(directory, 2);
+    const large = await writeGcode(directory, 200);
     for (let read = 0; read < READS; read++) {
       for (const { path, timesMs } of [small, large]) {
         const start = performance.now();

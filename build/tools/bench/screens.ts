@@ -29,7 +29,8 @@ const opening: Measure = async (open, cpuMs) => {
 
 const resting: Measure = async (open, cpuMs) => {
   await open();
-  const [before, startedAt] = [await cpuMs(), performance.now()];
+  const before = await cpuMs();
+  const startedAt = performance.now();
   await sleep(RESTING_MS);
   return (((await cpuMs()) - before) / (performance.now() - startedAt)) * 100;
 };
@@ -87,7 +88,8 @@ async function measureScreens(url: string): Promise<void> {
 }
 
 async function inNewFarm(run: (url: string) => Promise<void>): Promise<void> {
-  const [cwd, port] = [await mkdtemp(join(tmpdir(), 'printraft-bench-')), await firstPort()];
+  const cwd = await mkdtemp(join(tmpdir(), 'printraft-bench-'));
+  const port = await firstPort();
   const env = { PRINTRAFT_DEMO_PORTS: `${port},${port + 10}` };
   const farm = runEntry('demo', { args: ['--farm', '--workstations', '1'], cwd, env });
   try {

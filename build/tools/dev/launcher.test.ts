@@ -20,7 +20,8 @@ const FAILS = `require('node:fs').appendFileSync(process.argv[2], 'failed\\n'); 
 
 async function setup(program: string) {
   const folder = await mkdtemp(join(tmpdir(), 'printraft-dev-'));
-  const [entry, log] = [join(folder, 'start.cjs'), join(folder, 'log')];
+  const entry = join(folder, 'start.cjs');
+  const log = join(folder, 'log');
   await writeFile(entry, program);
   await writeFile(log, '');
   const launcher = createLauncher({

@@ -5,7 +5,8 @@ import { playWeek } from './week.ts';
 import { createWorkload } from './workload.ts';
 
 it('plans a week of starts that the rules accept, and beats first in, first out', () => {
-  const [planned, baseline] = [playWeek(createWorkload(1), planner), playWeek(createWorkload(1), fifo)];
+  const planned = playWeek(createWorkload(1), planner);
+  const baseline = playWeek(createWorkload(1), fifo);
   expect(planned.printHours).toBeGreaterThan(1.1 * baseline.printHours);
   expect(planned.spoolChanges).toBeLessThan(0.8 * baseline.spoolChanges);
 });
@@ -13,7 +14,8 @@ it('plans a week of starts that the rules accept, and beats first in, first out'
 it('finishes orders sooner on printers that clear their own plate', () => {
   const play = (selfClearing: boolean) =>
     playWeek(createWorkload(1, { scale: 0.25, jobs: 30, multiPart: true, selfClearing }), planner);
-  const [unattended, byHand] = [play(true), play(false)];
+  const unattended = play(true);
+  const byHand = play(false);
   expect(unattended.leadHours / unattended.finishedOrders).toBeLessThan(
     byHand.leadHours / byHand.finishedOrders,
   );

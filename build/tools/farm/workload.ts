@@ -9,15 +9,25 @@ export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 export const MONDAY = Date.UTC(2030, 0, 7);
 export const END = MONDAY + 7 * DAY;
-export const [OPENS, CLOSES] = [8 * HOUR, 18 * HOUR];
+export const OPENS = 8 * HOUR;
+export const CLOSES = 18 * HOUR;
 
 /** Printers per model. Orders are sliced for the models in the same proportion. */
 const FLEET = { MK4S: 8, P1S: 6, MINI: 4, XL: 2 };
 const SLOTS = { MK4S: 1, P1S: 4, MINI: 1, XL: 2 };
 /** Percent of orders. */
 const FILAMENTS = {
-  ...{ 'PLA Black': 26, 'PLA White': 18, 'PLA Grey': 10, 'PLA Red': 6, 'PLA Blue': 6, 'PLA Green': 4 },
-  ...{ 'PETG Black': 14, 'PETG White': 6, 'PETG Orange': 4, 'ASA Black': 4, 'TPU Black': 2 },
+  'PLA Black': 26,
+  'PLA White': 18,
+  'PLA Grey': 10,
+  'PLA Red': 6,
+  'PLA Blue': 6,
+  'PLA Green': 4,
+  'PETG Black': 14,
+  'PETG White': 6,
+  'PETG Orange': 4,
+  'ASA Black': 4,
+  'TPU Black': 2,
 };
 const COPIES = { 1: 50, 2: 20, 3: 10, 4: 10, 6: 6, 12: 4 };
 /** About 2,400 print hours, which would keep every printer busy around the clock from Monday to Friday. */

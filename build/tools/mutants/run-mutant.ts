@@ -70,7 +70,8 @@ function mutationPlugin(mutant: Mutant): Plugin {
 }
 
 function stopwatch(): () => number {
-  const [at, used] = [performance.now(), process.cpuUsage()];
+  const at = performance.now();
+  const used = process.cpuUsage();
   return () => Math.min(performance.now() - at, process.cpuUsage(used).user / 1_000);
 }
 
@@ -93,7 +94,10 @@ function waitForResult(worker: Worker, { from, level }: MutantRunOptions): Promi
     worker.on('message', (message: WorkerMessage) => {
       if (message.kind === 'escaped') resolve(message);
       else if (message.kind === 'caught') resolve(caught(message.seed, message.by));
-      else [currentSeed, elapsedMs] = [message.seed, stopwatch()];
+      else {
+        currentSeed = message.seed;
+        elapsedMs = stopwatch();
+      }
     });
   }).finally(() => {
     clearInterval(timer);

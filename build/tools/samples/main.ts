@@ -16,7 +16,10 @@ type Filament = Readonly<{ material: string; colour: string; density: number }>;
 
 const pla = (colour: string): Filament => ({ material: 'PLA', colour, density: 1.24 });
 const petg = (colour: string): Filament => ({ material: 'PETG', colour, density: 1.27 });
-const [ORANGE, TEAL, BLUE, WHITE] = [petg('#FF6F1E'), petg('#77C4C9'), pla('#3F5B7B'), pla('#FDFDFD')];
+const ORANGE = petg('#FF6F1E');
+const TEAL = petg('#77C4C9');
+const BLUE = pla('#3F5B7B');
+const WHITE = pla('#FDFDFD');
 const ASA: Filament = { material: 'ASA', colour: '#F2F2F2', density: 1.07 };
 
 const THUMBNAIL_PIXELS = 256;

@@ -106,10 +106,12 @@ export function toSvg(models: readonly Model[], colours: readonly string[]): str
   const points = models.flat().flatMap(corners).map(project);
   const extent = (axis: 0 | 1) => {
     const values = points.map((point) => point[axis]);
-    const [min, max] = [Math.min(...values), Math.max(...values)];
+    const min = Math.min(...values);
+    const max = Math.max(...values);
     return { centre: (min + max) / 2, length: max - min };
   };
-  const [across, down] = [extent(0), extent(1)];
+  const across = extent(0);
+  const down = extent(1);
   const size = Math.max(across.length, down.length) * 1.1;
   const polygons = models.flat().flatMap((box) =>
     FACES.slice(0, 3).map((face, side) => {

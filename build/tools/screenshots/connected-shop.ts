@@ -7,11 +7,7 @@ import {
 import { cameraPicture } from '#electron/printers/simulator/camera.ts';
 import { newSpool } from '#electron/printers/simulator/printer.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
-import {
-  connectPrinter,
-  uploadSample,
-  waitForPrinter,
-} from '#renderer/test/support/connected-printers.ts';
+import { connectPrinter, uploadSample, waitForPrinter } from '#renderer/test/support/connected-printers.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { SELF_CLEARING } from './scenes/ejection.ts';

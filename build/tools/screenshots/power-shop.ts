@@ -16,7 +16,8 @@ export async function setUpPower(url: string, servers: Set<RunningPrinter>): Pro
       return (await fetchAsOwner(`${url}/api/v2/printers/${path}`, init)).ok;
     });
   const plugIn = async (n: number) => {
-    const [id, server] = [`MK4S-${n}`, await startSimulatedPrinter('prusalink', { tickMs: 1_000 })];
+    const id = `MK4S-${n}`;
+    const server = await startSimulatedPrinter('prusalink', { tickMs: 1_000 });
     const device = { mac: `A8032AB1234${n}`, relays: [new SimulatedRelay(server.printer)] };
     const plug = await servePlug('shelly2', device);
     servers.add({ ...server, close: () => (plug.close(), server.close()) });

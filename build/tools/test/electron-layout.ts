@@ -55,7 +55,8 @@ export async function stageElectron(
 async function copyTree(from: string, to: string, include: (path: string) => boolean): Promise<void> {
   await mkdir(to, { recursive: true });
   for (const entry of await readdir(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    const source = join(from, entry.name);
+    const target = join(to, entry.name);
     if (!include(source)) continue;
     if (entry.isDirectory()) await copyTree(source, target, include);
     else if (entry.isSymbolicLink()) await symlink(await readlink(source), target);

@@ -31,7 +31,8 @@ const MAX_FAILURE_LINES = 12;
  * failure, even if no test ran.
  */
 export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; failed: number }> {
-  let [passed, failed] = [0, 0];
+  let passed = 0;
+  let failed = 0;
   for (const report of all) {
     const results = report === null ? null : Results.parse(report);
     passed += results?.numPassedTests ?? 0;

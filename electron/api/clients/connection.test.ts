@@ -199,7 +199,8 @@ describe('ClientConnection', () => {
 
   it('keeps slices within the backlog limit even with long records', async () => {
     const solo = createSolo();
-    const [name, note] = ['漢'.repeat(80), '漢'.repeat(500)];
+    const name = '漢'.repeat(80);
+    const note = '漢'.repeat(500);
     for (let n = 0; n < 600; n += 1) {
       await solo.execute({ type: 'printer.create', id: `P${n}`, maker: name, model: name, note });
     }

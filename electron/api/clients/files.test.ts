@@ -61,7 +61,9 @@ describe('an import preview', () => {
   it('detects the kind of file and returns commands without applying them', async () => {
     const planned = await plan(PRINTERS);
     expect(planned).toMatchObject({
-      ...{ kind: 'printers', sure: true, counts: { creates: 2, changes: 0, same: 0, errors: 0 } },
+      kind: 'printers',
+      sure: true,
+      counts: { creates: 2, changes: 0, same: 0, errors: 0 },
       creates: [
         { line: 2, id: 'P1' },
         { line: 3, id: 'P2' },
@@ -183,7 +185,11 @@ describe('request validation', () => {
     expect(last()).toContain('too long');
     const note = 'x'.repeat(500);
     const commands = Array.from({ length: 1_000 }, (_, n) => ({
-      ...{ type: 'printer.create', id: `P${n}`, maker: 'm'.repeat(80), model: 'x'.repeat(80), note },
+      type: 'printer.create',
+      id: `P${n}`,
+      maker: 'm'.repeat(80),
+      model: 'x'.repeat(80),
+      note,
     }));
     const large = await client.ask('execute', { key: 'too-large', command: { type: 'batch', commands } });
     expect(large.error).toMatchObject({ code: 'badRequest' });

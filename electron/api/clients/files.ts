@@ -50,7 +50,9 @@ export async function previewImport(
     const { message, reason } = detected;
     return {
       ...toUiSummary(failedFilePlan([{ message, reason }])),
-      ...{ kind: null, sure: false, commands: [] },
+      kind: null,
+      sure: false,
+      commands: [],
     };
   }
   const plan = await planFile(detected.kind, bytes, shop, signal, params);
@@ -59,7 +61,8 @@ export async function previewImport(
   const batch = commands.length === 0 ? null : omitDefaults({ type: 'batch', commands });
   return {
     ...toUiSummary(plan),
-    ...{ kind: detected.kind, sure: detected.sure },
+    kind: detected.kind,
+    sure: detected.sure,
     ...(layout && { fields: mappableColumns(layout).map(({ field }) => field) }),
     commands: batch?.type === 'batch' ? batch.commands : [],
   };

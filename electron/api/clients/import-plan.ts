@@ -34,8 +34,11 @@ export function toApiSummary(plan: FilePlan): Omit<ImportPreview, 'kind' | 'sure
   const { creates, changes, same, errors, warnings, columns, preset, left, leftOut } = plan;
   return {
     counts: {
-      ...{ creates: creates.length, changes: changes.length, same: same.length },
-      ...{ errors: errors.length, warnings: warnings.length },
+      creates: creates.length,
+      changes: changes.length,
+      same: same.length,
+      errors: errors.length,
+      warnings: warnings.length,
     },
     creates: creates.slice(0, MAX_LISTED),
     changes: changes.slice(0, MAX_LISTED),

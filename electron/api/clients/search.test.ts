@@ -11,8 +11,16 @@ const DAY = 86_400_000;
 
 function done(n: number, fields: Partial<Job> = {}): Job {
   return makeRecord('jobs', {
-    ...{ id: `J-${n}`, printer: 'MK4S-1', spool: 'S-1', file: `part-${n}.gcode`, weightMg: 1_000, note: '' },
-    ...{ status: 'Done', print: null, createdAt: n, completedAt: n * DAY },
+    id: `J-${n}`,
+    printer: 'MK4S-1',
+    spool: 'S-1',
+    file: `part-${n}.gcode`,
+    weightMg: 1_000,
+    note: '',
+    status: 'Done',
+    print: null,
+    createdAt: n,
+    completedAt: n * DAY,
     ...fields,
   });
 }

@@ -105,7 +105,8 @@ describe("the owner's token", () => {
       JSON.stringify({
         proof: ownerProof(token, url.split('=')[1] ?? '', { host, port: socket.localPort! }),
       });
-    const [staying, closing] = [await impostor(prove, 'keep-alive'), await impostor(prove, 'close')];
+    const staying = await impostor(prove, 'keep-alive');
+    const closing = await impostor(prove, 'close');
     await cli(`members ${staying.flags}`);
     expect(staying.seen).toEqual(['GET anonymous', `GET Bearer ${token}`]);
     expect((await cli(`members ${closing.flags}`)).code).toBe(3);

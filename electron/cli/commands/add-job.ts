@@ -128,7 +128,8 @@ function toMaterials({ grams = [], material, colour, spool }: Options) {
   };
   const names = itemsOf('--material', material);
   if (grams.length <= 1) return { weightMg: grams[0], material, colour, spool };
-  const [colours, spools] = [itemsOf('--colour', colour), itemsOf('--spool', spool)];
+  const colours = itemsOf('--colour', colour);
+  const spools = itemsOf('--spool', spool);
   return {
     materials: grams.map((weightMg, n) => ({
       weightMg,

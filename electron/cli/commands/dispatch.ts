@@ -13,7 +13,8 @@ const EXAMPLE = '"mon-fri 08:00-18:00, sat 09:00-12:00"';
 function parseHours(text: string) {
   const periods = (text === 'none' ? [] : splitList(text.toLowerCase())).map((item) => {
     const [, first = '', last = first, from, to] = /^(\w+)(?:-(\w+))? +(\S+)-(\S+)$/.exec(item) ?? [];
-    const [start, end] = [DAYS.indexOf(first), DAYS.indexOf(last)];
+    const start = DAYS.indexOf(first);
+    const end = DAYS.indexOf(last);
     const length = start < 0 || end < 0 ? 0 : ((end - start + 7) % 7) + 1;
     return { days: Array.from({ length }, (_, n) => ((start + n) % 7) + 1), from, to };
   });
@@ -36,7 +37,8 @@ export function addDispatchCommands(
     .description('Show why printers and jobs are waiting.')
     .action(async () => {
       const shop = reader();
-      const [status, printers] = [await shop.dispatch(), await shop.table('printers', Printer)];
+      const status = await shop.dispatch();
+      const printers = await shop.table('printers', Printer);
       const reason = { title: 'REASON', cell: ({ message }: { message: string }) => message };
       print(
         status,

@@ -3,8 +3,14 @@ import type { ImportResponse } from '#shared/contract/imports.ts';
 import { formatFileErrors, formatImport } from './import-export.ts';
 
 const EMPTY: ImportResponse = {
-  ...{ kind: 'spools', applied: false, counts: { creates: 0, changes: 0, same: 0, errors: 0, warnings: 0 } },
-  ...{ creates: [], changes: [], errors: [], warnings: [], ignored: [] },
+  kind: 'spools',
+  applied: false,
+  counts: { creates: 0, changes: 0, same: 0, errors: 0, warnings: 0 },
+  creates: [],
+  changes: [],
+  errors: [],
+  warnings: [],
+  ignored: [],
 };
 
 describe('formatImport', () => {
@@ -38,7 +44,9 @@ describe('formatImport', () => {
 
   it('shows warnings and counts omitted rows', () => {
     const result: ImportResponse = {
-      ...{ ...EMPTY, kind: 'spoolman', applied: true },
+      ...EMPTY,
+      kind: 'spoolman',
+      applied: true,
       counts: { creates: 900, changes: 0, same: 1, errors: 0, warnings: 3 },
       creates: [{ path: '[0].filament', id: 'F-SM-1' }],
       warnings: [{ path: '[0].comment', message: 'only the first 500 characters are kept' }],

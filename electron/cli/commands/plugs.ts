@@ -25,7 +25,9 @@ export function addPlugCommands(
 ): void {
   const send = (method: 'PUT' | 'DELETE', id: string, body?: object) =>
     client().writeWithoutRetry({
-      ...{ method, body, path: `/api/v2/printers/${encodeURIComponent(id)}/plug` },
+      method,
+      body,
+      path: `/api/v2/printers/${encodeURIComponent(id)}/plug`,
       schema: z.object({ entity: Printer }),
       hint: 'It is safe to run the command again.',
     });

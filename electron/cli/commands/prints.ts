@@ -72,7 +72,11 @@ export function addPrintCommands(
       const shop = reader();
       const { spool, job, source, needsChecking } = options;
       const query = {
-        ...{ spool, job, source, needsChecking, hasJob: withoutJob && false },
+        spool,
+        job,
+        source,
+        needsChecking,
+        hasJob: withoutJob && false,
         printer: printer && (await shop.findPrinter(printer)).id,
       };
       const found = await shop.list('prints', Print, query, limit);

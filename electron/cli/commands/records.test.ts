@@ -204,7 +204,8 @@ describe('sliced files', () => {
 
   it('uploads and downloads a large file, with progress', async () => {
     const folder = await createTempDir();
-    const [path, copy] = [join(folder, 'große Form.gcode'), join(folder, 'copy.gcode')];
+    const path = join(folder, 'große Form.gcode');
+    const copy = join(folder, 'copy.gcode');
     const contents = Buffer.from(`G28\n${'G1 X10 Y10 E1\n'.repeat(750_000)}`);
     await writeFile(path, contents);
     const added = await cli('files add --json', path);

@@ -7,7 +7,9 @@ import { run } from '../run.ts';
 import { runCli } from '../testing/run-cli.ts';
 
 async function simulate(kind: string, ...flags: string[]) {
-  const [stdin, output, interruption] = [new PassThrough(), new PassThrough(), new AbortController()];
+  const stdin = new PassThrough();
+  const output = new PassThrough();
+  const interruption = new AbortController();
   let text = '';
   output.on('data', (chunk: Buffer) => (text += chunk.toString()));
   const argv = ['simulate-printer', '--kind', kind, '--port', '0', ...flags];
@@ -26,9 +28,16 @@ function connectTo(
 ) {
   const ignore = () => undefined;
   return connect({
-    ...{ url: normaliseAddress(manifest.address, url) ?? '', secret: key === 'none' ? '' : key },
-    ...{ identity: null, fingerprint: null, loopbackOnly: true, signal: interruption.signal, pollMs: 100 },
-    ...{ onReport: ignore, onAlive: ignore, onLost: ignore },
+    url: normaliseAddress(manifest.address, url) ?? '',
+    secret: key === 'none' ? '' : key,
+    identity: null,
+    fingerprint: null,
+    loopbackOnly: true,
+    signal: interruption.signal,
+    pollMs: 100,
+    onReport: ignore,
+    onAlive: ignore,
+    onLost: ignore,
   });
 }
 

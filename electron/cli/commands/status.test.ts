@@ -36,16 +36,19 @@ describe('formatStatus', () => {
   describe('with membership details', () => {
     const peers = Array.from({ length: 3 }, () => ({ ...at(5100), status: 'alive' }) as const);
     const member = (name: string, fields: Partial<Member> = {}): Member => ({
-      ...{ id: name.toLowerCase(), name, self: false, voter: true, leader: false, reachable: true },
-      ...{
-        http: at(5100),
-        peerAddress: null,
-        lag: 0,
-        pinned: false,
-        leaving: false,
-        diskStalled: false,
-        ...fields,
-      },
+      id: name.toLowerCase(),
+      name,
+      self: false,
+      voter: true,
+      leader: false,
+      reachable: true,
+      http: at(5100),
+      peerAddress: null,
+      lag: 0,
+      pinned: false,
+      leaving: false,
+      diskStalled: false,
+      ...fields,
     });
 
     it('shows names instead of addresses', () => {

@@ -2,11 +2,7 @@
 import type { Command } from 'commander';
 import { formatAddress } from '#shared/contract/address.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
-import {
-  formatAwaited,
-  canConfirmClock,
-  formatHealthWarning,
-} from '#shared/contract/health-messages.ts';
+import { formatAwaited, canConfirmClock, formatHealthWarning } from '#shared/contract/health-messages.ts';
 import type { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import type { Leader, NodeStatusResponse, Peer } from '#shared/contract/v1.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';

@@ -88,7 +88,8 @@ export function parseDemoOptions(
 
 function parsePorts(given: string | undefined): DemoOptions['ports'] {
   const match = /^(\d{1,5}),(\d{1,5})$/.exec(given === undefined || given === '' ? DEFAULT_PORTS : given);
-  const [http, peer] = [Number(match?.[1]), Number(match?.[2])];
+  const http = Number(match?.[1]);
+  const peer = Number(match?.[2]);
   const isValid = (port: number) => port >= 1 && port + WORKSTATIONS - 1 <= 65_535;
   if (!isValid(http) || !isValid(peer) || Math.abs(http - peer) < WORKSTATIONS) {
     throw new UsageError('PRINTRAFT_DEMO_PORTS must be two ports at least 3 apart, such as 25100,27100.');

@@ -57,7 +57,8 @@ describe('Advertiser', () => {
   });
 
   it('is independent of other advertisers in the process', () => {
-    const [one, other] = [new Advertiser(), new Advertiser()];
+    const one = new Advertiser();
+    const other = new Advertiser();
     one.set(toService(announcement()));
     other.set(toService(announcement({ node: 'node-2' })));
     one.set(toService(announcement({ name: 'Renamed' })));

@@ -52,9 +52,9 @@ describe('checkPacket', () => {
       const data = 12 + 1 + 10;
       const pointer = (n: number) => Buffer.from([0xc0, n === 0 ? data : data + 2 * n - 1]);
       const chain = Array.from({ length: pointers - 1 }, (_, n) => pointer(n));
-      const [before, ...after] = [pointer(pointers - 1), Buffer.from([0, 1, 0, 1, 0, 0, 0, 1, 0, 0])];
+      const second = [pointer(pointers - 1), Buffer.from([0, 1, 0, 1, 0, 0, 0, 1, 0, 0])];
       const first = record('', 99, Buffer.concat([Buffer.from([0]), ...chain]));
-      return Buffer.concat([header({ answers: 2 }), first, before, ...after]);
+      return Buffer.concat([header({ answers: 2 }), first, ...second]);
     };
     expect(checkPacket(chained(1))).toBe('foreign');
     expect(checkPacket(chained(16))).toBe('foreign');
@@ -134,7 +134,8 @@ describe('checkPacket (fuzzed)', () => {
     .map(({ packet, changes }) =>
       changes.reduce((bytes, { at: where, kind, value, size }) => {
         const at = where % (bytes.length + 1);
-        const [before, after] = [bytes.subarray(0, at), bytes.subarray(at)];
+        const before = bytes.subarray(0, at);
+        const after = bytes.subarray(at);
         if (kind === 'set') return Buffer.concat([before, Buffer.from([value]), after.subarray(1)]);
         if (kind === 'cut') return Buffer.concat([before, after.subarray(size)]);
         if (kind === 'put') return Buffer.concat([before, Buffer.alloc(size, value), after]);
@@ -185,9 +186,16 @@ function compressed(): Buffer {
   const text = Buffer.from('\x03v=1');
   return Buffer.concat([
     header({ flags: 0x8400, answers: 2, additional: 2 }),
-    ...[service, fixed(12, instance.length), instance],
-    ...[instance, fixed(16, text.length), text],
-    ...[pointer, fixed(28, 16), Buffer.alloc(16, 254)],
-    ...[Buffer.from([0]), fixed(41, 0)],
+    service,
+    fixed(12, instance.length),
+    instance,
+    instance,
+    fixed(16, text.length),
+    text,
+    pointer,
+    fixed(28, 16),
+    Buffer.alloc(16, 254),
+    Buffer.from([0]),
+    fixed(41, 0),
   ]);
 }

@@ -108,7 +108,8 @@ describe('PeerCache under a flood', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const { sightings: cache } = setup();
-        let [now, before] = [0, cache.list()];
+        let now = 0;
+        let before = cache.list();
         const check = (changed: boolean) => {
           const after = cache.list();
           // Data from a second address is stored but only shows once the first is gone.

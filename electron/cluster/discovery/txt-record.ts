@@ -69,7 +69,8 @@ export function parseTxtRecord(
   if (!parsed.success) return null;
   const { node, cluster, ...names } = parsed.data;
   if (fullname !== `${instanceName(node)}.${SERVICE}`) return null;
-  const [shop, name] = [sanitiseName(names.shop), sanitiseName(names.name)];
+  const shop = sanitiseName(names.shop);
+  const name = sanitiseName(names.name);
   return {
     announcement: { clusterId: cluster === '' ? null : cluster, shop, node, name, port },
     wasCleaned: shop !== names.shop || name !== names.name,
@@ -78,7 +79,8 @@ export function parseTxtRecord(
 
 /** Strips control characters and truncates to `MAX_NAME_BYTES`. */
 function sanitiseName(text: string): string {
-  let [result, bytes] = ['', 0];
+  let result = '';
+  let bytes = 0;
   // Slice first to bound the work on very long input.
   for (const character of text.slice(0, 8 * MAX_NAME_BYTES).replace(unwanted, '')) {
     bytes += Buffer.byteLength(character);

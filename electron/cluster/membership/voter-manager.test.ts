@@ -157,7 +157,8 @@ describe('VoterManager', () => {
   });
 
   it('reacts just as quickly after a long idle period', () => {
-    const [silent, quitting] = [new Shop('ABC', 'DE'), new Shop('ABC', 'DE')];
+    const silent = new Shop('ABC', 'DE');
+    const quitting = new Shop('ABC', 'DE');
     for (const shop of [silent, quitting]) shop.advance(601_000);
     silent.disconnect('C');
     silent.advance(60_250);

@@ -24,7 +24,9 @@ describe('leader commit rule', () => {
     // One entry per message, so that the entry from the earlier term can arrive alone.
     const cluster = new Cluster({ size: 5, maxAppendBytes: 1 });
     const { network, nodes } = cluster;
-    const [s1, s3, s5] = [cluster.node('n1'), cluster.node('n3'), cluster.node('n5')];
+    const s1 = cluster.node('n1');
+    const s3 = cluster.node('n3');
+    const s5 = cluster.node('n5');
     const connectOnly = (...ids: string[]) => {
       network.heal();
       network.drop(() => true);

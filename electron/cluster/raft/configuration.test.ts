@@ -44,7 +44,8 @@ describe('quorum', () => {
     const subset = fc.uniqueArray(fc.constantFrom(...NODES));
     fc.assert(
       fc.property(anyConfiguration, subset, subset, (configuration, one, other) => {
-        const [these, those] = [new Set(one), new Set(other)];
+        const these = new Set(one);
+        const those = new Set(other);
         const quorum = isQuorum(configuration, (id) => these.has(id));
         const { voters, outgoing } = configuration;
         expect(quorum).toBe(

@@ -120,7 +120,8 @@ describe('with an active leader', () => {
   });
 
   it('a pre-vote from the leader does not reset the election timer', () => {
-    const [probed, control] = [follower(), follower()];
+    const probed = follower();
+    const control = follower();
     const campaigns = (raft: CoreHarness) => raft.view.role === 'preCandidate';
     for (let tick = 0; tick < 40 && !campaigns(control); tick++) {
       probed.receive('b', { type: 'preVote', term: 2, lastIndex: 0, lastTerm: 0 });

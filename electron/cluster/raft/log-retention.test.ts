@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { CoreHarness, type HarnessOptions } from './testing/core-harness.ts';
 
 const configuration = { voters: ['a', 'b', 'c'], outgoing: [], learners: [] };
-const [TERM, LAST, LAGGING_MATCH] = [2, 21, 5];
+const TERM = 2;
+const LAST = 21;
+const LAGGING_MATCH = 5;
 const snapshot = { index: LAST, term: TERM, configuration };
 
 /** b is up to date; c is at `LAGGING_MATCH`, about 1,100 bytes behind. */

@@ -5,7 +5,8 @@ import { emit, type Server } from './server.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
 /** Bounds of the chunk retransmission timeout, in heartbeats. */
-const [MIN_HEARTBEATS, MAX_HEARTBEATS] = [4, 64];
+const MIN_HEARTBEATS = 4;
+const MAX_HEARTBEATS = 64;
 
 /**
  * The next retransmission timeout, given a last wait of `ticks`. As in TCP, it follows the round-trip time

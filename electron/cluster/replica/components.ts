@@ -96,7 +96,8 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
   );
   const ticks = new Ticker({
     clock,
-    ...{ tick: timing.tick, maxSilenceMs: timing.election - timing.heartbeat },
+    tick: timing.tick,
+    maxSilenceMs: timing.election - timing.heartbeat,
     // Tick at full rate while busy, so that request timeouts and disk stalls are detected on time.
     batchableTicks: () => {
       if (outbox.waiting > 0 || proposals.waiting > 0 || disk.isBusy) return 1;

@@ -51,7 +51,8 @@ describe('one command on three nodes', () => {
 
 describe('200 concurrent commands on three nodes', () => {
   it('cost about as many writes and messages as one', async () => {
-    const [one, many] = [await costOf(1), await costOf(200)];
+    const one = await costOf(1);
+    const many = await costOf(200);
     expect(many.writes).toBeLessThanOrEqual(one.writes + 3);
     expect(many.messages).toBeLessThanOrEqual(one.messages + 6);
   });
@@ -73,7 +74,9 @@ describe('three idle nodes', () => {
     await shop.run(60_000);
     const { 'leader: heartbeat': heartbeats = 0, ...others } = Object.fromEntries(sent);
     expect(others).toEqual({
-      ...{ 'follower: heartbeatReply': heartbeats, 'leader: status': 2, 'follower: status': 4 },
+      'follower: heartbeatReply': heartbeats,
+      'leader: status': 2,
+      'follower: status': 4,
     });
     // Five per second per follower, and briefly ten at the start.
     expect(heartbeats / 2).toBeGreaterThanOrEqual(300);

@@ -106,7 +106,8 @@ export class DiskQueue {
       await Promise.resolve();
       while (this.#queued !== null) {
         const { write, ...append } = this.#queued;
-        [this.#writing, this.#queued] = [this.#queued, null];
+        this.#writing = this.#queued;
+        this.#queued = null;
         const startedAt = this.#now();
         await this.#storage.append(append);
         this.#retryInMs = null;

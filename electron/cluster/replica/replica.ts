@@ -417,7 +417,8 @@ export class Replica {
   }
 
   #isQuorumStalled(): boolean {
-    const [followers, healthy] = [this.#components.exchange.followers(), this.healthyPeers];
+    const followers = this.#components.exchange.followers();
+    const healthy = this.healthyPeers;
     if (healthy.size === followers.size) return false;
     return hasQuorum(this.#quorum(followers)) && !hasQuorum(this.#quorum(healthy));
   }

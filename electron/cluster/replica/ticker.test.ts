@@ -73,7 +73,11 @@ describe('Ticker', () => {
     const clock = new ManualClock();
     let idleCalls = 0;
     const ticks = new Ticker({
-      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5, onTicks: () => undefined },
+      clock,
+      tick: 20,
+      maxSilenceMs: 400,
+      batchableTicks: () => 5,
+      onTicks: () => undefined,
       onIdle: () => (idleCalls += 1),
     });
     ticks.start();
@@ -174,7 +178,11 @@ describe('Ticker', () => {
       },
     };
     const ticks = new Ticker({
-      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 1, onTicks: () => undefined },
+      clock,
+      tick: 20,
+      maxSilenceMs: 400,
+      batchableTicks: () => 1,
+      onTicks: () => undefined,
       onDelay: (ms) => late.push(ms),
     });
     ticks.start();
@@ -189,7 +197,11 @@ describe('Ticker', () => {
     const late: number[] = [];
     const clock = new ManualClock();
     const ticks = new Ticker({
-      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5, onTicks: () => undefined },
+      clock,
+      tick: 20,
+      maxSilenceMs: 400,
+      batchableTicks: () => 5,
+      onTicks: () => undefined,
       onDelay: (ms) => late.push(ms),
     });
     ticks.start();
@@ -203,7 +215,10 @@ describe('Ticker', () => {
     const clock = new ManualClock();
     let count = 0;
     const ticks = new Ticker({
-      ...{ clock, tick: 20, maxSilenceMs: 400, batchableTicks: () => 5 },
+      clock,
+      tick: 20,
+      maxSilenceMs: 400,
+      batchableTicks: () => 5,
       onTicks: () => {
         count += 1;
         if (count === 53) ticks.stop();

@@ -97,8 +97,12 @@ describe('wire messages', () => {
     const used = Array.from({ length: prints }, () => ({ print: id, usedMg: 1_000_000 }));
     const command = { type: 'job.cancel' as const, id, used };
     const due = Array.from({ length: 200 }, (_, n) => ({
-      ...{ seq: n + 1, attempt: 1, low: 1 },
-      ...{ key: id, operator: '😀'.repeat(80), command },
+      seq: n + 1,
+      attempt: 1,
+      low: 1,
+      key: id,
+      operator: '😀'.repeat(80),
+      command,
     }));
     const messages = [...splitIntoMessages(due)];
     expect(messages.flat()).toEqual(due);

@@ -84,7 +84,8 @@ describe('secrets', () => {
 describe('the shop key', () => {
   it('is the same for workstations that race to create it', async () => {
     const { start, solo, root } = await createShop();
-    const [a, b] = [start('a'), start('b')];
+    const a = start('a');
+    const b = start('b');
     await Promise.all([a.set('x', '1'), a.set('y', '2'), b.set('z', '3')]);
     expect(await readdir(join(root, 'a'))).toHaveLength(2);
     expect(new Set(Array.from(solo.shop.secrets.values(), ({ keyId }) => keyId)).size).toBe(1);
@@ -123,7 +124,8 @@ describe('the shop key', () => {
     const { start, solo, keyFile } = await createShop();
     await start('a').set('mk4', 'one');
     await rm(keyFile('a'));
-    const [a, b] = [start('a'), start('b')];
+    const a = start('a');
+    const b = start('b');
     await expect(a.read('mk4')).rejects.toThrow(Unavailable);
     expect(await a.set('mk4', 'two')).toEqual(SHOP_KEY_MISSING);
     solo.report({ type: 'secret.deleteAll' });

@@ -12,7 +12,8 @@ it('saveGrant keeps the newest certificates of a CA chain that exceeds the store
   onTestFinished(() => rm(directory, { recursive: true }));
   const newest = await createAuthority({ clusterId: 'cluster-1', generation: 0 });
   const chain = [...Array.from({ length: MAX_CHAIN }, (_, n) => btoa(`earlier ${n}`)), newest.certificate];
-  const [store, identity] = [createKeyStore(directory), await createPendingIdentity()];
+  const store = createKeyStore(directory);
+  const identity = await createPendingIdentity();
   const authorityKey = { generation: MAX_CHAIN, key: newest.privateKey };
   await saveGrant(store, identity, { leaf: btoa('leaf'), chain, authorityKey });
   expect((await store.readNode())?.chain.at(-1)).toBe(newest.certificate);

@@ -46,8 +46,15 @@ describe('toDocuments', () => {
       fc.property(fc.array(payload), text, (payloads, vote) => {
         const entries = numbered(payloads);
         const document = withChecksum({
-          ...{ _id: '0000000000000005', firstIndex: 7, n: entries.length, term: 3, vote, commit: 1 },
-          ...{ es: JSON.stringify(entries), v: 1, reset: true },
+          _id: '0000000000000005',
+          firstIndex: 7,
+          n: entries.length,
+          term: 3,
+          vote,
+          commit: 1,
+          es: JSON.stringify(entries),
+          v: 1,
+          reset: true,
         });
         const documents = [
           ...toDocuments({ hardState: { ...hardState, vote }, firstIndex: 7, entries }, 5, true),

@@ -53,7 +53,8 @@ describe.runIf(isPosix)('a failing file operation', () => {
     { code: 'ENOSPC', half: false },
     { code: 'ENOSPC', half: true },
   ])('with $code (partial write: $half) is reported and loses no acknowledged data', async (fault) => {
-    let [failed, states] = [0, 0];
+    let failed = 0;
+    let states = 0;
     const repeated = new Set<string>();
     for (let nth = 1; ; nth += FAULT_STRIDE) {
       const run = await recordWithFault(nth, fault);

@@ -6,7 +6,8 @@ import { BUFFER_BYTES, LineWriter } from './line-writer.ts';
 
 /** Writes to a sink that reads its buffer only after a delay. */
 async function writeAll(slices: readonly (readonly string[])[]) {
-  const [pieces, memory] = [[] as Buffer[], new Set<ArrayBufferLike>()];
+  const pieces = [] as Buffer[];
+  const memory = new Set<ArrayBufferLike>();
   const writer = new LineWriter(async (bytes) => {
     await turn();
     pieces.push(Buffer.from(bytes));

@@ -319,7 +319,8 @@ describe('snapshot transfer', () => {
   });
 
   it.runIf(existsSync('/dev/full'))('releases the reserve and restarts if the disk is full', async () => {
-    const [from, directory] = [await sender(), await emptyDirectory()];
+    const from = await sender();
+    const directory = await emptyDirectory();
     await withStorage(directory, async (to) => {
       await symlink('/dev/full', join(storagePaths(directory).snapshots, 'incoming.tmp'));
       expect(existsSync(storagePaths(directory).reserve)).toBe(true);
@@ -385,7 +386,8 @@ describe('reading detects a snapshot corrupted', () => {
   });
 
   it('after it was received', async () => {
-    const [from, to] = [await emptyDirectory(), await emptyDirectory()];
+    const from = await emptyDirectory();
+    const to = await emptyDirectory();
     await withStorage(from, take);
     await withStorage(to, async (storage) => {
       await storage.storeSnapshotChunk(meta(4, 2), 0, await readFile(fileIn(from)), true);

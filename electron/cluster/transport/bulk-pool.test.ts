@@ -79,7 +79,8 @@ describe('BulkPool', () => {
 
   it('does not send on inbound connections and keeps only the latest', () => {
     const { bulk, dialled } = createPool();
-    const [first, second] = [fakeConnection(), fakeConnection()];
+    const first = fakeConnection();
+    const second = fakeConnection();
     bulk.opened('b', 'accepted', first.connection);
     expect(bulk.acquire('b')).toBeNull();
     expect(dialled).toHaveLength(1);

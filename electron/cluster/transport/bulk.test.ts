@@ -5,7 +5,8 @@ import { tlsNet, type TestMessage, type TestNode, type TlsNet } from './testing/
 import type { TlsTransport } from './tls-transport.ts';
 
 let net: TlsNet;
-let [a, b]: TestNode[] = [];
+let a: TestNode | undefined;
+let b: TestNode | undefined;
 beforeEach(async () => {
   net = tlsNet();
   a = await net.start('a');

@@ -82,7 +82,8 @@ describe('a request', () => {
 
   it('times out unless it is extended, whatever the clock says', async () => {
     const { a } = setUp();
-    const [plain, extended] = [a.ask('b', 1), a.ask('b', 2)];
+    const plain = a.ask('b', 1);
+    const extended = a.ask('b', 2);
     vi.setSystemTime(Date.now() + 60_000);
     await pass(750);
     expect(plain.is).toBe('pending');
@@ -95,7 +96,8 @@ describe('a request', () => {
 
   it('ends early if it is cancelled or the peer disconnects', async () => {
     const { network, a } = setUp();
-    const [toB, toC] = [a.ask('b'), a.ask('c')];
+    const toB = a.ask('b');
+    const toC = a.ask('c');
     a.channel.cancel((peer) => peer === 'b');
     await pass(250);
     expect([toB.is, toC.is]).toEqual(['unanswered', 'pending']);
@@ -149,7 +151,8 @@ describe('channels of the TLS transport', () => {
   async function connect() {
     const net = tlsNet();
     onTestFinished(() => net.stop());
-    const [a, b] = [await net.start('a'), await net.start('b')];
+    const a = await net.start('a');
+    const b = await net.start('b');
     await Promise.all([a.untilConnected('b'), b.untilConnected('a')]);
     return [a, b] as const;
   }

@@ -46,7 +46,9 @@ describe.each([
   });
 
   it('connects a full mesh', async () => {
-    const [a, b, c] = [await net.start('a'), await net.start('b'), await net.start('c')];
+    const a = await net.start('a');
+    const b = await net.start('b');
+    const c = await net.start('c');
     await Promise.all([a.untilConnected('b', 'c'), b.untilConnected('a', 'c'), c.untilConnected('a', 'b')]);
     b.transport.send('c', { type: 'to c' });
     b.transport.send('a', { type: 'to a' });

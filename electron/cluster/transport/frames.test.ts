@@ -168,7 +168,8 @@ describe('FrameReader', () => {
 describe('FrameEncoder', () => {
   it('reuses the frame only for the same object twice in a row', () => {
     const encoder = new FrameEncoder();
-    const [one, other] = [{ is: 'one' }, { is: 'other' }];
+    const one = { is: 'one' };
+    const other = { is: 'other' };
     const frame = encoder.encode(one);
     expect(frame).toEqual(encodeFrame(one));
     expect(encoder.encode(one)).toBe(frame);

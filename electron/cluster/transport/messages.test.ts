@@ -68,8 +68,11 @@ const arbitraries: { [T in Message['type']]: fc.Arbitrary<Extract<Message, { typ
   heartbeat: fc.record({ type: fc.constant('heartbeat'), term: uint, commit: uint, round: uint }),
   heartbeatReply: fc.record(
     {
-      ...{ type: fc.constant('heartbeatReply'), term: uint, round: uint },
-      ...{ patient: fc.constant(true), behind: fc.constant(true) },
+      type: fc.constant('heartbeatReply'),
+      term: uint,
+      round: uint,
+      patient: fc.constant(true),
+      behind: fc.constant(true),
     },
     { requiredKeys: ['type', 'term', 'round'] },
   ),

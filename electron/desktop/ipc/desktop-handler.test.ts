@@ -22,14 +22,12 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     updates: { feed: '', state: { phase: 'off' }, configure: mocks.configure, run: mocks.run },
     languages: () => ['de-AT'],
     translator: () => translator,
-    ...{
-      about,
-      copyDiagnostics: mocks.copyDiagnostics,
-      openLogs: mocks.openLogs,
-      log: testLogger(),
-      now,
-      can,
-    },
+    about,
+    copyDiagnostics: mocks.copyDiagnostics,
+    openLogs: mocks.openLogs,
+    log: testLogger(),
+    now,
+    can,
   });
   return { ask: request, ...mocks };
 }

@@ -17,12 +17,12 @@ export function findElectron(
     const name = recordedPath ?? defaultExecutableName(platform);
     const program = join(override, name);
     return existsSync(program)
-      ? { kind: 'there', program }
-      : { kind: 'misnamed', directory: override, program: name };
+      ? { kind: 'installed', program }
+      : { kind: 'badOverride', directory: override, program: name };
   }
   if (folder === null) return { kind: 'uninstalled' };
   const program = recordedPath === null ? null : join(folder, 'dist', recordedPath);
-  if (program !== null && existsSync(program)) return { kind: 'there', program };
+  if (program !== null && existsSync(program)) return { kind: 'installed', program };
   return { kind: 'fetchable', installer: join(folder, 'install.js') };
 }
 

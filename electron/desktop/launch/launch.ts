@@ -40,7 +40,7 @@ export type LaunchOptions = AppArguments &
 export type LaunchResult =
   | Readonly<{ kind: 'ended'; code: number }>
   /** No window could be opened. `reason` has no final full stop. */
-  | Readonly<{ kind: 'windowless'; reason: string }>;
+  | Readonly<{ kind: 'headless'; reason: string }>;
 
 export async function launch(options: LaunchOptions): Promise<LaunchResult> {
   const { root, env, platform, signals, print, limits = LIMITS } = options;
@@ -51,11 +51,11 @@ export async function launch(options: LaunchOptions): Promise<LaunchResult> {
     const { installer } = planned;
     const reason = await fetchElectron({ installer, env, timeoutMs: limits.fetchMs, stop: signals.stop });
     if (signals.stop.aborted) return { kind: 'ended', code: 0 };
-    if (reason !== null) return { kind: 'windowless', reason };
+    if (reason !== null) return { kind: 'headless', reason };
     planned = plan();
   }
   if (planned.kind === 'fetch') {
-    return { kind: 'windowless', reason: outputText.unfetched('the executable is still missing') };
+    return { kind: 'headless', reason: outputText.unfetched('the executable is still missing') };
   }
   return planned.kind === 'open' ? open(planned.program, options, limits) : planned;
 }
@@ -90,7 +90,7 @@ async function open(program: string, options: LaunchOptions, limits: Limits): Pr
     return toLaunchResult(exit, report);
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? String(cause);
-    return { kind: 'windowless', reason: outputText.notRunnable(program, code) };
+    return { kind: 'headless', reason: outputText.notRunnable(program, code) };
   } finally {
     clearTimeout(slowTimer);
     clearTimeout(killTimer);
@@ -101,5 +101,5 @@ function toLaunchResult(exit: Awaited<AppProcess['ended']>, report: AppReport): 
   if (exit.code === 0) return { kind: 'ended', code: 0 };
   return report.isOpen()
     ? { kind: 'ended', code: report.reportExit(exit) }
-    : { kind: 'windowless', reason: report.explainEarlyExit(exit) };
+    : { kind: 'headless', reason: report.explainEarlyExit(exit) };
 }

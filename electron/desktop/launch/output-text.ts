@@ -8,7 +8,7 @@ const SANDBOX = 'Electron is not allowed to create its sandbox';
 export const outputText = {
   noDisplay: 'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
   uninstalled: 'Electron is not installed (run npm ci to install it)',
-  misnamed: (directory: string, program: string) =>
+  badOverride: (directory: string, program: string) =>
     `ELECTRON_OVERRIDE_DIST_PATH is set to ${directory}, which does not contain ${program}`,
 
   fetching: (timeoutMs: number) =>

@@ -3,9 +3,9 @@ import type { LaunchEnvironment } from './plan.ts';
 import { appArguments, planLaunch } from './plan.ts';
 import { formatFallback } from './output-text.ts';
 
-const installed = { kind: 'there', program: '/e/electron' } as const;
+const installed = { kind: 'installed', program: '/e/electron' } as const;
 const fetchable = { kind: 'fetchable', installer: '/e/install.js' } as const;
-const misnamed = { kind: 'misnamed', directory: '/no', program: 'electron' } as const;
+const badOverride = { kind: 'badOverride', directory: '/no', program: 'electron' } as const;
 const uninstalled = { kind: 'uninstalled' } as const;
 
 const plan = (
@@ -15,7 +15,7 @@ const plan = (
 ) => planLaunch({ platform, env, electron });
 const fallbackReason = (...args: Parameters<typeof plan>) => {
   const planned = plan(...args);
-  return planned.kind === 'windowless' ? formatFallback(planned.reason) : planned.kind;
+  return planned.kind === 'headless' ? formatFallback(planned.reason) : planned.kind;
 };
 
 const open = { kind: 'open', program: '/e/electron' };
@@ -36,7 +36,7 @@ describe('with a display', () => {
   });
 
   it('runs headless if the override path is invalid', () => {
-    expect(fallbackReason('linux', { DISPLAY: ':0' }, misnamed)).toBe(
+    expect(fallbackReason('linux', { DISPLAY: ':0' }, badOverride)).toBe(
       'ELECTRON_OVERRIDE_DIST_PATH is set to /no, which does not contain electron. Starting PrintRaft without a window.',
     );
   });
@@ -55,7 +55,7 @@ describe('without a display', () => {
     ['linux', { DISPLAY: '', WAYLAND_DISPLAY: '' }],
     ['freebsd', {}],
   ])('on %s with %j runs headless and does not download', (platform, env) => {
-    for (const electron of [installed, fetchable, misnamed, uninstalled]) {
+    for (const electron of [installed, fetchable, badOverride, uninstalled]) {
       expect(fallbackReason(platform, env, electron)).toBe(
         'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set). Starting PrintRaft without a window.',
       );

@@ -3,11 +3,11 @@ import { outputText } from './output-text.ts';
 
 /** Result of looking for the Electron executable. */
 export type FoundElectron =
-  | Readonly<{ kind: 'there'; program: string }>
+  | Readonly<{ kind: 'installed'; program: string }>
   /** The package is installed, and `installer` can download the executable. */
   | Readonly<{ kind: 'fetchable'; installer: string }>
   /** ELECTRON_OVERRIDE_DIST_PATH does not contain the executable. */
-  | Readonly<{ kind: 'misnamed'; directory: string; program: string }>
+  | Readonly<{ kind: 'badOverride'; directory: string; program: string }>
   /** The package is not installed. */
   | Readonly<{ kind: 'uninstalled' }>;
 
@@ -21,7 +21,7 @@ export type LaunchPlan =
   | Readonly<{ kind: 'open'; program: string }>
   | Readonly<{ kind: 'fetch'; installer: string }>
   /** `reason` has no final full stop. */
-  | Readonly<{ kind: 'windowless'; reason: string }>;
+  | Readonly<{ kind: 'headless'; reason: string }>;
 
 /** Never downloads Electron if there is no display. */
 export function planLaunch({ platform, env, electron }: LaunchEnvironment): LaunchPlan {
@@ -29,17 +29,17 @@ export function planLaunch({ platform, env, electron }: LaunchEnvironment): Laun
   // macOS and Windows do not use these variables; a login session there has a display.
   const mayHaveDisplay = platform === 'darwin' || platform === 'win32';
   if (!mayHaveDisplay && !isSet('DISPLAY') && !isSet('WAYLAND_DISPLAY')) {
-    return { kind: 'windowless', reason: outputText.noDisplay };
+    return { kind: 'headless', reason: outputText.noDisplay };
   }
   switch (electron.kind) {
-    case 'there':
+    case 'installed':
       return { kind: 'open', program: electron.program };
     case 'fetchable':
       return { kind: 'fetch', installer: electron.installer };
-    case 'misnamed':
-      return { kind: 'windowless', reason: outputText.misnamed(electron.directory, electron.program) };
+    case 'badOverride':
+      return { kind: 'headless', reason: outputText.badOverride(electron.directory, electron.program) };
     case 'uninstalled':
-      return { kind: 'windowless', reason: outputText.uninstalled };
+      return { kind: 'headless', reason: outputText.uninstalled };
   }
 }
 

@@ -55,7 +55,8 @@ function formatRaw(
     case 'attention':
       return formatAlarms(translator, notification.items);
     case 'finished': {
-      const [file, { printer }] = [sanitiseName(notification.job.file), notification];
+      const file = sanitiseName(notification.job.file);
+      const { printer } = notification;
       return {
         title: t('desktop.notices.finished'),
         body:

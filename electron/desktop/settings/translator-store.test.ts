@@ -1,9 +1,5 @@
 import { expect, it } from 'vitest';
-import {
-  type DesktopSettings,
-  type SettingsChange,
-  DEFAULT_SETTINGS,
-} from '#shared/contract/desktop.ts';
+import { type DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { applyChange } from './settings.ts';
 import { createTranslatorStore } from './translator-store.ts';
 

@@ -111,7 +111,8 @@ export function trayView(
 /** Plates are counted, and the worst of the other items are named. */
 function formatItems(translator: Translator, items: readonly AttentionItem[]): string[] {
   const others = items.filter(({ kind }) => kind !== 'plate');
-  const [plates, more] = [items.length - others.length, others.length - MAX_ITEMS];
+  const plates = items.length - others.length;
+  const more = others.length - MAX_ITEMS;
   return [
     ...others.slice(0, MAX_ITEMS).map((item) => formatLine(translator, item)),
     ...(plates > 0 ? [translator.t('attention.plates', { count: plates })] : []),

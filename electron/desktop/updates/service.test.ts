@@ -18,7 +18,8 @@ const CONTENTS = 'new version '.repeat(20_000);
 const READY = { phase: 'ready', version: '99.0.0' };
 
 async function setup(type: PackageType = 'deb', extension = 'deb', key = parsePublicKey(UPDATE_KEY)) {
-  const [profile, cache] = [await createTempDir(), await createTempDir()];
+  const profile = await createTempDir();
+  const cache = await createTempDir();
   const feed = await startFeed(type, `PrintRaft.${extension}`, Buffer.from(CONTENTS));
   const config = join(profile, 'app-update.yml');
   await writeFile(config, 'updaterCacheDirName: updater');

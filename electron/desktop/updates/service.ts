@@ -191,7 +191,8 @@ export class UpdateService {
   /** Whether the publisher still offers the downloaded package. If not, `state` says why. */
   async #isStillOffered(signal: AbortSignal): Promise<boolean> {
     try {
-      const [release, downloaded] = [await this.#findRelease(signal), this.#downloaded];
+      const release = await this.#findRelease(signal);
+      const downloaded = this.#downloaded;
       if (release?.version === downloaded?.version && release?.sha512 === downloaded?.sha512) return true;
       this.#report(signal, { phase: 'failed', step: 'withdrawn' });
     } catch (cause) {

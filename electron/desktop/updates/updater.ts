@@ -49,7 +49,8 @@ class SecureExecutor extends ElectronHttpExecutor {
   maxBytes = 0;
 
   override createRequest(options: RequestOptions, onResponse: (response: IncomingMessage) => void) {
-    const [protocol, hostname] = [options.protocol ?? '', options.hostname ?? ''];
+    const protocol = options.protocol ?? '';
+    const hostname = options.hostname ?? '';
     if (!isSecureSource({ protocol, hostname })) throw new Error(`${protocol}//${hostname} is not secure.`);
     if (++this.requests > MAX_REQUESTS) throw new Error('Too many redirects.');
     const send = protocol === 'https:' ? httpsRequest : httpRequest;

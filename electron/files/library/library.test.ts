@@ -35,7 +35,8 @@ async function storeOnThree(): Promise<readonly [Node, Node]> {
 
 describe('adding', () => {
   it('waits for a second copy, and skips a peer that has no space', async () => {
-    const [b, c] = [await shop.start('b'), await shop.start('c')];
+    const b = await shop.start('b');
+    const c = await shop.start('c');
     b.disk.freeBytes = b.disk.floorBytes;
     expect((await a.add(BYTES)).holders).toEqual(['a', 'c']);
     expect([await b.names(), await c.onDisk(ID)]).toEqual([[], ID]);

@@ -66,7 +66,8 @@ describe('text that is added to a 3MF', () => {
     'changes one plate of %s and its checksum, as Info-ZIP reads it',
     async (path) => {
       const index = (await read(readFileSync(path))).plates.at(-1)?.index ?? 0;
-      const [copy, name] = [join(directory, 'copy.3mf'), `Metadata/plate_${index}.gcode`];
+      const copy = join(directory, 'copy.3mf');
+      const name = `Metadata/plate_${index}.gcode`;
       const bytes = await buffer(await openPackageWithText(path, index, TEXT));
       writeFileSync(copy, bytes);
       expect(unzip('-t', copy)).toContain('No errors');
@@ -75,7 +76,8 @@ describe('text that is added to a 3MF', () => {
       expect(names.filter((one) => entry(copy, one) !== entry(path, one)).sort()).toEqual(
         [name, `${name}.md5`].filter((one) => names.includes(one)),
       );
-      const [gcode, added] = [entry(copy, name), Buffer.from(TEXT).toString('latin1')];
+      const gcode = entry(copy, name);
+      const added = Buffer.from(TEXT).toString('latin1');
       expect(gcode.replace(added, '') === entry(path, name)).toBe(true);
       const [before = '', after = ''] = gcode.split(added);
       expect([/^; EXECUTABLE_BLOCK_END/m.test(before), /^[GMT]\d/m.test(after)]).toEqual([false, false]);

@@ -21,7 +21,9 @@ const ENTRY = { mtime: new Date(2020, 0), forceDosTimestamp: true };
  * @param isPackaged a Bambu Lab printer runs nothing after `; EXECUTABLE_BLOCK_END`
  */
 export async function endOfCommands(chunks: Chunks, isPackaged: boolean): Promise<number> {
-  let [offset, end, unfinished] = [0, 0, ''];
+  let offset = 0;
+  let end = 0;
+  let unfinished = '';
   for await (const chunk of chunks) {
     const text = unfinished + chunk.toString('latin1');
     const stop = isPackaged ? text.search(BLOCK_END) : -1;

@@ -11,7 +11,9 @@ import { read } from './testing/read.ts';
 
 const load = (name: string) => readFileSync(fixturePath(name));
 
-const [BLUE, GREY, RED] = ['#2060c0', '#333333', '#c02020'];
+const BLUE = '#2060c0';
+const GREY = '#333333';
+const RED = '#c02020';
 type Text = string | null;
 const filament = (
   tool: number,

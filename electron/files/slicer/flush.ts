@@ -73,11 +73,13 @@ const EXTRUSION = /\nG[0-3] [^;\nE]{0,80}E(-?\d{0,6}\.?\d{1,8})/g;
  */
 async function flushedByCommands(lines: AsyncIterable<string>, statedMm: number): Promise<number[]> {
   const totals = new Array<number>(MAX_TOOLS).fill(0);
-  let [flushedMm, movedMm] = [0, 0];
+  let flushedMm = 0;
+  let movedMm = 0;
   for await (const text of lines) {
     for (const [, mm] of text.matchAll(EXTRUSION)) movedMm += Number(mm);
     for (const match of text.matchAll(M6211)) {
-      const [tool, mm] = [Number(match[1]), Math.min(positive(match[2]) ?? 0, MAX_M6211_MM)];
+      const tool = Number(match[1]);
+      const mm = Math.min(positive(match[2]) ?? 0, MAX_M6211_MM);
       totals[tool] = (totals[tool] ?? 0) + mm * crossSection();
       flushedMm += mm;
     }

@@ -68,7 +68,10 @@ describe.each([
     ],
   ])('is read from %s, with the flushing', async (_, file) => {
     expect(await read(file)).toMatchObject({
-      ...{ slicer, slicerVersion, printerModel: `${printer.maker} ${printer.model}`, nozzleUm: 400 },
+      slicer,
+      slicerVersion,
+      printerModel: `${printer.maker} ${printer.model}`,
+      nozzleUm: 400,
       plates: [
         {
           estimateSeconds: 3723,

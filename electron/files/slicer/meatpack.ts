@@ -12,7 +12,9 @@ const NEWLINE = 10;
 /** Decodes one block of binary G-code. Omitted spaces are not put back. */
 export function unpack(data: Uint8Array): Buffer {
   const output = Buffer.alloc(data.length * 2);
-  let [length, isPacked, table] = [0, false, WITH_SPACES];
+  let length = 0;
+  let isPacked = false;
+  let table = WITH_SPACES;
   for (let at = 0; at < data.length;) {
     const byte = data[at++] ?? 0;
     if (byte === SIGNAL && data[at] === SIGNAL) {

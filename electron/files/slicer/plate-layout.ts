@@ -51,7 +51,9 @@ export function readLayout(path: string, index: number): Promise<PlateLayout> {
 
 /** pngjs goes by the last of several headers, and inflates an interlaced picture without any limit. */
 function isCheapToDecode(png: Buffer): boolean {
-  const [width, height, isInterlaced] = [png.readUInt32BE(16), png.readUInt32BE(20), png[28] !== 0];
+  const width = png.readUInt32BE(16);
+  const height = png.readUInt32BE(20);
+  const isInterlaced = png[28] !== 0;
   return png.lastIndexOf('IHDR') === 12 && !isInterlaced && Math.max(width, height) <= MAX_SIDE_PIXELS;
 }
 
@@ -72,7 +74,9 @@ function fromPicture(picture: Buffer, objects: readonly Pick<PlateObject, 'id'>[
   for (let pixel = 0; pixel < width * height; pixel++) {
     const rows = data[pixel * 4 + 3] ? rowsById.get(data.readUIntLE(pixel * 4, 3)) : undefined;
     if (rows === undefined) continue;
-    const [x, y, last] = [pixel % width, height - Math.floor(pixel / width), rows.at(-1)];
+    const x = pixel % width;
+    const y = height - Math.floor(pixel / width);
+    const last = rows.at(-1);
     if (last?.y === y) last.right = x + 1;
     else rows.push({ y, left: x, right: x + 1 });
   }

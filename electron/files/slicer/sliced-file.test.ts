@@ -371,7 +371,8 @@ describe('bad input', () => {
     file.writeUInt32LE(value, file.indexOf('PK\x01\x02') + offset);
     return file;
   }
-  const [CHECKSUM, SIZE] = [16, 24];
+  const CHECKSUM = 16;
+  const SIZE = 24;
   const withEntry = (name: string, content = '') => zip({ [PLATE_1]: MOVE, [name]: content });
 
   it.each<[string, string, string | Buffer]>([

@@ -227,7 +227,8 @@ describe('size and accuracy', () => {
     const gcode = plate(layers, objects, tools);
     const text = encodeProfile(buildProfile(gcode));
     expect(text.length).toBeLessThan(500_000);
-    const [profile, program] = [decodeProfile(text)!, interpret(gcode)];
+    const profile = decodeProfile(text)!;
+    const program = interpret(gcode);
     const errorWithout = (isSkipped: (object: number) => boolean) =>
       largestError(
         profile,

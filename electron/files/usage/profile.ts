@@ -24,7 +24,8 @@ const middle = ([from, to]: Range) => (from + to) / 2;
 
 /** The index of the last item that is at most `value`, or -1. */
 function lastAtMost(sorted: readonly number[], value: number): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const index = (low + high) >>> 1;
     if ((sorted[index] ?? 0) <= value) low = index + 1;
@@ -35,7 +36,10 @@ function lastAtMost(sorted: readonly number[], value: number): number {
 
 function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
   const index = lastAtMost(xs, x);
-  const [x0, x1, y0, y1] = [xs[index], xs[index + 1], ys[index], ys[index + 1]];
+  const x0 = xs[index];
+  const x1 = xs[index + 1];
+  const y0 = ys[index];
+  const y1 = ys[index + 1];
   if (x0 === undefined || x1 === undefined || y0 === undefined || y1 === undefined) return y0 ?? y1 ?? 0;
   return y0 + ((y1 - y0) * (x - x0)) / (x1 - x0);
 }
@@ -58,7 +62,8 @@ export function locate(profile: UsageProfile, { fileShare, layer, progress }: Po
   if (fileShare !== null) return clamp(fileShare, [0, 1]);
   const range = progress === null ? null : progressRange(profile, progress);
   // Layer 0 is also what a printer reports if the file never tells it the layer.
-  const [from, to] = [profile.layers[(layer ?? 0) - 1], profile.layers[layer ?? 0]];
+  const from = profile.layers[(layer ?? 0) - 1];
+  const to = profile.layers[layer ?? 0];
   if (from === undefined || to === undefined) return range && middle(range);
   if (range === null) return middle([from, to]);
   const bounds: Range = [from, to === profile.layers.at(-1) ? 1 : Math.max(from, to - JUST_BEFORE)];

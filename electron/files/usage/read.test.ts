@@ -163,12 +163,29 @@ describe('binary G-code', () => {
   const read = async (bytes: Buffer) =>
     readProfile({ path: await write(bytes), format: 'bgcode', plate: { index: 1, filaments: [] } });
   const PACKED = [
-    ...[255, 255, 251, 255, 255, 247],
+    255,
+    255,
+    251,
+    255,
+    255,
+    247,
     // `T2`, whose letter follows as a whole byte, and a padded line break.
-    ...[0x2f, 84, 0xcc],
+    0x2f,
+    84,
+    0xcc,
     // `G1YZ2E12.5`, of which only `YZ` is not packed.
-    ...[0x1d, 0xff, 89, 90, 0xb2, 0x21, 0x5a, 0xcc],
-    ...[255, 255, 250, ...Buffer.from('G1 E20\n')],
+    0x1d,
+    0xff,
+    89,
+    90,
+    0xb2,
+    0x21,
+    0x5a,
+    0xcc,
+    255,
+    255,
+    250,
+    ...Buffer.from('G1 E20\n'),
   ];
 
   it('is unpacked', async () => {

@@ -11,9 +11,21 @@ const MAX_MM = 1e7;
 /** Stands for the tool until the file selects one. */
 const UNSELECTED = MAX_TOOLS;
 
-const [NEWLINE, SPACE, PLUS, MINUS, POINT, ZERO, NINE, SEMICOLON] = [10, 32, 43, 45, 46, 48, 57, 59];
+const NEWLINE = 10;
+const SPACE = 32;
+const PLUS = 43;
+const MINUS = 45;
+const POINT = 46;
+const ZERO = 48;
+const NINE = 57;
+const SEMICOLON = 59;
 /** Letters are compared after setting the bit that makes them lower case. */
-const [LOWER_CASE, E, G, M, N, T] = [32, 101, 103, 109, 110, 116];
+const LOWER_CASE = 32;
+const E = 101;
+const G = 103;
+const M = 109;
+const N = 110;
+const T = 116;
 const isDigit = (byte: number) => byte >= ZERO && byte <= NINE;
 
 /** A file may label its objects in several ways at once. A printer goes by the highest one. */
@@ -128,7 +140,8 @@ export class Scanner {
     if (this.#isDamaged) return;
     // The loop is faster if it sees only one class of array.
     const bytes = new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
-    const [first, last] = [bytes.indexOf(NEWLINE), bytes.lastIndexOf(NEWLINE)];
+    const first = bytes.indexOf(NEWLINE);
+    const last = bytes.lastIndexOf(NEWLINE);
     if (first >= 0) {
       this.#keep(bytes.subarray(0, first));
       this.#endLine();

@@ -39,13 +39,17 @@ export class Counter {
 function simplify({ places, values }: Series, tolerance: number): Series {
   const slackMm = tolerance * (values.at(-1) ?? 0);
   const kept = [0];
-  let [anchor, minSlope, maxSlope] = [0, -Infinity, Infinity];
+  let anchor = 0;
+  let minSlope = -Infinity;
+  let maxSlope = Infinity;
   for (let n = 1; n < places.length; n++) {
     const dx = (places[n] ?? 0) - (places[anchor] ?? 0);
     const dy = (values[n] ?? 0) - (values[anchor] ?? 0);
     if (dy / dx < minSlope || dy / dx > maxSlope) {
       // Look at this point again, from the one before it.
-      [anchor, minSlope, maxSlope] = [--n, -Infinity, Infinity];
+      anchor = --n;
+      minSlope = -Infinity;
+      maxSlope = Infinity;
       kept.push(anchor);
     } else {
       minSlope = Math.max(minSlope, (dy - slackMm) / dx);
@@ -90,7 +94,9 @@ export class Steps implements Series {
     if (offset - (places.at(-1) ?? -Infinity) > this.#minLength) places.push(offset);
     values[places.length - 1] = value;
     if (places.length <= this.#maxPoints) return;
-    [this.places, this.values, this.#minLength] = [[], [], (1.5 * offset) / this.#maxPoints];
+    this.places = [];
+    this.values = [];
+    this.#minLength = (1.5 * offset) / this.#maxPoints;
     places.forEach((place, index) => this.set(place, values[index] ?? value));
   }
 }

@@ -1,10 +1,5 @@
 /** Manages people and API tokens. Passwords, PINs and tokens are hashed here and go no further. */
-import {
-  type AccessAction,
-  type AccessResult,
-  type AuthFailure,
-  Pin,
-} from '#shared/contract/access.ts';
+import { type AccessAction, type AccessResult, type AuthFailure, Pin } from '#shared/contract/access.ts';
 import { principalId } from '#shared/domain/access/permissions.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { authorize, type AuthorizedWorkstation, Unauthenticated } from '../../api/authorize.ts';

@@ -131,7 +131,8 @@ describe('sessions', () => {
 
   it('accepts a link once, until it expires', async () => {
     const { auth, clock } = await setUp();
-    const [used, late] = [link(auth), link(auth)];
+    const used = link(auth);
+    const late = link(auth);
     await signIn(auth, used);
     await expect(signIn(auth, used)).rejects.toThrow('invalidLink');
     clock.now += LINK_MS;

@@ -77,7 +77,8 @@ it('locks once people are added elsewhere, and then reveals and changes nothing'
 
 it('switches user by PIN, even while read-only, and limits guesses per person', async () => {
   const { solo, auth, ask, signIn, names } = await openWindow();
-  const [ada, bob] = [await addPerson(auth, 'Ada', 'admin'), await addPerson(auth, 'Bob', 'viewer')];
+  const ada = await addPerson(auth, 'Ada', 'admin');
+  const bob = await addPerson(auth, 'Bob', 'viewer');
   solo.setMode('readOnly');
   for (let n = 0; n < FREE_ATTEMPTS; n += 1)
     expect(await signIn(ada, '0000')).toMatchObject({ error: 'wrongPin' });

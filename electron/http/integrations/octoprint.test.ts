@@ -50,8 +50,15 @@ describe('sending from a slicer', () => {
   it("queues a maker's file for its own model only, with what the changer flushes", async () => {
     const { solo, upload, jobs } = await serve();
     const gcode = forkGcode({
-      ...{ slicer: 'Orca-Flashforge 1.4.2', maker: 'Flashforge', model: 'AD5X', time: '9m' },
-      ...{ bed: [0, 0, 220, 220], heightMm: 220, objects: [[9, 9, 9, 9]], layers: [[0, 1]], outlineMm: 1000 },
+      slicer: 'Orca-Flashforge 1.4.2',
+      maker: 'Flashforge',
+      model: 'AD5X',
+      time: '9m',
+      bed: [0, 0, 220, 220],
+      heightMm: 220,
+      objects: [[9, 9, 9, 9]],
+      layers: [[0, 1]],
+      outlineMm: 1000,
       filaments: ['PLA', 'SILK'].map((type) => ({ type, name: `Flashforge ${type}`, colour: '#FF0000' })),
     });
     const statusWith = async (id: string, model: string) => {
@@ -210,7 +217,8 @@ describe('access', () => {
 
   it('serves the network only these APIs and their own tokens, even with --no-auth', async () => {
     const { url, lanUrl, auth } = await serveIntegrations(true);
-    const [admin, slicer] = [await addToken(auth, 'admin'), await addToken(auth, 'slicer')];
+    const admin = await addToken(auth, 'admin');
+    const slicer = await addToken(auth, 'slicer');
     expect([await version(url, 'any'), await version(lanUrl, slicer.token)]).toEqual([200, 200]);
     await slicer.revoke();
     for (const key of ['any', OWNER_TOKEN, admin.token, slicer.token])

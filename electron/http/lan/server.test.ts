@@ -54,7 +54,8 @@ describe('bearer token client', () => {
     const served = await serveTablet();
     onTestFinished(() => rm(served.solo.filesDirectory, { recursive: true, force: true, maxRetries: 5 }));
     const bytes = gcode('lid', 1_000_000);
-    const [upload, content] = ['/api/v2/files?name=lid.gcode', `/api/v2/files/${sha256(bytes)}/content`];
+    const upload = '/api/v2/files?name=lid.gcode';
+    const content = `/api/v2/files/${sha256(bytes)}/content`;
     expect((await callLan(served, 'POST', upload, {}, 'G28')).status).toBe(401);
     expect((await callLan(served, 'POST', upload, served.bearer, bytes.toString())).status).toBe(201);
     expect((await callLan(served, 'GET', content, {})).status).toBe(401);

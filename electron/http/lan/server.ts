@@ -106,7 +106,8 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
   const closeSockets = serveWebSockets(app.server, openSession, build, log);
   const closeApp = createCloser(app, 'secureConnection');
 
-  let [polls, seen] = [0, JSON.stringify(known)];
+  let polls = 0;
+  let seen = JSON.stringify(known);
   const renew = async (): Promise<void> => {
     const current = names();
     if (JSON.stringify(current) === seen && ++polls % POLLS_PER_EXPIRY_CHECK !== 0) return;

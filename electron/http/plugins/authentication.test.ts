@@ -278,7 +278,8 @@ describe('signing in', () => {
 
   it('needs the current password to change it, and keeps only that browser signed in', async () => {
     const served = await serve();
-    const [here, elsewhere] = [await signIn(served, BOB), await signIn(served, BOB)];
+    const here = await signIn(served, BOB);
+    const elsewhere = await signIn(served, BOB);
     const change = async (current?: string) =>
       (
         await write(
@@ -300,7 +301,8 @@ it.each(['revocation', 'removal', 'password reset', 'sign-out'] as const)(
     const served = await serve();
     const token = await addToken(served.auth, 'admin');
     const headers = cause === 'revocation' ? token.bearer : await signIn(served, BOB);
-    const [bystander, { socket }] = [await connect(served.url, OWNER), await connect(served.url, headers)];
+    const bystander = await connect(served.url, OWNER);
+    const { socket } = await connect(served.url, headers);
     const events = await fetch(`${served.url}/api/v2/events`, { headers });
     const add = vi.spyOn(served.solo.library, 'add');
     const upload = request(`${served.url}/api/v2/files?name=a.gcode`, { method: 'POST', headers });

@@ -73,11 +73,9 @@ describe('pipelining', () => {
   });
 
   it('holds no import or stream slots after the connection closes', async () => {
-    const [path, type, file] = [
-      '/api/v2/import/printers?dryRun=true',
-      { 'content-type': 'text/csv' },
-      'ID\n',
-    ];
+    const path = '/api/v2/import/printers?dryRun=true';
+    const type = { 'content-type': 'text/csv' };
+    const file = 'ID\n';
     const events = request('GET /api/v2/events');
     const imports = ids(3).map(() => request(`POST ${path}`, type, file));
     const socket = send(events, ...imports, ...ids(40).map(() => events));

@@ -15,7 +15,8 @@ it('delivers all data in order, then ends', async () => {
 
 it('shares event loop turns fairly between busy streams', async () => {
   const order: number[] = [];
-  let [thisTurn, maxPerTurn] = [0, 0];
+  let thisTurn = 0;
+  let maxPerTurn = 0;
   const ends = [0, 1, 2, 3].map((n) => {
     const stream = new PassThrough().on('data', () => {
       order.push(n);

@@ -32,7 +32,9 @@ const basisOf = ({ shop, statuses, halt }: PlanInput): unknown[] => [
 
 /** A forecast takes half a second in a large shop, and dashboards ask every few seconds. */
 function recentlyLate(input: PlanInput): Recent['late'] {
-  const [known, basis, at] = [recent.get(input.shop), basisOf(input), performance.now()];
+  const known = recent.get(input.shop);
+  const basis = basisOf(input);
+  const at = performance.now();
   const isSame = known?.basis.length === basis.length && basis.every((one, n) => one === known.basis[n]);
   if (isSame && at - known.at < FORECAST_MS) return known.late;
   const late = runInSlices(findLateness(input));

@@ -22,7 +22,9 @@ beforeEach(() => {
 });
 
 const batch = (from: number, to: number, count = 1): ChangeBatch => ({
-  ...{ from, to, appends: [] },
+  from,
+  to,
+  appends: [],
   changes: Array.from({ length: count }, (_, n) => ({ table: 'jobs', id: `J${n}`, entity: job(`J${n}`) })),
 });
 const put = (...value: Parameters<typeof batch>) => {
@@ -184,7 +186,8 @@ it('notifies listeners until closed', () => {
 
 it('gives late and live readers the same batches, including activity', async () => {
   const solo = createSolo();
-  const [live, later] = [new ChangeBuffer(solo), new ChangeBuffer(solo)];
+  const live = new ChangeBuffer(solo);
+  const later = new ChangeBuffer(solo);
   const notified: ChangeBatch[] = [];
   solo.watch({ changes: (value) => notified.push(value), reset: () => undefined });
   live.listen(() => live.next(live.index - 1));

@@ -108,7 +108,8 @@ export class ChangeBuffer {
   }
 
   #entryAfter(index: number): BufferEntry | undefined {
-    let [low, high] = [this.#evicted, this.#frames.length];
+    let low = this.#evicted;
+    let high = this.#frames.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.#frames[middle]?.from ?? 0) < index) low = middle + 1;

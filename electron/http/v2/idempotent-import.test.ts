@@ -31,7 +31,10 @@ const run = (...commands: CommandInput[]) => Promise.all(commands.map((one) => s
 
 const PRODUCT: CommandInput = { type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' };
 const spool = (id?: string): CommandInput => ({
-  ...{ type: 'spool.create', filament: { id: 'F1' }, totalMg: 1_000, remainingMg: 1_000 },
+  type: 'spool.create',
+  filament: { id: 'F1' },
+  totalMg: 1_000,
+  remainingMg: 1_000,
   ...(id === undefined ? {} : { id }),
 });
 const SPOOLS =

@@ -135,7 +135,10 @@ function* readContents(
     return {
       tables,
       rows: rows.map(({ id, ...position }) => ({ position, id })),
-      ...{ warnings, columns, preset, leftOut },
+      warnings,
+      columns,
+      preset,
+      leftOut,
       ...(next > 0 && { left: next }),
     };
   }

@@ -52,7 +52,10 @@ it('re-imports a large export with a few changes', async () => {
   await served.solo.execute({ type: 'filament.create', id: 'F1', material: 'PLA', colour: 'Red' });
   for (let n = 0; n < 10; n += 1)
     await served.solo.execute({
-      ...{ type: 'spool.create', filament: { id: 'F1' }, totalMg: 1_000_000, remainingMg: 1_000_000 },
+      type: 'spool.create',
+      filament: { id: 'F1' },
+      totalMg: 1_000_000,
+      remainingMg: 1_000_000,
       count: 500,
     });
   const csv = (await call(served, 'GET', '/api/v2/export/spools')).body as string;
@@ -67,17 +70,25 @@ it('re-imports a large export with a few changes', async () => {
 
 async function dryRunStatus({ url }: TestServer): Promise<number> {
   const { status } = await fetch(`${url}/api/v2/import/printers?dryRun=true`, {
-    ...{ method: 'POST', headers: { 'content-type': 'text/csv' }, body: 'ID,Maker,Model\nP1,a,b\n' },
+    method: 'POST',
+    headers: { 'content-type': 'text/csv' },
+    body: 'ID,Maker,Model\nP1,a,b\n',
   });
   return status;
 }
 
 it('truncates the warnings but reports their total', async () => {
   const filaments = Array.from({ length: 501 }, (_, id) => ({
-    ...{ id, name: `C${id}`, material: 'PLA', diameter: 1.75, comment: 'x'.repeat(600) },
+    id,
+    name: `C${id}`,
+    material: 'PLA',
+    diameter: 1.75,
+    comment: 'x'.repeat(600),
   }));
   const response = await fetch(`${served.url}/api/v2/import/spoolman?dryRun=true`, {
-    ...{ method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(filaments) },
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(filaments),
   });
   const { counts, warnings } = (await response.json()) as ImportBody & { warnings: unknown[] };
   expect([counts, warnings.length]).toMatchObject([{ creates: 501, warnings: 501 }, 500]);
@@ -140,7 +151,8 @@ describe('concurrent imports', () => {
 
   it('releases each slot only once', () => {
     const limit = createConcurrencyLimit(2);
-    const [one, two] = [limit.tryAcquire(), limit.tryAcquire()];
+    const one = limit.tryAcquire();
+    const two = limit.tryAcquire();
     expect(limit.tryAcquire()).toBeNull();
     one?.();
     one?.();
@@ -157,7 +169,9 @@ it('stops planning when the client disconnects', async () => {
   const rows = 'F1,1\n'.repeat(15_000);
   const controller = new AbortController();
   const sent = fetch(`${served.url}/api/v2/import/spools?dryRun=true`, {
-    ...{ method: 'POST', headers: { 'content-type': 'text/csv' }, body: `Filament,Total\n${rows}` },
+    method: 'POST',
+    headers: { 'content-type': 'text/csv' },
+    body: `Filament,Total\n${rows}`,
     signal: controller.signal,
   }).catch(() => 'left');
   await eventually(() => tried.mock.calls.length).toBeGreaterThan(0);

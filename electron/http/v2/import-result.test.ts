@@ -8,7 +8,10 @@ const resultOf = (...args: Parameters<typeof importResultSteps>) => drain(import
 
 type Change = Activity['changes'][number];
 const change = (id: string, before: Change['before'], after: Change['after']): Change => ({
-  ...{ table: 'spools', id, before, after },
+  table: 'spools',
+  id,
+  before,
+  after,
 });
 const created = (id: string) => change(id, null, { filament: 'F1', totalMg: 1_000 });
 const noted = (id: string, note: string) => change(id, { note: '' }, { note });
@@ -16,8 +19,14 @@ const noted = (id: string, note: string) => change(id, { note: '' }, { note });
 /** Each entry is `[action, ...changes]`. */
 function archive(...activities: readonly (readonly [string, ...Change[]])[]): Archive<Activity> {
   const all = activities.map(([action, ...changes], n): Activity => ({
-    ...{ id: String(n + 1), at: n, operator: '', workstation: '', note: '', undoes: null },
-    ...{ action, changes },
+    id: String(n + 1),
+    at: n,
+    operator: '',
+    workstation: '',
+    note: '',
+    undoes: null,
+    action,
+    changes,
   }));
   const get = (id: string) => all.find((entry) => entry.id === id);
   return { length: all.length, has: (id) => get(id) !== undefined, get, at: (position) => all[position] };
@@ -31,7 +40,9 @@ describe('row without an ID', () => {
       ['spool.weigh', change('S-0001', { remainingMg: 1 }, { remainingMg: 0 })],
     );
     expect(resultOf(['spools'], [{ position: { line: 2 } }], [0, 1], activities)).toEqual({
-      ...{ creates: [{ line: 2, id: 'S-0001' }], changes: [], same: [] },
+      creates: [{ line: 2, id: 'S-0001' }],
+      changes: [],
+      same: [],
     });
   });
 
@@ -71,7 +82,8 @@ describe('row with an ID', () => {
   it('is reported as created despite later edits', () => {
     const activities = archive(['spool.create', created('X1')], ['spool.edit', noted('X1', 'by hand')]);
     expect(resultOf(['spools'], [row], [0, 1], activities)).toMatchObject({
-      ...{ creates: [{ line: 2, id: 'X1' }], changes: [] },
+      creates: [{ line: 2, id: 'X1' }],
+      changes: [],
     });
   });
 
@@ -82,7 +94,8 @@ describe('row with an ID', () => {
       ['spool.edit', noted('X1', 'by hand')],
     );
     expect(resultOf(['spools'], [row], [1, 2], activities)).toMatchObject({
-      ...{ creates: [], changes: [{ line: 2, id: 'X1' }] },
+      creates: [],
+      changes: [{ line: 2, id: 'X1' }],
     });
   });
 });

@@ -60,7 +60,9 @@ it('estimates an edit, with a due date as text', async () => {
     lines: [{ id: 1, quantity: 12 }],
   });
   expect(body).toMatchObject({
-    ...{ expectedAt: null, late: true, obstacle: { code: 'blocked', job: 'J-0001' } },
+    expectedAt: null,
+    late: true,
+    obstacle: { code: 'blocked', job: 'J-0001' },
     toBuy: [{ material: 'PLA', shortMg: 200_000 }],
     onceSupplied: { expectedAt: expect.any(Number) as number },
   });

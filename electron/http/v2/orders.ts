@@ -59,7 +59,11 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
     goodParts: summary.good,
     partsFromStock: summary.fromStock,
     missingParts: summary.missing,
-    ...{ unknownSkus, cost, expectedCost, price, margin },
+    unknownSkus,
+    cost,
+    expectedCost,
+    price,
+    margin,
   };
 }
 
@@ -103,7 +107,9 @@ const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChan
       toBuy,
       onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
       makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
-        ...{ kind, id, dueAt },
+        kind,
+        id,
+        dueAt,
         expectedAt: finishAt,
         lateSeconds: toSeconds(lateMs),
       })),

@@ -19,9 +19,11 @@ import { translatorFor } from './errors.ts';
 export function readPreflight(workstation: Workstation, job: Job): JobPreflight {
   const { shop } = workstation;
   const health = workstation.health();
-  const [now, halt] = [plausibleTime(health, Date.now()), dispatchHalt(health)];
+  const now = plausibleTime(health, Date.now());
+  const halt = dispatchHalt(health);
   const input = { shop, statuses: workstation.printers.statuses(), now, halt };
-  const [facts, translator] = [new ShopFacts(shop, input.statuses), translatorFor(shop)];
+  const facts = new ShopFacts(shop, input.statuses);
+  const translator = translatorFor(shop);
   const block = jobBlock(job);
   const otherWait: Wait | null = block ? { code: block } : shopWait(input);
   const active = [...shop.printers.values()].filter(({ retired }) => !retired);

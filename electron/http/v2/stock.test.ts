@@ -45,9 +45,18 @@ describe('GET /api/v2/stock', () => {
     const { items, index, next } = await stock();
     expect(items).toEqual([
       {
-        ...{ filament: 'F1', maker: 'eSun', material: 'PLA', colour: 'Red', spools: 1 },
-        ...{ remainingMg: 600 * G, reservedMg: 0, demandedMg: 150 * G, freeMg: 450 * G },
-        ...{ reorderBelowMg: 500 * G, shortMg: 0, missingMg: 50 * G },
+        filament: 'F1',
+        maker: 'eSun',
+        material: 'PLA',
+        colour: 'Red',
+        spools: 1,
+        remainingMg: 600 * G,
+        reservedMg: 0,
+        demandedMg: 150 * G,
+        freeMg: 450 * G,
+        reorderBelowMg: 500 * G,
+        shortMg: 0,
+        missingMg: 50 * G,
       },
       expect.objectContaining({ filament: 'F2', reservedMg: 40 * G, freeMg: 560 * G, missingMg: 0 }),
       expect.objectContaining({ filament: 'F3', reorderBelowMg: null, missingMg: 0 }),

@@ -1,12 +1,7 @@
 /** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '#shared/domain/model.ts';
-import {
-  type FilamentStock,
-  needsReorder,
-  shortagesOf,
-  stockOf,
-} from '#shared/domain/filaments/stock.ts';
+import { type FilamentStock, needsReorder, shortagesOf, stockOf } from '#shared/domain/filaments/stock.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { buildFilter, filterShape } from './filters.ts';
 import { PAGING, DEFAULT_PAGE_SIZE } from './pagination/list.ts';
@@ -19,7 +14,10 @@ const text = z.string();
 const mg = z.int();
 export const Stock = z
   .object({
-    ...{ filament: text, maker: text, material: text, colour: text },
+    filament: text,
+    maker: text,
+    material: text,
+    colour: text,
     spools: z.int().meta({ description: 'Number of active spools.' }),
     remainingMg: mg.meta({ description: 'Filament left on the active spools.' }),
     reservedMg: mg.meta({

@@ -11,7 +11,8 @@ import { verifyBackup } from './restore.ts';
 const HOUR_MS = 3_600_000;
 
 async function setUp() {
-  const [directory, outside] = [await createTempDir(), await createTempDir()];
+  const directory = await createTempDir();
+  const outside = await createTempDir();
   const files = new Map<string, object>();
   const bootstrap = { shop: 'North/side', clusterId: 'first' };
   const shop = { files, jobs: new Map(), secrets: new Map(), archive: { jobs: [] } };
@@ -72,7 +73,8 @@ it('stores a file once, repairs its copy, and deletes it with the last backup th
   const { start, after, addFile, files, bootstrap } = await setUp();
   const backups = await start();
   await backups.configure({ keep: 2 });
-  const [kept, deleted] = [await addFile('kept'), await addFile('deleted')];
+  const kept = await addFile('kept');
+  const deleted = await addFile('deleted');
   const folder = dirname(await after(0, backups));
   await writeFile(join(folder, 'files', kept), 'rot!');
   await writeFile(join(folder, 'notes.txt'), '');

@@ -111,7 +111,8 @@ export class AutomaticBackups {
   /** Runs once per calendar day, at whatever time the computer is on. Never rejects. */
   async runIfDue(): Promise<void> {
     const { settings, last } = this.#saved;
-    const [shop, now] = [this.#shop(), this.#options.now()];
+    const shop = this.#shop();
+    const now = this.#options.now();
     if (!settings.enabled || shop === null || this.#running || Math.abs(now - this.#failedAt) < RETRY_MS)
       return;
     const isDone =
@@ -124,7 +125,8 @@ export class AutomaticBackups {
   /** Rejects with BackupError, which also becomes a health warning. */
   run(): Promise<void> {
     return this.#locks.run('run', async () => {
-      const [source, shop] = [this.#options.source(), this.#shop()];
+      const source = this.#options.source();
+      const shop = this.#shop();
       if (source === null || shop === null) throw new BackupError(errorDetail('backupNoShop'));
       this.#running = true;
       try {

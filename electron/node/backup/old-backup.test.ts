@@ -149,7 +149,12 @@ it('restores a working shop with its reports, files, secrets and tokens', async 
   // As the old version reported them.
   expect(await get('/reports?by=printer&from=2026-12-25&to=2027-01-04')).toMatchObject({
     total: {
-      ...{ prints: 8, done: 4, failed: 4, printSeconds: 28_802, usedMg: 403_400, wastedMg: 147_697 },
+      prints: 8,
+      done: 4,
+      failed: 4,
+      printSeconds: 28_802,
+      usedMg: 403_400,
+      wastedMg: 147_697,
       materialCost: { cents: 756, complete: false },
       machineCost: { cents: 3_050, complete: true },
       energyCost: { cents: 30, complete: true },
@@ -224,7 +229,8 @@ async function createOldFolder(folder: string, shared: string): Promise<void> {
 }
 
 it('finds the shop’s newest intact backup, whichever workstation made it', async () => {
-  const [folder, shared] = [await createTempDir(), await createTempDir()];
+  const folder = await createTempDir();
+  const shared = await createTempDir();
   await createOldFolder(folder, shared);
   expect(await inspectOldFolder(folder)).toEqual({ folder, backup: null });
   const add = async (parent: string, day: number) => {

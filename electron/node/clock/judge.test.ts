@@ -2,7 +2,9 @@ import { expect, it } from 'vitest';
 import { EARLIEST, judgeClocks } from './judge.ts';
 
 const NOW = Date.UTC(2027, 5, 1);
-const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
+const MINUTE = 60_000;
+const HOUR = 3_600_000;
+const DAY = 86_400_000;
 const UNSET = -NOW;
 
 /** Clocks, the log and the expected time are offsets from the true time. */

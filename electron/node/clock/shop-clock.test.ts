@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { ShopClock } from './shop-clock.ts';
 
 const NOW = Date.UTC(2027, 5, 1);
-const [MINUTE, HOUR] = [60_000, 3_600_000];
+const MINUTE = 60_000;
+const HOUR = 3_600_000;
 
 /** A workstation whose clock is `offset` ms off, and whose log ends at the true time. */
 function setUp(offset: number) {

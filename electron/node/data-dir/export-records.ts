@@ -49,7 +49,8 @@ export async function exportLibrary(directory: string, folder: string): Promise<
   await makeDirectory(folder);
   const present = new Set(await listDirectory(folder));
   for (const name of await new BlobStore(filesDir(directory)).list()) {
-    const [from, to] = [join(filesDir(directory), name), join(folder, name)];
+    const from = join(filesDir(directory), name);
+    const to = join(folder, name);
     if (!present.has(name)) await link(from, to).catch(() => copyFile(from, to));
   }
 }

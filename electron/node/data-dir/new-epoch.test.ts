@@ -47,7 +47,8 @@ async function createShop() {
 
 /** Checks that the directory's parts belong together. */
 async function epochOf(directory: string) {
-  const [membership, state] = [await readShopFile(directory), await readStoredState(directory)];
+  const membership = await readShopFile(directory);
+  const state = await readStoredState(directory);
   expect(state.bootstrap).toEqual(membership?.bootstrap);
   expect((await createKeyStore(directory).readNode())?.node).toBe(membership?.node);
   expect(settingsOf(state.shop).printerControl).toBe(state.bootstrap?.epoch === 0);

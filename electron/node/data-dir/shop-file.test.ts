@@ -62,7 +62,8 @@ describe('readShopFile', () => {
 });
 
 it('createSingleNodeShop creates a unique shop with this workstation as its only member', async () => {
-  const [{ membership: one, bootstrapped }, { membership: other }] = [await shop(), await shop()];
+  const { membership: one, bootstrapped } = await shop();
+  const { membership: other } = await shop();
   const key = fingerprintOf(Buffer.from(publicKeyOf(bootstrapped.identities[0]!.key), 'base64'));
   expect(one.bootstrap.members).toEqual([
     { id: one.node, name: 'Office', http: address(5100), peerAddress: address(7100), key },

@@ -4,8 +4,19 @@ import { Metrics } from './metrics.ts';
 import { residentBytes } from './process-gauges.ts';
 
 const member = (id: string, fields: Partial<Health['members'][number]> = {}) => ({
-  ...{ id, name: id.toUpperCase(), self: false, voter: true, leader: false, reachable: true, http: null },
-  ...{ peerAddress: null, lag: 0, pinned: false, leaving: false, diskStalled: false, ...fields },
+  id,
+  name: id.toUpperCase(),
+  self: false,
+  voter: true,
+  leader: false,
+  reachable: true,
+  http: null,
+  peerAddress: null,
+  lag: 0,
+  pinned: false,
+  leaving: false,
+  diskStalled: false,
+  ...fields,
 });
 
 const shop: Health = {
@@ -19,8 +30,13 @@ const shop: Health = {
   staleMs: 1_500,
   details: {
     ...NO_SHOP.details,
-    ...{ role: 'leader', term: 4, commitIndex: 90, appliedIndex: 80, drops: { 'backlog full': 3 } },
-    ...{ waiting: { answer: 5, append: 4, disk: 2, apply: 10 }, backlogs: { b: 1_024 } },
+    role: 'leader',
+    term: 4,
+    commitIndex: 90,
+    appliedIndex: 80,
+    drops: { 'backlog full': 3 },
+    waiting: { answer: 5, append: 4, disk: 2, apply: 10 },
+    backlogs: { b: 1_024 },
   },
 };
 

@@ -20,9 +20,13 @@ const NOTICE: Received = {
 async function createMember(network: ChannelNetwork, id: string, received: Received[]) {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-notices-'));
   await mkdir(join(directory, 'identity'));
-  const [channel, log] = [network.open(id), testLogger([])];
+  const channel = network.open(id);
+  const log = testLogger([]);
   const ports: Partial<ExchangePorts> = {
-    ...{ directory, channel, log, notices: { recipients: [], received } },
+    directory,
+    channel,
+    log,
+    notices: { recipients: [], received },
     connected: () => channel.connected(),
     onChange: () => undefined,
   };
@@ -33,7 +37,8 @@ async function createMember(network: ChannelNetwork, id: string, received: Recei
 
 it('tells every member of the old shop, even one that is still starting, and shares the choice', async () => {
   const network = new ChannelNetwork();
-  const [told, other] = [await createMember(network, 'a', [NOTICE]), await createMember(network, 'b', [])];
+  const told = await createMember(network, 'a', [NOTICE]);
+  const other = await createMember(network, 'b', []);
   told.exchange.start(7100);
   told.exchange.onPeerConnected('b', address);
   await expect.poll(() => other.exchange.received).toEqual(NOTICE);

@@ -255,7 +255,8 @@ export class NoticeExchange {
 
   #update(change: Partial<Notices>): void {
     const { connected, onChange } = this.#ports;
-    const [before, notices] = [this.#notices, { ...this.#notices, ...change }];
+    const before = this.#notices;
+    const notices = { ...this.#notices, ...change };
     if (this.#isStopped || isDeepStrictEqual(notices, before)) return;
     this.#notices = notices;
     if (this.#port !== null) this.#save();
@@ -265,7 +266,8 @@ export class NoticeExchange {
   }
 
   #save(): void {
-    const [{ directory, log }, notices] = [this.#ports, this.#notices];
+    const { directory, log } = this.#ports;
+    const notices = this.#notices;
     this.#writes = this.#writes
       .then(() => writeNotices(directory, notices))
       .catch((cause: unknown) => log.error({ err: cause }, 'Could not save a recovery notice.'));

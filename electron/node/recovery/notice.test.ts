@@ -16,7 +16,8 @@ async function createSender(epoch: number) {
 }
 
 it('believes a member, but not a forger, a replayer or a removed member', async () => {
-  const [{ notice, key, trust }, stranger] = [await createSender(0), await createSender(0)];
+  const { notice, key, trust } = await createSender(0);
+  const stranger = await createSender(0);
   expect(classifyNotice(notice, key, trust, [])).toBe('recoveredElsewhere');
   expect(classifyNotice(stranger.notice, stranger.key, trust, [{ key, epoch: 0 }])).toBeNull();
   expect(classifyNotice(notice, stranger.key, trust, [])).toBeNull();
@@ -24,7 +25,8 @@ it('believes a member, but not a forger, a replayer or a removed member', async 
 });
 
 it('tells a second recovery from one that this workstation took part in', async () => {
-  const [{ notice, key }, { trust }] = [await createSender(0), await createSender(9)];
+  const { notice, key } = await createSender(0);
+  const { trust } = await createSender(9);
   expect(classifyNotice(notice, key, trust, [{ key, epoch: 0 }])).toBe('recoveredTwice');
   expect(classifyNotice(notice, key, trust, [{ key, epoch: 7 }])).toBeNull();
   expect(classifyNotice(notice, key, { ...trust, epoch: 7 }, [{ key, epoch: 0 }])).toBeNull();

@@ -15,7 +15,13 @@ const report = (id: string, fields: Partial<Report> = {}): Report => ({
     leaving: null,
     boot: null,
   },
-  ...{ publicKey: '', last, configuration, connected: [], impaired: [], state: 'waiting', unsyncedMs: null },
+  publicKey: '',
+  last,
+  configuration,
+  connected: [],
+  impaired: [],
+  state: 'waiting',
+  unsyncedMs: null,
   ...fields,
 });
 const longer = { term: 2, index: 11 };
@@ -54,7 +60,8 @@ it('follows only without a majority and without later entries', () => {
 });
 
 it('dates missing changes from just before the latest sync of any survivor', () => {
-  const [own, other] = [report('a', { unsyncedMs: 90_000 }), report('d', { unsyncedMs: 20_000 })];
+  const own = report('a', { unsyncedMs: 90_000 });
+  const other = report('d', { unsyncedMs: 20_000 });
   const members = [own, other, report('b')].map(({ member }) => member);
   const files = [{ holders: ['b'] }, { holders: ['b', 'd'] }];
   expect(describePlan({ ok: true, own, source: other, others: [other] }, members, files, 100_000)).toEqual({

@@ -186,7 +186,8 @@ export class Recovery {
   }
 
   async #rejoin(): Promise<MembershipResult> {
-    const [{ received }, own] = [this.notices, this.#report(false)];
+    const { received } = this.notices;
+    const own = this.#report(false);
     if (received === undefined || own === null) return refuse('notRecovered');
     return {
       ok: true,

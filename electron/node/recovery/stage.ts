@@ -40,7 +40,8 @@ export async function stageAsVoter(
   const before = machine.roster;
   const rowOf = ({ member }: Report) => ({ ...(findMember(before, member.id) ?? member), leaving: null });
   const { id, name, key, http, addresses } = rowOf(own);
-  const [epoch, at] = [randomEpoch(), survivor.now()];
+  const epoch = randomEpoch();
+  const at = survivor.now();
   const authority = await createAuthority({ clusterId, generation: 0 });
   const leafOf = ({ member, publicKey }: Report) =>
     issueLeaf(authority, { clusterId, epoch, node: member.id, publicKey });

@@ -27,7 +27,8 @@ export function addFeatures(
   const { node: self, log } = options;
   const loopbackOnly = options.noAuth === true;
   const common = { self, shop: () => replica.shop, submit, barrier, loopbackOnly, log };
-  const [isSuperseded, now] = [() => recovery.isSuperseded, () => performance.now()];
+  const isSuperseded = () => recovery.isSuperseded;
+  const now = () => performance.now();
   const libraryPorts: ReplicatorPorts = {
     ...common,
     channel: transport.channel('library'),

@@ -32,7 +32,8 @@ export function addHealth(services: ServiceList, options: WorkstationOptions, co
     },
   });
   const warningInputs = () => {
-    const [status, roster] = [replica.status(), core.roster()];
+    const status = replica.status();
+    const roster = core.roster();
     return {
       status,
       members: roster.members,

@@ -36,7 +36,8 @@ it('delivers all data in order, regardless of pauses and of when it is trusted',
   await fc.assert(
     fc.asyncProperty(sent, fc.nat(20), fc.infiniteStream(fc.boolean()), async (sizes, trustedAt, pauses) => {
       const { stream, other } = await pair();
-      const [chunks, received] = [sizes.map((size, n) => Buffer.alloc(size, `${n}abc`)), [] as Buffer[]];
+      const chunks = sizes.map((size, n) => Buffer.alloc(size, `${n}abc`));
+      const received = [] as Buffer[];
       stream.markSecured();
       stream.on('data', (slice: Buffer) => {
         if (received.push(slice) === trustedAt) stream.trust();

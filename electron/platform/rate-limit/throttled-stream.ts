@@ -154,7 +154,8 @@ export class ThrottledStream extends Duplex {
  * the process (Node 20 and 24).
  */
 function skipEmptyWrites(tls: TLSSocket): void {
-  const [write, writev] = [tls._write.bind(tls), tls._writev?.bind(tls)];
+  const write = tls._write.bind(tls);
+  const writev = tls._writev?.bind(tls);
   tls._write = (chunk: Buffer | string, encoding, done) =>
     chunk.length === 0 ? done() : write(chunk, encoding, done);
   if (writev === undefined) return;

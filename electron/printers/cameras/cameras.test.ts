@@ -31,7 +31,8 @@ function repeat(socket: Socket, bytes: Buffer): void {
 
 /** The share of a core that watching the camera takes. An election begins if a workstation is deaf for half a second. */
 async function costOf(node: Cameras): Promise<number> {
-  const [before, startedAt] = [process.cpuUsage(), performance.now()];
+  const before = process.cpuUsage();
+  const startedAt = performance.now();
   while (performance.now() < startedAt + 2_000) await Promise.all([frameOf(node, 0), setTimeout(50)]);
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1_000 / (performance.now() - startedAt);
@@ -69,7 +70,8 @@ async function setUp(answer: (response: ServerResponse) => unknown, timing = {})
     onTestFinished(() => cameras.stop());
     return cameras;
   };
-  const [owner, viewer] = [start('owner'), start('viewer')];
+  const owner = start('owner');
+  const viewer = start('viewer');
   return { owner, viewer, requests, routes, errors };
 }
 

@@ -3,7 +3,8 @@ import { DriverError } from '../drivers/driver.ts';
 import { BitReader } from './h264/bit-reader.ts';
 import { IDR_SLICE, type Keyframe, PICTURE_SET, SEQUENCE_SET, SLICE } from './h264/keyframe.ts';
 
-const [AGGREGATE, FRAGMENT] = [24, 28];
+const AGGREGATE = 24;
+const FRAGMENT = 28;
 const MAX_BYTES = 4 * 1024 * 1024;
 const MAX_PARTS = 8_192;
 const MAX_SET_BYTES = 1_024;

@@ -55,7 +55,8 @@ function parse(bytes: Buffer): readonly [Packet | Text, size: number] | null {
   const [first = '', ...lines] = bytes.toString('latin1', 0, Math.max(0, end)).split(/[\r\n]+/);
   const headers = new Map<string, string>();
   for (const line of lines) {
-    const [name, value] = [line.split(':', 1).join().toLowerCase(), line.slice(line.indexOf(':') + 1).trim()];
+    const name = line.split(':', 1).join().toLowerCase();
+    const value = line.slice(line.indexOf(':') + 1).trim();
     headers.set(name, headers.has(name) ? `${headers.get(name) ?? ''}, ${value}` : value);
   }
   const length = Number(headers.get('content-length') ?? 0);
@@ -79,7 +80,8 @@ async function* readMessages(socket: Socket): AsyncGenerator<Packet | Text, neve
       pending = pending.subarray(parsed[1]);
       yield parsed[0];
       await pace(cost, performance.now() - startedAt);
-      [cost, startedAt] = [0, performance.now()];
+      cost = 0;
+      startedAt = performance.now();
     }
     await pace(cost, performance.now() - startedAt);
   }

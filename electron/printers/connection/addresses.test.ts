@@ -132,10 +132,8 @@ describe.concurrent('addresses', () => {
 
   it('doubts both OctoPrints without an identity after a short break in one connection', async (context) => {
     const { record, shows, simulate, add, move } = setUp(context);
-    const [a, b] = [
-      await simulate('octoprint', { identity: '' }),
-      await simulate('octoprint', { identity: '' }),
-    ];
+    const a = await simulate('octoprint', { identity: '' });
+    const b = await simulate('octoprint', { identity: '' });
     await add('A', 'octoprint', a);
     await add('B', 'octoprint', b);
     context.expect(record('A')?.connection).toMatchObject({ lookalikes: ['B'], identityInDoubt: false });
@@ -182,7 +180,8 @@ describe.concurrent('addresses', () => {
       const { service, dials, record, shows, simulate, add, move, announce } = setUp(context);
       const old = await simulate(kind);
       await add('A', kind, old);
-      const [other, moved] = [await simulate(kind), await move(kind, old)];
+      const other = await simulate(kind);
+      const moved = await move(kind, old);
       const name = `PrusaLink at ${record('A')?.connection?.marks.name}`;
       announce(kind, other, kind === 'prusalink' ? { name: 'another' } : { id: other.identity });
       announce(kind, moved, kind === 'prusalink' ? { name } : { id: old.identity });
@@ -208,7 +207,8 @@ describe.concurrent('addresses', () => {
     const { service, record, shows, simulate, add, move, announce } = setUp(context);
     const old = await simulate(kind);
     await add('A', kind, old);
-    const [other, moved] = [await simulate(kind, { name: 'other' }), await move(kind, old)];
+    const other = await simulate(kind, { name: 'other' });
+    const moved = await move(kind, old);
     // Creality's answer to a search has no serial number.
     for (const one of [other, moved])
       announce(kind, one, { serial: kind === 'creality' ? null : one.identity });

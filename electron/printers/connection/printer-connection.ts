@@ -1,11 +1,7 @@
 /** This workstation's connection to one printer, as its owner or as a monitor, and the loop that runs its prints. */
 import { uptime } from 'node:os';
 import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
-import {
-  type NewAddress,
-  NO_CONNECTION_STATUS,
-  OFFLINE_REPORT,
-} from '#shared/contract/printer-status.ts';
+import { type NewAddress, NO_CONNECTION_STATUS, OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { needsIdentifying } from '#shared/domain/printers/connection.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import { webPageOf } from '#shared/drivers/web-page.ts';
@@ -215,7 +211,8 @@ export class PrinterConnection {
   /** Records the printer's identity and details on first contact, and later any new slots or changed traits. */
   #identify(): void {
     const connection = this.#record();
-    const [info, traits] = [this.#session?.driver.info, this.#manifest?.traits];
+    const info = this.#session?.driver.info;
+    const traits = this.#manifest?.traits;
     if (info === undefined || traits === undefined || connection?.owner !== this.#ports.self) return;
     const { generation } = connection;
     // A changer may be added later, or be unknown while the printer's firmware is down.

@@ -1,10 +1,6 @@
 /** Carries out people's controls on one connected printer. */
 import { CONTROLS } from '#shared/contract/controls.ts';
-import {
-  type ControlRequest,
-  PlateLayout,
-  type PrintObjects,
-} from '#shared/contract/printer-control.ts';
+import { type ControlRequest, PlateLayout, type PrintObjects } from '#shared/contract/printer-control.ts';
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
 import { isConnected } from '#shared/domain/printers/connected.ts';

@@ -41,7 +41,12 @@ async function setUp() {
     limits: { nozzleC: 260, bedC: 80, speeds: [50, 100] },
     units: [
       {
-        ...{ id: 0, label: 'AMS A', slots: [1], humidityPercent: 30, humidityLevel: 2, maxDryingC: 65 },
+        id: 0,
+        label: 'AMS A',
+        slots: [1],
+        humidityPercent: 30,
+        humidityLevel: 2,
+        maxDryingC: 65,
         dryingSeconds: (machine.dryingUntil.get(0) ?? 0) / 1000,
       },
     ],
@@ -113,7 +118,9 @@ async function setUp() {
     onTestFinished(() => service.stop());
     return service;
   }
-  const [a, b, c] = [launch('a'), launch('b'), launch('c')];
+  const a = launch('a');
+  const b = launch('b');
+  const c = launch('c');
   await solo.execute({ type: 'printer.create', id: ID, maker: 'Voron', model: '2.4' });
   await c.setConnection(ID, { kind: 'moonraker', url: 'voron.local:7125' });
   await pass(1_500);
@@ -122,7 +129,13 @@ async function setUp() {
 
   const printer = () => solo.shop.printers.get(ID)!;
   return {
-    ...{ solo, machine, world, printer, a, b, c },
+    solo,
+    machine,
+    world,
+    printer,
+    a,
+    b,
+    c,
     targets: () => [machine.nozzle.target, machine.bed.target],
     blockers: () => statusBlockers(printer(), c.statuses().get(ID)).map(({ code }) => code),
     logged: () => {

@@ -41,7 +41,9 @@ export class PreheatTimer {
     const situation = this.#ports.situation();
     const preheat = situation?.printer.connection.preheat;
     if (!situation || !preheat) return null;
-    const [{ until }, { report }, now] = [preheat, situation, performance.now()];
+    const { until } = preheat;
+    const { report } = situation;
+    const now = performance.now();
     if (this.#watched?.until !== until)
       this.#watched = { until, since: now, retryAt: now, wasCold: false, wasHot: false, isOver: false };
     const watched = this.#watched;

@@ -130,7 +130,9 @@ describe("a maker's own protocol", () => {
     port: 3000,
     query: 'hello',
     read: (bytes, sender) => ({
-      ...{ url: `mqtts://${sender}`, name: 'One', serial: 'S1' },
+      url: `mqtts://${sender}`,
+      name: 'One',
+      serial: 'S1',
       ...(JSON.parse(bytes.toString()) as object),
     }),
   };

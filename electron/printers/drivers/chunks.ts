@@ -8,7 +8,8 @@ const CHUNK_BYTES = 1024 * 1024;
 
 /** Yields 1 MiB at a time. If the file is empty or has another size, it throws `fileMissing` before the last chunk. */
 export async function* chunksOf({ open, sizeBytes, signal }: Upload): AsyncGenerator<Buffer> {
-  let [rest, total] = [Buffer.alloc(0), 0];
+  let rest = Buffer.alloc(0);
+  let total = 0;
   try {
     for await (const bytes of addAbortSignal(signal, await open()) as AsyncIterable<Uint8Array>) {
       total += bytes.length;

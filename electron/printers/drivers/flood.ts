@@ -3,10 +3,14 @@
  * the others. A small message counts as `minMessageBytes`.
  */
 export function floodDetector(maxBytesPerSecond: number, minMessageBytes: number) {
-  let [since, bytes] = [0, 0];
+  let since = 0;
+  let bytes = 0;
   return ({ length }: Uint8Array): boolean => {
     const now = performance.now();
-    if (now - since > 1000) [since, bytes] = [now, 0];
+    if (now - since > 1000) {
+      since = now;
+      bytes = 0;
+    }
     bytes += Math.max(length, minMessageBytes);
     return bytes > maxBytesPerSecond;
   };

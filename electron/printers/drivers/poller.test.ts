@@ -5,7 +5,8 @@ import { Poller } from './poller.ts';
 it('skips only the reads that nobody asked for, and takes none of those for a sign of life', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const [read, onAlive] = [vi.fn(() => Promise.resolve(OFFLINE_REPORT)), vi.fn()];
+  const read = vi.fn(() => Promise.resolve(OFFLINE_REPORT));
+  const onAlive = vi.fn();
   const options = {
     signal: new AbortController().signal,
     pollMs: 100,

@@ -59,7 +59,9 @@ async function wait(seconds: number) {
 
 async function setUp(kind?: DriverKind) {
   farm = new LoopFixture(kind);
-  [submitted, offsets, isClockPlausible] = [[], { clock: 0, uptime: 3_600_000 }, true];
+  submitted = [];
+  offsets = { clock: 0, uptime: 3_600_000 };
+  isClockPlausible = true;
   boot();
   await wait(3);
 }

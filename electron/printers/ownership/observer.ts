@@ -63,14 +63,17 @@ export class Observer {
   /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
   async tick(): Promise<void> {
     const { self, shop, submit } = this.#ports;
-    const [leader, now, uptime] = [this.#ports.leader(), this.#ports.now(), this.#ports.uptime()];
+    const leader = this.#ports.leader();
+    const now = this.#ports.now();
+    const uptime = this.#ports.uptime();
     const ids = [...shop().printers.values()].flatMap(({ id, connection }) => (connection ? id : []));
     const seen: string[] = [];
     const lapsed: string[] = [];
     let isDue = false;
     for (const id of ids) {
       const ageMs = uptime - this.#observedAt(id, uptime);
-      const [lease, contact] = [this.#leaseOf(id), this.#contactOf(id, uptime)];
+      const lease = this.#leaseOf(id);
+      const contact = this.#contactOf(id, uptime);
       const isSeen = this.#isSeen(id);
       if (lease === null) {
         if (ageMs > MAX_UNOBSERVED_MS && contact.reportedGap !== contact.seenAt) this.#lost.add(id);
@@ -123,7 +126,8 @@ export class Observer {
   }
 
   #isSeen(id: string): boolean {
-    const [printer, status] = [this.#ports.shop().printers.get(id), this.#ports.statuses.get(id)];
+    const printer = this.#ports.shop().printers.get(id);
+    const status = this.#ports.statuses.get(id);
     return (printer !== undefined && isSeenOff(printer, status)) || isObserved(status);
   }
 
@@ -142,7 +146,8 @@ export class Observer {
   #resumedEjection(id: string): string[] {
     const { printers, prints } = this.#ports.shop();
     const { voided, usedBy } = printers.get(id)?.connection?.confirmation ?? {};
-    const [print, status] = [prints.get(usedBy ?? ''), this.#ports.statuses.get(id)];
+    const print = prints.get(usedBy ?? '');
+    const status = this.#ports.statuses.get(id);
     if (voided !== 'unobserved' || print?.attempt?.state !== 'printing' || !willEject(print)) return [];
     return isObserved(status) && status.state === 'printing' && status.file === print.attempt.fileName
       ? [print.id]
@@ -170,7 +175,8 @@ export class Observer {
 
   #observedAt(id: string, uptime: number): number {
     const isFirst = !this.#contacts.has(id);
-    const [lease, contact] = [this.#leaseOf(id), this.#contactOf(id, uptime)];
+    const lease = this.#leaseOf(id);
+    const contact = this.#contactOf(id, uptime);
     if (lease === null) return contact.seenAt;
     const { observedAt, observedBy } = lease;
     // A lower uptime means that the computer has restarted, after any time at all.

@@ -22,7 +22,8 @@ async function newFolder(): Promise<string> {
 /** Workstation `a` reads the camera of a printer that has begun a print. */
 async function setUp() {
   const shop = new ShopFixture().advance(3_600_000).do(...CONNECTED_SETUP);
-  const [network, folder] = [new ChannelNetwork(), await newFolder()];
+  const network = new ChannelNetwork();
+  const folder = await newFolder();
   const capture = vi.fn((): Promise<Uint8Array | null> => Promise.resolve(PHOTO));
   const errors: unknown[] = [];
   const start = (self: string) =>

@@ -1,10 +1,5 @@
 /** Tests, saves and removes what a person enters for a printer's plug. */
-import {
-  hasOwnAddress,
-  type PlugAction,
-  type PlugInput,
-  type PlugResult,
-} from '#shared/contract/plugs.ts';
+import { hasOwnAddress, type PlugAction, type PlugInput, type PlugResult } from '#shared/contract/plugs.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { PlugSettings } from '#shared/domain/power/handlers.ts';
 import type { Plug } from '#shared/domain/power/schema.ts';
@@ -38,7 +33,10 @@ function targetOf(input: PlugInput, old: Plug | undefined): PlugTarget {
   const stored = old?.kind === kind && old.url === url && !retrust ? old : null;
   const typed = password === undefined || url === null ? undefined : password && `${user}:${password}`;
   return {
-    ...{ kind, url, identity: stored?.identity ?? null, secretName: stored?.secretName ?? null },
+    kind,
+    url,
+    identity: stored?.identity ?? null,
+    secretName: stored?.secretName ?? null,
     login: typed ?? (stored ? undefined : ''),
   };
 }

@@ -206,7 +206,8 @@ describe('switching on', () => {
   });
 
   it('voids the confirmation if someone uses the plug’s button, but not PrintRaft’s', async () => {
-    const [atPlug, inApp] = [await switchedOff(), await switchedOff()];
+    const atPlug = await switchedOff();
+    const inApp = await switchedOff();
     atPlug.relay.set(true);
     await inApp.setPower(true);
     for (const f of [atPlug, inApp]) await f.wait(115);

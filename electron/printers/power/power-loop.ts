@@ -129,13 +129,20 @@ export class PowerLoop {
       if (relay?.on && this.#isDueOff(view)) await this.#switchOff(view, 'idle');
       return;
     }
-    const [now, key] = [this.#ports.uptime(), keyOf(view)];
+    const now = this.#ports.uptime();
+    const key = keyOf(view);
     if (this.#memory?.key !== key) this.#memory = { key, seenAt: now, onAt: null, reconnects: 0 };
     const memory = this.#memory;
     if (relay?.on) memory.onAt ??= now;
     const action = nextPowerAction({
-      ...{ now, printer, shutdown, memory, on: relay?.on ?? null, report: this.#ports.report() },
-      ...{ upMs: this.#msSince('up'), offMs: this.#msSince('off') },
+      now,
+      printer,
+      shutdown,
+      memory,
+      on: relay?.on ?? null,
+      report: this.#ports.report(),
+      upMs: this.#msSince('up'),
+      offMs: this.#msSince('off'),
     });
     if (action !== null) await this.#perform(action, view, relay, memory);
   }
@@ -225,7 +232,9 @@ export class PowerLoop {
   /** @param print the print that was running when the plug was asked */
   async #meter(view: View, print: string | null, { counterWh }: CheckedRelay): Promise<void> {
     if (counterWh === null) return;
-    const [{ meter, revision }, last, at] = [view.plug, this.#counter, this.#ports.uptime()];
+    const { meter, revision } = view.plug;
+    const last = this.#counter;
+    const at = this.#ports.uptime();
     const hasDropped = meter !== null && last?.revision === revision && counterWh < last.wh;
     if (hasDropped || (meter?.print ?? null) !== print) {
       // After a gap, the counter may have gone on far beyond the last reading.

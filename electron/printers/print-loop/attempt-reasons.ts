@@ -42,7 +42,8 @@ export function preflightFailure(
   print: AttemptedPrint,
   report: PrinterReport,
 ): AttemptReason | null {
-  const [job, printer] = [shop.jobs.get(print.job), shop.printers.get(print.printer)];
+  const job = shop.jobs.get(print.job);
+  const printer = shop.printers.get(print.printer);
   if (job === undefined || printer === undefined) return { code: 'notStarted', detail: '' };
   const blockers = newBlockers(new ShopFacts(shop, { get: () => report }), job, printer, print);
   return blockers.length === 0 ? null : blockedBy(blockers);

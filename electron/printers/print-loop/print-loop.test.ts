@@ -46,7 +46,8 @@ it.each([
 });
 
 it('uploads again when the stored file differs, and never starts one that keeps differing', async () => {
-  const [once, always] = [new LoopFixture(), new LoopFixture()];
+  const once = new LoopFixture();
+  const always = new LoopFixture();
   const differ = () => {
     always.intercept('upload', differ);
     return failWith('fileDiffers')();
@@ -433,7 +434,8 @@ describe('starting', () => {
 
 describe('a superseded shop', () => {
   function setUp() {
-    const [farm, shop] = [new LoopFixture(), { isSuperseded: false }];
+    const farm = new LoopFixture();
+    const shop = { isSuperseded: false };
     farm.boot('a', { isSuperseded: () => shop.isSuperseded });
     return { farm, supersede: () => (shop.isSuperseded = true) };
   }

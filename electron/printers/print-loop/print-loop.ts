@@ -1,9 +1,5 @@
 /** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
-import {
-  OFFLINE_REPORT,
-  type PrinterProblem,
-  type PrinterReport,
-} from '#shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
 import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
@@ -80,7 +76,8 @@ export class PrintLoop {
       driver: () => this.#requireDriver(),
     });
     // If the print ends during a failover, the printer may no longer tell its name or how far it got.
-    const [{ printers, prints }, last] = [ports.shop(), ports.lastReport];
+    const { printers, prints } = ports.shop();
+    const last = ports.lastReport;
     this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
     const printer = printers.get(ports.printer);
     const print = prints.get(printer?.print ?? '');
@@ -166,7 +163,8 @@ export class PrintLoop {
   #observe(): Context | null {
     if (this.#isStopped) return null;
     const { self, journal, manifest } = this.#ports;
-    const [shop, now] = [this.#ports.shop(), this.#ports.now()];
+    const shop = this.#ports.shop();
+    const now = this.#ports.now();
     const printer = shop.printers.get(this.#ports.printer);
     if (!isConnected(printer)) return null;
     const { connection } = printer;
@@ -183,7 +181,8 @@ export class PrintLoop {
     if (this.#driver !== null) this.#restarts.observe(this.#report, uptime, now, unobservedMs);
     if (this.#driver !== null) this.#canDelete = this.#driver.remove !== undefined;
     this.#faults.observe(printer, this.#report);
-    const [memory, latestRun] = [this.#memoryFor({ attempt, connection }, now), this.#runs.latest];
+    const memory = this.#memoryFor({ attempt, connection }, now);
+    const latestRun = this.#runs.latest;
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
@@ -195,7 +194,8 @@ export class PrintLoop {
     const ending = endingOf(memory);
     if (print !== null && ending !== null && !journal.has(print.attempt.fileName)) {
       const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
-      const [{ outcome, fault }, figures] = [ending, this.#usage.endAttempt(printer, print, ending)];
+      const { outcome, fault } = ending;
+      const figures = this.#usage.endAttempt(printer, print, ending);
       journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
@@ -333,7 +333,8 @@ export class PrintLoop {
     memory.failure = preflightFailure(shop(), print, this.#report);
     if (memory.failure !== null) return;
 
-    const [proposedAt, proposedTime] = [now(), shopTime()];
+    const proposedAt = now();
+    const proposedTime = shopTime();
     memory.unsent = true;
     const subject = { print: print.id, generation: connection.generation };
     const result = await submit({

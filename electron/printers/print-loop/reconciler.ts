@@ -2,11 +2,7 @@
  * Decides what a printer's owner does next. It is pure: `PrintLoop` supplies the facts and performs the action.
  * See docs/development/printers.md.
  */
-import {
-  faultDetail,
-  type PrinterProblem,
-  type PrinterReport,
-} from '#shared/contract/printer-status.ts';
+import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { stateBlocker } from '#shared/domain/preflight/availability.ts';
 import type { Machine } from '#shared/domain/printers/machine.ts';
 import type { AttemptReason, Connection } from '#shared/domain/printers/connection.ts';

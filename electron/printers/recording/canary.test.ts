@@ -228,7 +228,9 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
         net: { info: [{ ip: IP_NUMBER }] },
         ipcam: { rtsp_url: `rtsps://bblp:${KEY}@${IP}:322/streaming/live/1` },
         ams: { ams: [{ tray: [{ tag_uid: RFID, tray_uuid: TOKEN }] }] },
-        ...{ task_id: String(ACCOUNT), subtask_name: PLAIN_FILE, gcode_file: `/data/${FILE}` },
+        task_id: String(ACCOUNT),
+        subtask_name: PLAIN_FILE,
+        gcode_file: `/data/${FILE}`,
         url: `https://${HOST}/${ACCOUNT}/${encodeURIComponent(FILE)}?Signature=${TOKEN}`,
       },
     }),
@@ -247,8 +249,13 @@ const KNOWN_PLACES: Record<DriverKind, readonly Traffic[]> = {
   flashforge: [
     answer('/detail', {
       detail: {
-        ...{ name: PRINTER, location: WIFI, ipAddr: IP, macAddr: MAC, printFileName: FILE },
-        ...{ flashRegisterCode: USER, polarRegisterCode: RFID },
+        name: PRINTER,
+        location: WIFI,
+        ipAddr: IP,
+        macAddr: MAC,
+        printFileName: FILE,
+        flashRegisterCode: USER,
+        polarRegisterCode: RFID,
         cameraStreamUrl: `http://${IP}:8080/?action=stream`,
       },
     }),

@@ -47,7 +47,8 @@ export class Recorder {
   /** Returns a `Dial` whose connections can be recorded. */
   tap(dial: Dial): Dial {
     return async (options) => {
-      [this.#opening, this.#return] = [[], []];
+      this.#opening = [];
+      this.#return = [];
       let openingEndsAt = Infinity;
       let openingSize = 0;
       let state = '';
@@ -68,7 +69,9 @@ export class Recorder {
       const mark = (marker: Marker) => add(() => ({ safe: marker }));
       const close = (cause?: unknown) => {
         if (isClosed) return;
-        [openingEndsAt, openingSize, this.#isOpen] = [Infinity, 0, false];
+        openingEndsAt = Infinity;
+        openingSize = 0;
+        this.#isOpen = false;
         mark({ connection: 'closed', problem: cause === undefined ? null : toProblem(cause).code });
         isClosed = true;
       };
@@ -91,7 +94,10 @@ export class Recorder {
         });
         mark({ connection: 'open' });
         openingEndsAt = performance.now() + OPENING_MS;
-        if (!options.signal.aborted) [this.#driver, this.#isOpen] = [driver, true];
+        if (!options.signal.aborted) {
+          this.#driver = driver;
+          this.#isOpen = true;
+        }
         return driver;
       } catch (cause) {
         close(cause);

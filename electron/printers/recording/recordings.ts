@@ -4,11 +4,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import {
-  type RecordingAction,
-  type RecordingResult,
-  RecordingStatus,
-} from '#shared/contract/recordings.ts';
+import { type RecordingAction, type RecordingResult, RecordingStatus } from '#shared/contract/recordings.ts';
 import { Id } from '#shared/domain/text.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';

@@ -187,7 +187,8 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     parameters: ['<percent>'],
     help: 'extrude more or less than the file says, as in "flow 110"',
     perform(printer, [word = '']) {
-      const [old, percent] = [Math.round(printer.flow * 100), integerParser('The flow', 10, 300)(word)];
+      const old = Math.round(printer.flow * 100);
+      const percent = integerParser('The flow', 10, 300)(word);
       printer.setFlow(percent / 100);
       return `The flow is ${percent}%. Change back with "flow ${old}".`;
     },

@@ -2,10 +2,14 @@
 import { encode } from 'jpeg-js';
 import type { SimulatedPrinter } from './printer.ts';
 
-const [WIDTH, HEIGHT] = [640, 360];
+const WIDTH = 640;
+const HEIGHT = 360;
 const QUALITY = 80;
 /** The part, in pixels. It stands at the origin. */
-const [HALF, WALL, TALL, LAYER] = [56, 5, 96, 4];
+const HALF = 56;
+const WALL = 5;
+const TALL = 96;
+const LAYER = 4;
 
 type Point = readonly [x: number, y: number, z: number];
 
@@ -41,7 +45,9 @@ export function cameraPicture({ run, active }: SimulatedPrinter, colour: string)
   const pixels = Buffer.alloc(WIDTH * HEIGHT * 4, '1d2127ff', 'hex');
   // prettier-ignore
   const box = ([x, y, z]: Point, [width, depth, height]: Point, paint: string, light = 1) => {
-    const [right, front, top] = [x + width, y + depth, z + height];
+    const right = x + width;
+const front = y + depth;
+const top = z + height;
     fill(pixels, [[x, y, top], [right, y, top], [right, front, top], [x, front, top]], paint, light);
     fill(pixels, [[x, front, z], [right, front, z], [right, front, top], [x, front, top]], paint, light * 0.82);
     fill(pixels, [[right, y, z], [right, front, z], [right, front, top], [right, y, top]], paint, light * 0.62);

@@ -27,9 +27,16 @@ const STATED_MM = /filament (?:used|length) \[mm\] ?[=:] ?([\d., ]+)/;
 const STATED_METRES = /^;Filament used: ([\d.m, ]+)/;
 
 const code = (character: string) => character.charCodeAt(0);
-const [NEWLINE, SPACE, SEMICOLON] = [code('\n'), code(' '), code(';')];
-const [X, Y] = [code('X'), code('Y')];
-const [G, E, ZERO, THREE, NINE] = [code('G'), code('E'), code('0'), code('3'), code('9')];
+const NEWLINE = code('\n');
+const SPACE = code(' ');
+const SEMICOLON = code(';');
+const X = code('X');
+const Y = code('Y');
+const G = code('G');
+const E = code('E');
+const ZERO = code('0');
+const THREE = code('3');
+const NINE = code('9');
 const isDigit = (byte = 0) => byte >= ZERO && byte <= NINE;
 
 /** A file that extrudes nothing is taken to use what its comments state, or `DEFAULT_MM`. */
@@ -43,7 +50,10 @@ export function interpret(gcode: Buffer): Program {
       isDigit(gcode[start + 1]) &&
       (gcode[start + 1] ?? 0) <= THREE &&
       !isDigit(gcode[start + 2]);
-    let [extrusion, x, y, inComment] = [-1, -1, -1, false];
+    let extrusion = -1;
+    let x = -1;
+    let y = -1;
+    let inComment = false;
     for (end = start; end < gcode.length && gcode[end] !== NEWLINE; end++) {
       if (gcode[end] === SEMICOLON) inComment = true;
       else if (inComment) continue;
@@ -65,14 +75,19 @@ export function interpret(gcode: Buffer): Program {
   return interpreter.finish();
 }
 
-const [MINUS, POINT] = [code('-'), code('.')];
+const MINUS = code('-');
+const POINT = code('.');
 
 function readNumber(bytes: Buffer, start: number): number {
   const sign = bytes[start] === MINUS ? -1 : 1;
-  let [digits, divisor] = [0, 0];
+  let digits = 0;
+  let divisor = 0;
   for (let at = sign < 0 ? start + 1 : start; isDigit(bytes[at]) || bytes[at] === POINT; at++) {
     if (bytes[at] === POINT) divisor = 1;
-    else [digits, divisor] = [digits * 10 + (bytes[at] ?? 0) - ZERO, divisor * 10];
+    else {
+      digits = digits * 10 + (bytes[at] ?? 0) - ZERO;
+      divisor = divisor * 10;
+    }
   }
   return (sign * digits) / (divisor || 1);
 }
@@ -187,7 +202,8 @@ class Interpreter {
     // Bambu Studio's note of a purge that the firmware performs by itself.
     if (line.startsWith(';VG1 ')) this.#extrude(parameter(line, 'E') ?? 0);
     if (this.#statedMm.length > 0) return;
-    const [mm, metres] = [STATED_MM.exec(line)?.[1], STATED_METRES.exec(line)?.[1]];
+    const mm = STATED_MM.exec(line)?.[1];
+    const metres = STATED_METRES.exec(line)?.[1];
     const lengths = (mm ?? metres)?.split(',') ?? [];
     this.#statedMm = lengths.map((length) => (Number.parseFloat(length) || 0) * (mm ? 1 : 1000));
   }
@@ -265,7 +281,9 @@ class Interpreter {
 
   #endStep(end = this.#position): void {
     if (end === this.#stepStart) return;
-    const [tool, layer, object] = [this.#tool ?? 0, this.#layer, this.#object];
+    const tool = this.#tool ?? 0;
+    const layer = this.#layer;
+    const object = this.#object;
     this.#steps.push({ end, tool, layer, object, mm: this.#mm, flow: this.#flow[tool] });
     this.#stepStart = end;
     this.#mm = 0;

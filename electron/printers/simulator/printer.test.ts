@@ -10,7 +10,8 @@ const layer = (tool: number) =>
 const TWO_TOOLS = Buffer.from(`M83\n${[0, 0, 1, 0].map(layer).join('')}`);
 
 function printing(setup: Partial<Pick<SimulatedPrinter, 'slots' | 'toolMap' | 'nozzles'>> = {}) {
-  const [white, red] = [newSpool('PLA', '#ffffff'), newSpool('PETG', '#ff0000')];
+  const white = newSpool('PLA', '#ffffff');
+  const red = newSpool('PETG', '#ff0000');
   const printer = new SimulatedPrinter({ printMs: PRINT_MS });
   Object.assign(printer, { slots: [white, red], ...setup });
   storeUpload(printer, 'part.gcode', TWO_TOOLS);

@@ -217,7 +217,8 @@ export class SimulatedPrinter {
     const program =
       (content && readProgram(content)) ??
       evenProgram([details.filamentMm ?? DEFAULT_MM], details.layers ?? DEFAULT_LAYERS);
-    const [filamentMm, layers] = [rounded(totalMm(program.steps)), program.layers];
+    const filamentMm = rounded(totalMm(program.steps));
+    const layers = program.layers;
     this.files.set(name, { name, sizeBytes, durationMs, program, filamentMm, layers, sha1, content });
     return 'stored';
   }

@@ -36,14 +36,16 @@ function fromArchive(content: Buffer, plate: number | undefined): Buffer | null 
   return plates.length > 0 ? null : Buffer.alloc(0);
 }
 
-const [GCODE_BLOCK, THUMBNAIL_BLOCK] = [1, 5];
+const GCODE_BLOCK = 1;
+const THUMBNAIL_BLOCK = 5;
 
 /** See https://github.com/prusa3d/libbgcode/blob/main/doc/specifications.md. */
 function fromBinary(content: Buffer): Buffer {
   const checksumBytes = content.readUInt16LE(8) === 0 ? 0 : 4;
   const parts: Uint8Array[] = [];
   for (let at = 10; at < content.length;) {
-    const [type, compression] = [content.readUInt16LE(at), content.readUInt16LE(at + 2)];
+    const type = content.readUInt16LE(at);
+    const compression = content.readUInt16LE(at + 2);
     const parameters = at + (compression === 0 ? 8 : 12);
     const start = parameters + (type === THUMBNAIL_BLOCK ? 6 : 2);
     const end = start + content.readUInt32LE(parameters - 4);
@@ -77,7 +79,9 @@ const WITHOUT_SPACES = Buffer.from('0123456789.E\nGX');
 /** MeatPack holds two common characters in a byte, low half first. The value 15 stands for a whole byte that follows. */
 function unpackMeatPack(data: Uint8Array): Uint8Array {
   const text = new Uint8Array(data.length * 2);
-  let [length, isPacked, alphabet] = [0, false, WITH_SPACES];
+  let length = 0;
+  let isPacked = false;
+  let alphabet = WITH_SPACES;
   for (let at = 0; at < data.length;) {
     const byte = data[at++] ?? 0;
     if (byte === MEATPACK.signal && data[at] === MEATPACK.signal) {

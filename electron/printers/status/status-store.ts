@@ -5,11 +5,7 @@ import {
   TEMPERATURE_INTERVAL_MS,
   type TemperatureSample,
 } from '#shared/contract/printer-control.ts';
-import {
-  NO_CONNECTION_STATUS,
-  OFFLINE_REPORT,
-  type PrinterStatus,
-} from '#shared/contract/printer-status.ts';
+import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { StatusListener } from '../../api/printers-interface.ts';
 import { isLive, type Reading } from './telemetry.ts';
 

@@ -44,7 +44,11 @@ export async function openFarm(kind: DriverKind) {
 
   function boot(self: string): void {
     const loop = new PrintLoop({
-      ...{ self, printer: 'P', manifest: MANIFESTS[kind], library: LIBRARY, shop: () => shop },
+      self,
+      printer: 'P',
+      manifest: MANIFESTS[kind],
+      library: LIBRARY,
+      shop: () => shop,
       barrier: () => Promise.resolve(),
       submit: (command: InternalCommand) => Promise.resolve(shop.try(command)),
       journal: new Journal([], () => Promise.resolve()),

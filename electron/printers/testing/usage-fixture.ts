@@ -104,7 +104,9 @@ export class UsageFixture extends LoopFixture {
     const { slots, feeding } = this.machine;
     const trays = slots.map((held, index) => ({
       ...unknownTray(index + 1, `A${index + 1}`),
-      ...{ loaded: held !== null, material: held?.material ?? null, colourHex: held?.colourHex ?? null },
+      loaded: held !== null,
+      material: held?.material ?? null,
+      colourHex: held?.colourHex ?? null,
       feeding: feeding === index + 1,
     }));
     return { ...super.report(), ...(this.hasChanger && { trays, toolMapping: 'mapped' as const }) };

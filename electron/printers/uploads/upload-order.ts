@@ -24,7 +24,8 @@ export function mustWaitForHost(
   if (!printer?.connection || print === undefined) return false;
   const host = hostOf(printer.connection.url);
   return [...printers.values()].some((other) => {
-    const [rival, status] = [prints.get(other.print ?? ''), statuses.get(other.id)];
+    const rival = prints.get(other.print ?? '');
+    const status = statuses.get(other.id);
     if (other.id === id || rival?.attempt?.state !== 'uploading' || status?.stale !== false) return false;
     const isAhead =
       status.uploadProgress !== null || (status.state === 'idle' && byId(rival.id, print.id) < 0);

@@ -16,7 +16,8 @@ export async function uploadSource(
 ): Promise<Source> {
   // The format was chosen together with the name. The traits may have changed since.
   const format = attempt.fileName.endsWith('.gcode') ? 'gcode' : file.format;
-  const [text, plate] = [attempt.ejection?.addedText ?? '', plateIndex ?? 1];
+  const text = attempt.ejection?.addedText ?? '';
+  const plate = plateIndex ?? 1;
   if (text === '' && format === file.format)
     return {
       format,

@@ -12,7 +12,8 @@ const BUDGET = 20;
  * @param hasNews there is another reason for one, which must not use up what the rest of the file needs
  */
 export function isCheckpointDue(track: Track, stored: Track | undefined, hasNews: boolean): boolean {
-  const [last, lastStored] = [track.stretches.at(-1), stored?.stretches.at(-1)];
+  const last = track.stretches.at(-1);
+  const lastStored = stored?.stretches.at(-1);
   if (last === undefined) return false;
   const arrangements = new Set(
     track.stretches.map(({ toolSlots, feeding, spools }) => JSON.stringify([toolSlots, feeding, spools])),

@@ -93,7 +93,8 @@ export function measure(track: Track, plan: Plan, stop: Stop): (Stop & Readonly<
 }
 
 function placeWhere(plan: Plan, mm: number): number {
-  let [low, high] = [0, 1];
+  let low = 0;
+  let high = 1;
   for (let step = 0; step < 30; step++) {
     const middle = (low + high) / 2;
     if (lengthOf(plan, 0, middle) < mm) low = middle;

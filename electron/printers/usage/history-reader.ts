@@ -146,7 +146,8 @@ export class HistoryReader {
     await this.#task.catchUp();
     const connection = this.#ports.shop().printers.get(id)?.connection;
     if (!connection) return;
-    const [{ history, generation, lookalikes }, now] = [connection, this.#ports.shopTime()];
+    const { history, generation, lookalikes } = connection;
+    const now = this.#ports.shopTime();
     if (newEntries(entries, history, now).length === USUAL_LIMIT)
       entries = await this.#list(driver, MAX_ENTRIES);
     const fresh = newEntries(entries, history, now);

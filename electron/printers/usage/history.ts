@@ -80,7 +80,12 @@ export function sightingOf(entry: DatedEntry): Sighting {
   const { file, runId, key, outcome, fault, endedAt, durationSeconds } = entry;
   const isInterrupted = outcome === 'interrupted';
   return {
-    ...{ file, runId, historyKey: key, fault, endedAt, outcome: isInterrupted ? null : outcome },
+    file,
+    runId,
+    historyKey: key,
+    fault,
+    endedAt,
+    outcome: isInterrupted ? null : outcome,
     seen: isInterrupted ? 'start' : 'end',
     startedAt: endedAt - Math.max(1, Math.round((durationSeconds ?? 0) * 1_000)),
   };
@@ -94,6 +99,9 @@ export function withEntry(track: Track, entry: DatedEntry, spools?: Stretch['spo
   return follow(track, {
     report: { ...OFFLINE_REPORT, elapsedSeconds, filamentUsedMm: filamentUsedMm || null },
     ending: endingOf(outcome === 'interrupted' ? null : outcome),
-    ...{ spools, at: endedAt, previous: null, isTimed: outcome !== 'interrupted' },
+    spools,
+    at: endedAt,
+    previous: null,
+    isTimed: outcome !== 'interrupted',
   });
 }

@@ -1,12 +1,7 @@
 /** What a run's file would use if it were printed whole. Pure. */
 import { USUAL_DIAMETER_UM } from '#shared/domain/filaments/schema.ts';
 import type { Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
-import {
-  crossSection,
-  FALLBACK_DENSITY,
-  typicalDensity,
-  weightOf,
-} from '#shared/domain/files/weight.ts';
+import { crossSection, FALLBACK_DENSITY, typicalDensity, weightOf } from '#shared/domain/files/weight.ts';
 import type { Filament, LiveState, Print } from '#shared/domain/model.ts';
 import type { FileDetails } from '#shared/domain/prints/sightings.ts';
 import { MAX_MG, Parts, Seconds } from '#shared/domain/quantities.ts';
@@ -35,8 +30,14 @@ export type Plan = Readonly<{
 }>;
 
 export const NO_PLAN: Plan = {
-  ...{ filaments: [], profile: null, estimateSeconds: null, objects: null, parts: null },
-  ...{ fileId: null, plateIndex: null, isGuess: false },
+  filaments: [],
+  profile: null,
+  estimateSeconds: null,
+  objects: null,
+  parts: null,
+  fileId: null,
+  plateIndex: null,
+  isGuess: false,
 };
 
 const UNSTATED = { material: null, colourHex: null, weightMg: null, lengthMm: null };
@@ -99,14 +100,12 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
   });
   const fits = profile?.tools.every((tool) => materials.some((one) => one.tool === tool)) === true;
   return {
-    ...{
-      filaments,
-      profile: fits ? profile : null,
-      parts,
-      fileId,
-      plateIndex,
-      isGuess: print.attempt === null,
-    },
+    filaments,
+    profile: fits ? profile : null,
+    parts,
+    fileId,
+    plateIndex,
+    isGuess: print.attempt === null,
     objects: profile?.objects.length || (plate?.objectCount ?? null),
     estimateSeconds: print.estimateSeconds ?? shop.jobs.get(print.job ?? '')?.estimateSeconds ?? null,
   };

@@ -51,7 +51,8 @@ export class Plans {
     const { print } = subject;
     const stored = this.#inLibrary(subject);
     const entry = this.#entries.get(this.#keyOf(stored, subject));
-    const [profile, isFinal] = [entry?.profile ?? null, entry?.isFinal ?? (stored ?? subject.file) === null];
+    const profile = entry?.profile ?? null;
+    const isFinal = entry?.isFinal ?? (stored ?? subject.file) === null;
     if (print?.attempt) return { plan: planOfPrint(shop, print, profile), isFinal };
     if (stored) return { plan: planOfPlate(stored.plate, profile, stored.id), isFinal };
     if (entry?.plan.filaments.length) return { plan: entry.plan, isFinal };

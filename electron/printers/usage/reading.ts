@@ -107,7 +107,8 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
   const source = worst(stop.source, planSource, isEstimate ? 'estimated' : 'measured');
 
   // Macros purge the same with or without skipped objects.
-  const [usedMm, fileMm] = [sum(uses.map(({ mm }) => mm)), sum(extruded(plan, 0, stop.place).values())];
+  const usedMm = sum(uses.map(({ mm }) => mm));
+  const fileMm = sum(extruded(plan, 0, stop.place).values());
   const surplus = (measured?.factor ?? 1) - 1;
   const factor =
     1 + (surplus > 0 && skipped.length > 0 && usedMm > 0 ? (surplus * fileMm) / usedMm : surplus);
@@ -134,10 +135,8 @@ type Use = Feed & { readonly tool: number; readonly isGuess: boolean; mm: number
 /** Whether the figures include enough of what the firmware is only thought to flush, and no count has confirmed it. */
 function restsOnFlushing({ filaments }: Plan, uses: readonly Use[], measured: Stop | null): boolean {
   const hasChanged = new Set(uses.filter(({ mm }) => mm > 0).map(({ tool }) => tool)).size > 1;
-  const [flushMg, weightMg] = [
-    sum(filaments.map((one) => one.flushMg ?? 0)),
-    sum(filaments.map((one) => one.weightMg ?? 0)),
-  ];
+  const flushMg = sum(filaments.map((one) => one.flushMg ?? 0));
+  const weightMg = sum(filaments.map((one) => one.weightMg ?? 0));
   return measured === null && hasChanged && flushMg > weightMg * MAX_OPEN_AMOUNT;
 }
 
@@ -157,7 +156,8 @@ function tally(track: Track, plan: Plan, stop: Stop, shop: LiveState, printer: P
     const isLastPass = !all.slice(index + 1).some(({ restart }) => restart);
     const at = (mark: Stretch['to']) =>
       Math.min(isLastPass ? stop.place : 1, placeOf(plan, mark) ?? stop.place);
-    const [from, to] = [at(stretch.from), index === all.length - 1 ? stop.place : at(stretch.to)];
+    const from = at(stretch.from);
+    const to = index === all.length - 1 ? stop.place : at(stretch.to);
     const skipped = stretch.skipped.flatMap((name) => track.skipped[name] ?? []);
     return { index, stretch, from, to: Math.max(from, to), skipped, flow: flowOf(stretch, plan, from, to) };
   });
@@ -179,12 +179,14 @@ function tally(track: Track, plan: Plan, stop: Stop, shop: LiveState, printer: P
   function addPart(span: Span, from: number, to: number) {
     for (const [tool, mm] of lengths(span, from, to)) if (mm > 0) add(span, tool, mm);
   }
-  let [openAmountMm, openSplitMm] = [0, 0];
+  let openAmountMm = 0;
+  let openSplitMm = 0;
   for (const span of spans) {
     const earlier = span.stretch.restart ? undefined : spans[span.index - 1];
     // Nobody saw when a flow or a skip that was there at first sight had been set.
     const before = earlier ?? { ...span, to: 0, ...(span.index === 0 && { skipped: [], flow: 1 }) };
-    const [old, next] = [lengths(before, before.to, span.from), lengths(span, before.to, span.from)];
+    const old = lengths(before, before.to, span.from);
+    const next = lengths(span, before.to, span.from);
     // Before anything is extruded, a printer may still show the last print's setup.
     const isFirst =
       earlier !== undefined && uses.length === 0 && shareOf(span.stretch.from) <= MAX_OPEN_SPLIT;

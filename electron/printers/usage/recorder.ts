@@ -310,7 +310,8 @@ export class UsageRecorder {
 
   /** The next run may replace a result that was there at first sight before the loop has decided about it. */
   #keepFirstResult(meter: Meter, { printer, doubtedRun }: Observation): void {
-    const [{ run, isAttempt }, { lastRun }] = [meter, printer.connection];
+    const { run, isAttempt } = meter;
+    const { lastRun } = printer.connection;
     const isFirst = run.number === 1 && run.seen === 'result' && (run.runId ?? run.file) !== null;
     if (!isFirst || isAttempt || doubtedRun === 1 || lastRun === null || matchesKey(run, lastRun)) return;
     if (meter.isRecorded) return;

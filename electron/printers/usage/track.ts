@@ -16,9 +16,20 @@ const FINISH: Mark = { ...START, fileShare: 1 };
 const UNPLACED: Mark = { ...START, fileShare: null };
 
 export const NEW_TRACK: Track = {
-  ...{ stretches: [], skipped: [], plateIndex: null, mark: null, markSeconds: 0, counter: null },
-  ...{ seconds: 0, earlierSeconds: 0, untimedShare: 0, seenAt: null },
-  ...{ hasGap: false, inDoubt: false, checkpoints: 0, end: null },
+  stretches: [],
+  skipped: [],
+  plateIndex: null,
+  mark: null,
+  markSeconds: 0,
+  counter: null,
+  seconds: 0,
+  earlierSeconds: 0,
+  untimedShare: 0,
+  seenAt: null,
+  hasGap: false,
+  inDoubt: false,
+  checkpoints: 0,
+  end: null,
 };
 
 export type Sample = Readonly<{
@@ -69,7 +80,8 @@ function isRestart(track: Track, sample: Sample, mark: Mark | null): boolean {
   if (!hasGoneBack(track, sample)) return false;
   const { previous, ending } = sample;
   if (previous === null) return true;
-  const [last, share] = [shareOf(track.mark), shareOf(mark)];
+  const last = shareOf(track.mark);
+  const share = shareOf(mark);
   // The last position was the previous print's, or a single wrong value.
   const wasWrong = previous.share > SLACK ? share >= previous.share : last === 1;
   return ending === null && !wasWrong && share < last / 2;
@@ -168,7 +180,8 @@ function extend(
   next: Stretch,
   { previous, ending }: Sample,
 ): readonly Stretch[] {
-  const [before, last] = [stretches.at(-2), stretches.at(-1)];
+  const before = stretches.at(-2);
+  const last = stretches.at(-1);
   if (last === undefined) return [next];
   if (before && last.restart && previous !== null && ending === null) {
     // A printer that is back where it was, in one step, only reported a wrong position, unless its time began again too.
@@ -217,7 +230,8 @@ function timeAfter(track: Track, sample: Sample, from: Mark | null, to: Mark | n
   const isTold = elapsed !== null && elapsed <= MAX_SECONDS;
   if (isTold) {
     if (restart && elapsed < seconds - earlierSeconds) earlierSeconds = seconds;
-    [seconds, untimedShare] = [earlierSeconds + elapsed, 0];
+    seconds = earlierSeconds + elapsed;
+    untimedShare = 0;
   } else if (previous === null) untimedShare += Math.max(0, shareOf(to) - shareOf(from));
   else if (previous.report.state !== 'paused') seconds += previous.secondsAgo;
   return { fields: { seconds, earlierSeconds, untimedShare }, isClocked: isTold || previous !== null };

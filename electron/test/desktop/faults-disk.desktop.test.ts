@@ -37,7 +37,8 @@ describe('slow disk', () => {
 
 describe('hung disk', () => {
   it('still exits on quit and can be restarted', async () => {
-    const [data, disk] = [await createTempDir(), await stallableDisk()];
+    const data = await createTempDir();
+    const disk = await stallableDisk();
     const { app, url } = await startSolo(data, {
       ...disk.setting.env,
       NODE_OPTIONS: `--require ${SLOW_SYNC}`,

@@ -4,14 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import {
-  dialogOf,
-  fill,
-  openByButton,
-  printerOf,
-  submit,
-  valuesOf,
-} from '#renderer/test/support/pages.ts';
+import { dialogOf, fill, openByButton, printerOf, submit, valuesOf } from '#renderer/test/support/pages.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';

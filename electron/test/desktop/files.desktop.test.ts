@@ -33,7 +33,8 @@ async function hashOf(path: string): Promise<string> {
 
 it('streams a large file into the library and back to disk', { timeout: 3 * TIMEOUT_MS }, async () => {
   const folder = await createTempDir();
-  const [original, copy] = [join(folder, 'large.gcode'), join(folder, 'copy.gcode')];
+  const original = join(folder, 'large.gcode');
+  const copy = join(folder, 'copy.gcode');
   await writeLargeFile(original);
   const data = await createTempDir();
   const { app } = await startSolo(data);

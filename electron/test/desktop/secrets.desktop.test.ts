@@ -55,7 +55,8 @@ it("keeps secrets and hashes out of the renderer's memory, diagnostics and the p
 });
 
 it.runIf(hasKeyring)('protects the shop key with the keyring once there is one', async () => {
-  const [data, home] = [await createTempDir(), await createTempDir()];
+  const data = await createTempDir();
+  const home = await createTempDir();
   const bus = await startSessionBus();
   onTestFinished(() => bus.stop());
   const env = { ...process.env, DBUS_SESSION_BUS_ADDRESS: bus.address };

@@ -14,7 +14,8 @@ import { until } from '../support/until.ts';
 const UPDATE = '#!/bin/sh\nls "$PRINTRAFT_DATA" > "$0.tmp" && mv "$0.tmp" "$0.saw"\n';
 
 it.runIf(process.platform === 'linux')('survives bad downloads, then installs a good one', async () => {
-  const [data, home] = [await createTempDir(), await createTempDir()];
+  const data = await createTempDir();
+  const home = await createTempDir();
   const image = join(home, 'PrintRaft.AppImage');
   await writeFile(image, 'old');
   const feed = await startFeed('appImage', 'PrintRaft-99.0.0.AppImage', Buffer.from(UPDATE));

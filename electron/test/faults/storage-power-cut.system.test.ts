@@ -109,10 +109,12 @@ it('a killed process loses no acknowledged write', async () => {
 
 it('a power cut loses no acknowledged write', async () => {
   const base = await emptyDirectory();
-  const [directory, journal] = [join(base, 'data'), join(base, 'journal')];
+  const directory = join(base, 'data');
+  const journal = join(base, 'journal');
   const acknowledged = new Acknowledged();
   const random = seeded(4711);
-  let [shortened, undone] = [0, 0];
+  let shortened = 0;
+  let undone = 0;
   for (const count of [1, 17, 40, 90, 150]) {
     for (const report of await killAfter(directory, count, journal)) acknowledged.record(report);
     const cut = simulatePowerLoss(journal, directory, random);

@@ -19,7 +19,14 @@ const NUMBERS = [
 const WORDS = ['\0', '\xff', '\0\0\0\0', '\xff\xff', '\xff\xff\xff\x7f', '\xff'.repeat(8)];
 const TOKENS = [
   ...' \t\r\n;,=:"\'<>[]{}&|'.split(''),
-  ...['\xef\xbb\xbf', '\xe2\x80\xa8', '&#xD800;', '__proto__', 'null', '<a>', '<!--', '<![CDATA['],
+  '\xef\xbb\xbf',
+  '\xe2\x80\xa8',
+  '&#xD800;',
+  '__proto__',
+  'null',
+  '<a>',
+  '<!--',
+  '<![CDATA[',
   ...[
     'T1',
     'G91',
@@ -53,7 +60,8 @@ export const mutations = fc.array(mutation, { minLength: 1, maxLength: 4 });
 
 function applyOne(text: string, change: Mutation): string {
   const at = change.place % (text.length + 1);
-  const [before, after] = [text.slice(0, at), text.slice(at)];
+  const before = text.slice(0, at);
+  const after = text.slice(at);
   if ('overwrite' in change) return before + change.overwrite + after.slice(change.overwrite.length);
   if ('number' in change) return before + after.replace(/[\d.]+/, change.number);
   if ('insert' in change) return before + change.insert + after;

@@ -27,7 +27,8 @@ const entriesOf = (entries: Record<string, Uint8Array>, names: RegExp): Target[]
 /** The blocks of a file without checksums, still compressed. */
 function* blocksOf(file: Buffer): Generator<Target> {
   for (let at = 10; at < file.length;) {
-    const [type, compression] = [file.readUInt16LE(at), file.readUInt16LE(at + 2)];
+    const type = file.readUInt16LE(at);
+    const compression = file.readUInt16LE(at + 2);
     const size = compression === 0 ? undefined : file.readUInt32LE(at + 4);
     const parameters = at + (compression === 0 ? 8 : 12);
     const start = parameters + (type === 5 ? 6 : 2);

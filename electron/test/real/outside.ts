@@ -31,7 +31,9 @@ export async function printThroughOutage(
   const prints = async () =>
     Prints.parse(await send('GET', '/prints')).items.sort((a, b) => a.startedAt - b.startedAt);
   const finished = (file: string) => ({
-    ...{ outside: { file }, outcome: 'done', duration: { source: 'measured' } },
+    outside: { file },
+    outcome: 'done',
+    duration: { source: 'measured' },
     usage: [{ spool, source: expect.stringMatching(/measured|computed/) as unknown }],
   });
   async function start(name: string) {

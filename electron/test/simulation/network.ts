@@ -115,7 +115,8 @@ export class SimNetwork {
   #connectLater(a: NodeId, b: NodeId): void {
     if (a === b) return;
     this.#timeline.after(this.#random.between(CONNECT_MS.from, CONNECT_MS.to), () => {
-      const [one, other] = [this.#endpoints.get(a), this.#endpoints.get(b)];
+      const one = this.#endpoints.get(a);
+      const other = this.#endpoints.get(b);
       if (one === undefined || other === undefined || one.connected.has(b)) return;
       if (this.#isCut(a, b) || this.#isCut(b, a)) return;
       one.connected.add(b);

@@ -26,7 +26,8 @@ const isLeader = ({ view }: SimWorkstation) => view?.role === 'leader';
  * @param syncsMs sync time of each disk, the leader's first
  */
 async function simulateMinute(syncsMs: readonly number[]) {
-  const [timeline, random] = [new Timeline(), new Random(1)];
+  const timeline = new Timeline();
+  const random = new Random(1);
   const failures: unknown[] = [];
   const onViolation = (cause: unknown) => failures.push(cause);
   const network = new SimNetwork(timeline, random);

@@ -91,7 +91,8 @@ function isBefore(a: ScheduledEvent | undefined, b: ScheduledEvent | undefined):
 }
 
 function swap(heap: ScheduledEvent[], a: number, b: number): void {
-  const [one, other] = [heap[a], heap[b]];
+  const one = heap[a];
+  const other = heap[b];
   if (one === undefined || other === undefined) return;
   heap[a] = other;
   heap[b] = one;

@@ -184,7 +184,8 @@ export class SimWorkstation {
   /** Copies the data folder. Returns a function that puts the copy back while the workstation is off. */
   copyFolder(): () => void {
     const { writes, snapshot, damaged } = this.disk;
-    const [boot, knownBoots] = [this.#boot, new Map(this.#knownBoots)];
+    const boot = this.#boot;
+    const knownBoots = new Map(this.#knownBoots);
     return () => {
       Object.assign(this.disk, { writes, snapshot, damaged });
       this.#boot = boot;

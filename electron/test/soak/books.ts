@@ -52,7 +52,8 @@ export function checkStarts(farm: Farm, books: Books, fileIds: ReadonlyMap<Desig
   }
   const pairs = pair(farm, books);
   for (const { run, label, claims } of pairs) {
-    const [design, print] = [designOf(run), claims[0]];
+    const design = designOf(run);
+    const print = claims[0];
     if (claims.length !== 1) problems.push(`${label} has ${claims.length} prints`);
     if (!design || !print) continue;
     if (print.fileId !== fileIds.get(design)) problems.push(`${label} is not the file of ${print.id}`);
@@ -129,14 +130,16 @@ export function checkGrams(farm: Farm, books: Books) {
         ...usageBySpool(print).map(({ spool }) => spool),
       ];
       for (const reel of new Set(reels)) {
-        const [taken, charged] = [Math.round(takenMg(run, reel)), chargedMg(print, reel)];
+        const taken = Math.round(takenMg(run, reel));
+        const charged = chargedMg(print, reel);
         if (Math.abs(taken - charged) > toleranceMg(run))
           problems.push(
             `${label} (${run.state}) took ${taken} mg from ${reel}, but ${print.id} charged ${charged}`,
           );
       }
     }
-  let [usedMg, worstMg] = [0, 0];
+  let usedMg = 0;
+  let worstMg = 0;
   for (const reel of farm.reels.keys()) {
     const runs = farm.runs.filter((run) => takenMg(run, reel) > 0);
     const taken = Math.round(sum(runs.map((run) => takenMg(run, reel))));
@@ -144,7 +147,8 @@ export function checkGrams(farm: Farm, books: Books) {
     const errorMg = Math.abs(SPOOL_MG - remainingMg - taken);
     if (!(errorMg <= sum(runs.map(toleranceMg))) || reservedMg !== 0)
       problems.push(`${reel} lost ${taken} mg, but has ${remainingMg} left and ${reservedMg} reserved`);
-    [usedMg, worstMg] = [usedMg + taken, Math.max(worstMg, errorMg)];
+    usedMg = usedMg + taken;
+    worstMg = Math.max(worstMg, errorMg);
   }
   return { problems, usedMg, worstMg };
 }

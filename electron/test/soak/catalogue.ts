@@ -60,7 +60,11 @@ function designsOf(series: Series): Design[] {
     const slice: Slice = { series, part, ...colour };
     const { name, content } = writeSlicedFile(slice);
     return {
-      ...{ series, name, content, partsPerPlate: part.count, plateMg: part.grams * 1000 },
+      series,
+      name,
+      content,
+      partsPerPlate: part.count,
+      plateMg: part.grams * 1000,
       sha1: createHash('sha1').update(content).digest('hex'),
       filaments: slice.top ? [slice.filament, slice.top] : [slice.filament],
       sku: n === 1 ? null : `${series.prefix}-${n + 1}`,

@@ -77,11 +77,13 @@ export class Client {
   }
 
   async #try(at: number, path: string, init: Parameters<typeof fetchAsOwner>[1], limitMs: number) {
-    let [status, text] = [0, ''];
+    let status = 0;
+    let text = '';
     try {
       const signal = AbortSignal.timeout(limitMs);
       const response = await fetchAsOwner(`${this.#shop.url(at)}/api/v2/${path}`, { ...init, signal });
-      [status, text] = [response.status, await response.text()];
+      text = await response.text();
+      status = response.status;
     } catch {
       return null;
     }

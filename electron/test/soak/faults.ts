@@ -119,7 +119,8 @@ export class Faults {
 
   async #strike(fault: PrinterFault, kind: string | undefined): Promise<void> {
     const { farm, random, isOver } = this.#setting;
-    const [from, forMs] = [random.between(10, 70) / 100, random.between(2_000, 8_000)];
+    const from = random.between(10, 70) / 100;
+    const forMs = random.between(2_000, 8_000);
     const isReady = (one: Machine) =>
       one.series.kind === kind &&
       !this.#victims.has(one) &&

@@ -22,7 +22,8 @@ export type Sample = Readonly<{
 /** In a shorter run, the 200 finished jobs that stay in the live tables are still piling up. */
 export const MIN_PRINTS = 1_500;
 
-const [KB, MB] = [1_000, 1_000_000];
+const KB = 1_000;
+const MB = 1_000_000;
 
 export type Level = Readonly<{ name: string; value: number; limit: number }>;
 
@@ -30,7 +31,8 @@ export type Level = Readonly<{ name: string; value: number; limit: number }>;
 export function levelsOf(samples: readonly Sample[]): Level[] {
   const quarter = (n: number) =>
     samples.slice(Math.floor(((n - 1) * samples.length) / 4), Math.floor((n * samples.length) / 4));
-  const [early, late] = [quarter(2), quarter(4)];
+  const early = quarter(2);
+  const late = quarter(4);
   const at = (share: number, window: readonly Sample[], key: keyof Sample) =>
     quantile(
       window.map((sample) => sample[key]),

@@ -213,7 +213,9 @@ export class Operator {
     const run = runOf(machine, attempt?.fileName);
     if (run === undefined) throw new Error(`Today asks about ${id}, which ${machine.id} never ran.`);
     const usage = run.usage.map((use) => ({
-      ...{ figure: null, tool: use.tool, spool: reelOf(use).id },
+      figure: null,
+      tool: use.tool,
+      spool: reelOf(use).id,
       usedMg: Math.round(toMg(use.mm)),
     }));
     this.#client.log(`${id} was ${run.state}, and booked as ${JSON.stringify(booked)}`);

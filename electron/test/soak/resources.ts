@@ -27,9 +27,14 @@ export async function takeSample(shop: ShopProcesses, number: number, prints: nu
   // A freeze can cut a request off.
   const metric = await until('metrics', () => fetchMetrics(shop.url(SURVIVOR)).catch(() => null), 60_000);
   const folder = shop.directory(SURVIVOR);
-  const [log, snapshots] = [sizeOf(join(folder, 'records/log')), sizeOf(join(folder, 'records/snapshots'))];
+  const log = sizeOf(join(folder, 'records/log'));
+  const snapshots = sizeOf(join(folder, 'records/snapshots'));
   return {
-    ...{ prints, heap: Number(heap), resident: Number(resident), log, snapshots },
+    prints,
+    heap: Number(heap),
+    resident: Number(resident),
+    log,
+    snapshots,
     openFiles: metric('process_open_fds'),
     handles: metric('nodejs_active_resources'),
     otherFiles: sizeOf(folder) - log - snapshots - sizeOf(join(folder, 'backups')),

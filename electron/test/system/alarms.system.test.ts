@@ -29,7 +29,8 @@ it('sends a thermal runaway from the last workstation, and not again when the ot
     await expectStatus(id, { state: 'idle' });
     return { id, printer: simulated.printer };
   };
-  const [voron, ender] = [await add('Voron'), await add('Ender')];
+  const voron = await add('Voron');
+  const ender = await add('Ender');
   const count = (pattern: RegExp) =>
     target.requests.filter(({ json }) => 'message' in json && pattern.test(String(json.message))).length +
     // A message with a photo is in the address. One of low priority only adds the photo.

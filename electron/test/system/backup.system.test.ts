@@ -74,7 +74,8 @@ it('restores the demo’s shop identically from a backup made while it is read-o
   await setSecret(url);
   const ada = { name: 'Ada', password: CANARIES.password };
   expect((await sendAsOwner(url, 'POST', '/users', { ...ada, role: 'admin' })).status).toBe(201);
-  const [first, second] = [join(shop.cwd, 'first.zip'), join(shop.cwd, 'second.zip')];
+  const first = join(shop.cwd, 'first.zip');
+  const second = join(shop.cwd, 'second.zip');
   // A backup fetches what this workstation lacks.
   await rm(filesDir(join(shop.cwd, '.demo', '1')), { recursive: true, maxRetries: 3 });
   await cli(url, 'backup', 'create', first);
@@ -86,7 +87,8 @@ it('restores the demo’s shop identically from a backup made while it is read-o
   const restored = await start(['--restore', first], PASSPHRASE);
   expect(parseStable(await (await get(restored.url, '/export')).text())).toEqual(parseStable(exported));
   await cli(restored.url, 'backup', 'create', second, '--passphrase');
-  const [before, after] = [await readBackup(first), await readBackup(second)];
+  const before = await readBackup(first);
+  const after = await readBackup(second);
   const records = (lines: string[]) =>
     lines.filter((line) => !/^\["(state|session)"/.test(line)).map(parseStable);
   expect(records(after.lines)).toEqual(records(before.lines));

@@ -65,7 +65,8 @@ describe.skipIf(lacksServer('mosquitto'))('mosquitto', () => {
       publish({ print: { ...print, result: 'success' } });
     });
     await firmware.subscribeAsync(`device/${SERIAL}/request`, { qos: 1 });
-    const [onReport, onLost] = [vi.fn(), vi.fn()];
+    const onReport = vi.fn();
+    const onLost = vi.fn();
     const connect = (options: Partial<ConnectOptions> = {}) =>
       connectBambu({
         url,
@@ -167,8 +168,13 @@ describe.skipIf(skipFtp)('vsftpd with session reuse required', () => {
       },
       ({ dir }) => [
         // Writing more than `CARD_BYTES` fails, as on a full card.
-        ...['--ignore-signal=XFSZ', 'prlimit', `--fsize=${CARD_BYTES}`],
-        ...['env', 'LD_PRELOAD=libpam_wrapper.so', 'PAM_WRAPPER=1', `PAM_WRAPPER_SERVICE_DIR=${dir}/pam`],
+        '--ignore-signal=XFSZ',
+        'prlimit',
+        `--fsize=${CARD_BYTES}`,
+        'env',
+        'LD_PRELOAD=libpam_wrapper.so',
+        'PAM_WRAPPER=1',
+        `PAM_WRAPPER_SERVICE_DIR=${dir}/pam`,
       ],
     );
     const endpoint = {

@@ -120,7 +120,8 @@ function pauseApply(): () => void {
   const held = vi.spyOn(LocalState.prototype, 'apply').mockImplementation(() => undefined);
   onTestFinished(() => held.mockRestore());
   return () => {
-    const [calls, states] = [[...held.mock.calls], [...held.mock.contexts]];
+    const calls = [...held.mock.calls];
+    const states = [...held.mock.contexts];
     held.mockRestore();
     calls.forEach(([entries], n) => (states[n] as LocalState).apply(entries));
   };
@@ -163,7 +164,8 @@ async function shopWithStolenDisk() {
   const joiner = await start({ kind: 'resume' }, dataDir);
   await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
   await until('the node to catch up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
-  const [officeId, id] = [office.health().details.node, joiner.workstation.health().details.node];
+  const officeId = office.health().details.node;
+  const id = joiner.workstation.health().details.node;
   await joiner.stop();
   const submit = vi.spyOn(Replica.prototype, 'submit');
   onTestFinished(() => submit.mockRestore());

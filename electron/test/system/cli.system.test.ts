@@ -66,7 +66,8 @@ describe('against a three-node shop', () => {
     ]);
     await cli(1, 'printers connect Recorded prusalink', server.url);
     await until('an answer', async () => /idle|key/i.test((await cli(2, 'printers status Recorded')).stdout));
-    const [first, second] = [join(await createTempDir(), 'a.jsonl'), join(await createTempDir(), 'b.jsonl')];
+    const first = join(await createTempDir(), 'a.jsonl');
+    const second = join(await createTempDir(), 'b.jsonl');
     expect(await cli(2, 'printers record Recorded --seconds 1 --out', first)).toMatchObject({ code: 0 });
     expect(await readFile(first, 'utf8')).toMatch(
       /^\{"t":0,"driver":"prusalink"[^]*"\/api\/version"[^]*time was up/,

@@ -31,10 +31,14 @@ const start = (host: Host, node: string | Announcement | null, options: Discover
 
 /** Waits until the LAN has been quiet long enough for every node to send without delay (RFC 6762 §6). */
 async function waitForSilence(lan: Switch): Promise<void> {
-  let [packets, since] = [lan.packets(), performance.now()];
+  let packets = lan.packets();
+  let since = performance.now();
   await until('silence', () => {
     const now = lan.packets();
-    if (now !== packets) [packets, since] = [now, performance.now()];
+    if (now !== packets) {
+      packets = now;
+      since = performance.now();
+    }
     return performance.now() - since > 1_100;
   });
 }
@@ -66,7 +70,8 @@ describe.runIf(canCreateNetworks)('discovery', () => {
       ['on an isolated switch', false],
     ])('within a second %s', async (_label, hasRoute) => {
       const lan = newSwitch();
-      const [a, b] = [createHost(lan, '10.77.0.1/24'), createHost(lan, '10.77.0.2/24')];
+      const a = createHost(lan, '10.77.0.1/24');
+      const b = createHost(lan, '10.77.0.2/24');
       if (hasRoute) for (const host of [a, b]) host.route('10.77.0.254');
       const first = await start(a, 'a');
       await waitForSilence(lan);
@@ -81,8 +86,10 @@ describe.runIf(canCreateNetworks)('discovery', () => {
     });
 
     it('at all their addresses, over Ethernet and Wi-Fi', async () => {
-      const [cable, wifi] = [newSwitch(), newSwitch()];
-      const [a, b] = [createHost(cable, '10.77.0.1/24'), createHost(cable, '10.77.0.2/24')];
+      const cable = newSwitch();
+      const wifi = newSwitch();
+      const a = createHost(cable, '10.77.0.1/24');
+      const b = createHost(cable, '10.77.0.2/24');
       for (const [n, host] of [a, b].entries()) host.plug(wifi, `10.78.0.${n + 1}/24`, 'wlan0');
       const c = createHost(wifi, '10.78.0.3/24');
       const nodes = await Promise.all([start(a, 'a'), start(b, 'b'), start(c, 'c')]);
@@ -98,13 +105,12 @@ describe.runIf(canCreateNetworks)('discovery', () => {
 
     it('on the same machine, with or without a network', async () => {
       const plugged = createHost(newSwitch(), '10.77.0.1/24');
-      const [a, b] = [await start(plugged, 'a'), await start(plugged, 'b')];
+      const a = await start(plugged, 'a');
+      const b = await start(plugged, 'b');
       await Promise.all([a.waitForPeers(['b']), b.waitForPeers(['a'])]);
       const alone = createHost();
-      const [c, d] = [
-        await start(alone, 'c', { loopback: true }),
-        await start(alone, 'd', { loopback: true }),
-      ];
+      const c = await start(alone, 'c', { loopback: true });
+      const d = await start(alone, 'd', { loopback: true });
       await Promise.all([c.waitForPeers(['d']), d.waitForPeers(['c'])]);
       expect(c.peers()[0]?.hosts).toEqual(['127.0.0.1']);
     });
@@ -152,7 +158,8 @@ describe.runIf(canCreateNetworks)('discovery', () => {
     });
 
     it('a cable being plugged in late, unplugged and plugged in again', async () => {
-      const [lan, second] = [newSwitch(), newSwitch()];
+      const lan = newSwitch();
+      const second = newSwitch();
       const host = createHost(lan, '10.77.0.1/24');
       const node = await start(host, 'a');
       const late = await start(createHost(second, '10.78.0.2/24'), 'b');
@@ -199,8 +206,10 @@ describe.runIf(canCreateNetworks)('discovery', () => {
   describe('forgets a peer', () => {
     it('as soon as it stops, and finds it again after a restart', async () => {
       const lan = newSwitch();
-      const [a, b] = [createHost(lan, '10.77.0.1/24'), createHost(lan, '10.77.0.2/24')];
-      const [node, other] = [await start(a, 'a'), await start(b, 'b')];
+      const a = createHost(lan, '10.77.0.1/24');
+      const b = createHost(lan, '10.77.0.2/24');
+      const node = await start(a, 'a');
+      const other = await start(b, 'b');
       await other.waitForPeers(['a']);
       const gone = other.waitForPeers([]);
       expect(await node.stop()).toBeLessThan(PROMPT_DEADLINE_MS);

@@ -45,7 +45,8 @@ it('a diverged node resyncs from the other two while they keep serving', async (
     }
   };
   await until('identical state', async () => {
-    const [first, third] = [await listPrinters(1), await listPrinters(3)];
+    const first = await listPrinters(1);
+    const third = await listPrinters(3);
     return (
       third.kind === 'answered' && third.status === 200 && JSON.stringify(first) === JSON.stringify(third)
     );

@@ -310,7 +310,8 @@ describe('data directory', () => {
   });
 
   it('is rejected if its records belong to another shop', async () => {
-    const [own, foreign] = [await createTempDir(), await createTempDir()];
+    const own = await createTempDir();
+    const foreign = await createTempDir();
     const { args } = await freeAddresses();
     for (const [data, name] of [
       [own, 'Own'],
@@ -400,7 +401,8 @@ describe('ports', () => {
 
 describe('node identity', () => {
   it('fails startup if it is missing or belongs to another node', async () => {
-    const [data, other] = [await createTempDir(), await createTempDir()];
+    const data = await createTempDir();
+    const other = await createTempDir();
     const { args } = await freeAddresses();
     for (const dir of [data, other]) {
       const creator = startEntry('headless', ['--data', dir, '--create', 'A', ...args]);
@@ -418,7 +420,8 @@ describe('node identity', () => {
   });
 
   it('does not permanently lock out a sole workstation when restored from a backup', async () => {
-    const [data, backup] = [await createTempDir(), await createTempDir()];
+    const data = await createTempDir();
+    const backup = await createTempDir();
     const identity = join(data, 'identity');
     /** Runs the node on new ports until its health contains the expected text. */
     const run = async (expected: (http: number) => string, ...more: readonly string[]) => {

@@ -10,8 +10,14 @@ import { openPrinterShop, PATIENT, SPOOL_MG, Written } from '../support/printer-
 const COLOURS = ['#ffffff', '#000000', '#0000ff', '#ff0000'];
 const MG_PER_MM = crossSection() * 1.24;
 const RED_THEN_BLACK = forkGcode({
-  ...{ slicer: 'Orca-Flashforge 1.4.2', maker: 'Flashforge', model: 'AD5X', time: '10m 0s' },
-  ...{ bed: [0, 0, 220, 220], heightMm: 220, objects: [[90, 90, 40, 40]], outlineMm: 100 },
+  slicer: 'Orca-Flashforge 1.4.2',
+  maker: 'Flashforge',
+  model: 'AD5X',
+  time: '10m 0s',
+  bed: [0, 0, 220, 220],
+  heightMm: 220,
+  objects: [[90, 90, 40, 40]],
+  outlineMm: 100,
   filaments: ['#FF0000', '#000000'].map((colour) => ({ type: 'PLA', name: 'Flashforge PLA', colour })),
   layers: Array.from({ length: 100 }, (_, layer) => [layer < 40 ? 0 : 1]),
 });

@@ -88,7 +88,8 @@ const GCODE = Buffer.concat([Buffer.from(HEAD), gcode('lid')]);
 
 /** Restarts a workstation with its data directory on a disk of its own. */
 async function moveToSmallDisk(shop: ShopProcesses, number: number): Promise<string> {
-  const [path, copy] = [shop.directory(number), await createTempDir()];
+  const path = shop.directory(number);
+  const copy = await createTempDir();
   await shop.kill(number, 'SIGTERM');
   await cp(path, copy, { recursive: true });
   mount(path, 'size=24m');

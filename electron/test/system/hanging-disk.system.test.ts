@@ -15,7 +15,8 @@ const TIMEOUT_MS = 60_000;
 async function startShop(size: number) {
   const lan = createNetwork();
   const createNode = async (number: number) => {
-    const [{ host, data }, disk] = [await createComputer(lan, number), await stallableDisk()];
+    const { host, data } = await createComputer(lan, number);
+    const disk = await stallableDisk();
     return { name: `W-${number}`, disk, workstation: new LanWorkstation(host, data, disk.setting) };
   };
   const first = await createNode(1);

@@ -312,10 +312,8 @@ describe('floods and malformed input', () => {
     );
     socket.write(`400\r\n${'x'.repeat(0x400)}\r\n`.repeat(MAX_UNAUTHENTICATED_BYTES / 0x400));
     await new Promise((resolve) => socket.resume().on('close', resolve));
-    const [path, file] = [
-      '/api/v2/import/printers?dryRun=true',
-      `ID${'\n'.repeat(2 * MAX_UNAUTHENTICATED_BYTES)}`,
-    ];
+    const path = '/api/v2/import/printers?dryRun=true';
+    const file = `ID${'\n'.repeat(2 * MAX_UNAUTHENTICATED_BYTES)}`;
     const headers = { ...bearer, 'content-type': 'text/csv' };
     expect((await callLan(served, 'POST', path, headers, file)).status).toBe(200);
   });
@@ -328,7 +326,8 @@ describe('floods and malformed input', () => {
     await served.close();
     // Enough for a handshake on any machine, but for at most 2,000 responses.
     await serve({ limits: { ...LIMITS, unauthenticated: { burst: 1_000, perSecond: 1 } } });
-    const [device, anonymous] = [await openTls(), await openTls()];
+    const device = await openTls();
+    const anonymous = await openTls();
     const sendHead = (socket: TLSSocket, path: string, headers: string) => {
       socket.write(`HEAD ${path} HTTP/1.1\r\nHost: ${served.own}\r\n${headers}\r\n`);
       return once(socket, 'data');

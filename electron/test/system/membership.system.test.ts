@@ -39,7 +39,8 @@ const startJoiner = () => startNode('--name', 'CNC-PC');
 
 describe('printraft', () => {
   it('admits a joiner only if the codes match', async () => {
-    const [member, joiner] = [await startOffice(), await startJoiner()];
+    const member = await startOffice();
+    const joiner = await startJoiner();
     expect((await run(joiner, 'members')).err).toMatch(/not in a shop yet/);
     const request = await run(joiner, 'shops', 'join', member.peerAddress);
     const [, digits = ''] = /Your code is (\d{6})/.exec(request.out) ?? [];
@@ -55,7 +56,8 @@ describe('printraft', () => {
   });
 
   it('invites, renames, pins and removes a member, revoking open invitations', async () => {
-    const [member, joiner] = [await startOffice(), await startJoiner()];
+    const member = await startOffice();
+    const joiner = await startJoiner();
     const invitation = (await json(member, 'invite', '--label', 'Ben', '--uses', '2')) as { text: string };
     expect(await json(member, 'invitations')).toMatchObject([{ label: 'Ben', usesLeft: 2 }]);
     expect((await run(joiner, 'shops', 'join-with', invitation.text)).out).toMatch(

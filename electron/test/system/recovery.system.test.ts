@@ -67,7 +67,8 @@ async function approve(member: string, joiner: string): Promise<void> {
 }
 
 it('continues without a dead creator, which is told when it returns and rejoins', async ({ annotate }) => {
-  const [office, bench] = [await createTempDir(), await createTempDir()];
+  const office = await createTempDir();
+  const bench = await createTempDir();
   let creator = await start(office, '--create', 'Northside', '--name', 'Office');
   await addPrinterWithRetry(creator.url, 'before');
   const { invitation } = await manage(creator.url, {
@@ -136,7 +137,8 @@ it('continues without a dead creator, which is told when it returns and rejoins'
 it("takes another survivor's log, files and shop key, and that survivor follows", async () => {
   const shop = await createShop({ workstations: 5 });
   onTestFinished(() => shop.stopAll());
-  const [ahead, behind] = [shop.url(1), shop.url(5)];
+  const ahead = shop.url(1);
+  const behind = shop.url(5);
   await Promise.all([1, 2, 3].map((number) => shop.start(number)));
   await upload(ahead);
   await until(
@@ -170,7 +172,8 @@ it("takes another survivor's log, files and shop key, and that survivor follows"
 it('keeps two recoveries apart, and tells both until one rejoins', async () => {
   const shop = await createShop({ workstations: 2 });
   onTestFinished(() => shop.stopAll());
-  const [first, second] = [shop.url(1), shop.url(2)];
+  const first = shop.url(1);
+  const second = shop.url(2);
   for (const number of shop.numbers) {
     await shop.killAll();
     await shop.start(number);

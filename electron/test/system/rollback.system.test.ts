@@ -11,7 +11,9 @@ import { fetchAsOwner } from '../support/owner.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 
-const [A, B, C] = [1, 2, 3];
+const A = 1;
+const B = 2;
+const C = 3;
 const ids = (prefix: string, length: number) => Array.from({ length }, (_, n) => `${prefix}-${n}`);
 const RECORDS = ids('acknowledged', 20);
 

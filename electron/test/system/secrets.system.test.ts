@@ -144,7 +144,10 @@ it('leaks no credential to files or clients', async () => {
     ...Object.keys(openApi.paths).filter((path) => !/\{|events/.test(path)),
     ...[...SHEET_NAMES, 'activity'].map((sheet) => `/api/v2/export/${sheet}`),
     ...TABLES.flatMap((table) => [`/api/v2/${table}`, ...ids.map((id) => `/api/v2/${table}/${id}`)]),
-    ...['/api/v2/membership', '/api/v1/printers', '/NodeStatus', '/metrics'],
+    '/api/v2/membership',
+    '/api/v1/printers',
+    '/NodeStatus',
+    '/metrics',
   ])
     recorder(path)(await (await fetchAsOwner(url + path)).text());
   const read = await openSocket(url, recorder('reads'));

@@ -10,11 +10,9 @@ it('refuses records swapped between members and accepts them once swapped back',
   onTestFinished(() => shop.stopAll());
   await shop.kill(1, 'SIGTERM');
   await shop.kill(2, 'SIGTERM');
-  const [one, two, temp] = [
-    recordsDir(shop.directory(1)),
-    recordsDir(shop.directory(2)),
-    join(shop.root, 'aside'),
-  ];
+  const one = recordsDir(shop.directory(1));
+  const two = recordsDir(shop.directory(2));
+  const temp = join(shop.root, 'aside');
   const swap = async () => {
     await rename(one, temp);
     await rename(two, one);

@@ -50,7 +50,9 @@ async function findNodeForAttacker(root: string): Promise<string> {
 /** Starts a shop under a world-readable directory, and gives the attacker a copy of PrintRaft. */
 async function setup(...extraFlags: string[]) {
   const root = await createTempDir();
-  const [data, home, app] = [join(root, 'data'), join(root, 'home'), join(root, 'app')];
+  const data = join(root, 'data');
+  const home = join(root, 'home');
+  const app = join(root, 'app');
   await chmod(root, 0o755);
   await mkdir(home);
   await chown(home, NOBODY, NOBODY);

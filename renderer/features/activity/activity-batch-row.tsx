@@ -24,7 +24,8 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
   const translator = useTranslator();
   const { t } = translator;
   const [open, setOpen] = useState(false);
-  const [newest, oldest] = [activities[0], activities.at(-1)];
+  const newest = activities[0];
+  const oldest = activities.at(-1);
   if (newest === undefined || oldest === undefined) return null;
   const { at, operator, workstation } = newest;
   const label = t('activity.batch.entries', { first: oldest.id, last: newest.id });

@@ -286,7 +286,13 @@ describe('formatActivity', () => {
       after: { glow: { bright: true } },
     } as const;
     const entry: Activity = {
-      ...{ id: '1', at: 0, operator: 'Ada', workstation: '', action: 'job.glow', note: '', undoes: null },
+      id: '1',
+      at: 0,
+      operator: 'Ada',
+      workstation: '',
+      action: 'job.glow',
+      note: '',
+      undoes: null,
       changes: [change],
     };
     expect(formatActivity(ENGLISH, entry)).toBe('Ada changed job J-1: glow 1 → {"bright":true}');
@@ -299,7 +305,14 @@ describe('formatActivity', () => {
     ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],
   ])('describes the membership action %s with note "%s"', (action, note, english, expectedGerman) => {
     const entry: Activity = {
-      ...{ id: '1', at: 0, operator: 'Ada', workstation: 'Office', action, note, undoes: null, changes: [] },
+      id: '1',
+      at: 0,
+      operator: 'Ada',
+      workstation: 'Office',
+      action,
+      note,
+      undoes: null,
+      changes: [],
     };
     expect(formatActivity(ENGLISH, entry)).toBe(english);
     expect(formatActivity(german, entry)).toBe(expectedGerman);

@@ -22,7 +22,8 @@ const NO_LOOKUP: ActivityLookup = () => undefined;
 
 /** Returns the full sentence, including the actor. */
 export function formatActivity(translator: Translator, activity: Activity, original = NO_LOOKUP): string {
-  const [who, phrase] = [formatActor(translator, activity), formatAction(translator, activity, original)];
+  const who = formatActor(translator, activity);
+  const phrase = formatAction(translator, activity, original);
   return translator.t('activity.message', { who, phrase });
 }
 
@@ -62,7 +63,8 @@ export function formatAction(translator: Translator, activity: Activity, origina
 export type ActionPart = string | Readonly<{ printer: string }>;
 
 // Unicode noncharacters, reserved for internal use, so they do not occur in text.
-const [BEGIN, END] = ['\uFDD0', '\uFDD1'];
+const BEGIN = '\uFDD0';
+const END = '\uFDD1';
 
 /** Like `formatAction`, but splits out printers so that they can be rendered as links. */
 export function formatActionParts(
@@ -189,7 +191,8 @@ const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) =
   const ids = activity.changes.flatMap(({ table, id, before }) =>
     table === 'spools' && before === null ? [id] : [],
   );
-  const [first = '', last = ''] = [ids[0], ids.at(-1)];
+  const first = ids[0] ?? '';
+  const last = ids.at(-1) ?? '';
   return ids.length > 1
     ? t('activity.phrases.addedSpools', { number: number(ids.length), first, last })
     : t('activity.phrases.added.spools', { id: first });
@@ -230,7 +233,8 @@ const corrected: ActionFormatter = ({ translator }, activity) => {
 
 const assigned: ActionFormatter = ({ translator: { t } }, activity) => {
   const change = find(activity, 'prints');
-  const [id, job] = [printName(change?.id ?? ''), text(change?.after?.job)];
+  const id = printName(change?.id ?? '');
+  const job = text(change?.after?.job);
   return job === ''
     ? t('usage.phrases.unassigned', { id, job: jobName(text(change?.before?.job)) })
     : t('usage.phrases.assigned', { id, job: jobName(job) });
@@ -248,13 +252,15 @@ const updatedByClient: ActionFormatter = (context, activity) => {
 const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const { t } = translator;
   const change = find(activity, 'spools');
-  const [was, is] = [change?.before ?? {}, change?.after ?? {}];
+  const was = change?.before ?? {};
+  const is = change?.after ?? {};
   const id = spoolName(translator, change?.id ?? '');
   const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
   if (text(is.printer) !== '')
     return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
   if (is.printer === undefined && 'slot' in is) return t('activity.phrases.toSlot', { id, slot });
-  const [from, place] = [text(was.printer), text(is.location)];
+  const from = text(was.printer);
+  const place = text(is.location);
   if (from === '')
     return place === ''
       ? t('activity.phrases.toNoPlace', { id })
@@ -291,9 +297,11 @@ const started: ActionFormatter = ({ translator, printer }, activity) =>
 const changedSpool: ActionFormatter = ({ translator, printer }, activity) => {
   const { t } = translator;
   const change = find(activity, 'prints');
-  const [old, current] = [spoolsOf(change?.before?.materials), spoolsOf(change?.after?.materials)];
+  const old = spoolsOf(change?.before?.materials);
+  const current = spoolsOf(change?.after?.materials);
   const position = old.findIndex((spool, index) => spool !== current[index]);
-  const [was, is] = [text(old[position]), text(current[position])];
+  const was = text(old[position]);
+  const is = text(current[position]);
   // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
   const spools = { was: spoolName(translator, was), is: spoolName(translator, is) };

@@ -12,7 +12,8 @@ function redundantFields(
   { table, before, after }: ActivityChange,
 ): readonly string[] {
   if (after?.usage !== undefined) return ['materials', 'spool', 'usedMg'];
-  const [was, is] = [before?.materials, after?.materials];
+  const was = before?.materials;
+  const is = after?.materials;
   if (table === 'printers' || !Array.isArray(was) || !Array.isArray(is)) return [];
   const isSummarised =
     was.length === 1 && is.length === 1 && SUMMARY_FIELDS.some((field) => after?.[field] !== undefined);

@@ -14,8 +14,15 @@ function anActivity(fields: Partial<Activity> = {}): Activity {
     after: { remainingMg: 398_000 },
   } as const;
   return {
-    ...{ id: '1', at: 0, operator: 'Ada', workstation: 'Office', action: 'spool.weigh', note: '' },
-    ...{ undoes: null, changes: [change], ...fields },
+    id: '1',
+    at: 0,
+    operator: 'Ada',
+    workstation: 'Office',
+    action: 'spool.weigh',
+    note: '',
+    undoes: null,
+    changes: [change],
+    ...fields,
   };
 }
 const all = { search: '', person: '', kind: '', time: '' } as const;
@@ -49,11 +56,9 @@ it('searches across right-to-left names and exports without bidi isolates', () =
 });
 
 it('allows one undo, and another after that undo is undone', () => {
-  const [done, undo, redo] = [
-    anActivity({ id: '1' }),
-    anActivity({ id: '2', action: 'activity.undo', undoes: '1' }),
-    anActivity({ id: '3', action: 'activity.undo', undoes: '2' }),
-  ];
+  const done = anActivity({ id: '1' });
+  const undo = anActivity({ id: '2', action: 'activity.undo', undoes: '1' });
+  const redo = anActivity({ id: '3', action: 'activity.undo', undoes: '2' });
   const undoable = (list: readonly Activity[]) =>
     list.filter((activity) => view.canUndo(activity, view.findUndoneIds(list))).map(({ id }) => id);
   expect(undoable([done])).toEqual(['1']);
@@ -91,7 +96,11 @@ it('keeps section keys stable as entries are added and days pass', () => {
 it('exports a header and rows', () => {
   expect(view.ACTIVITY_HEADER).toEqual(['number', 'time', 'operator', 'workstation', 'action', 'detail']);
   expect(view.toCsvRow(ENGLISH, anActivity({ operator: 'Ada', note: 'a "b", c' }), () => undefined)).toEqual([
-    ...['1', '1970-01-01T00:00:00.000Z', 'Ada', 'Office', 'spool.weigh'],
+    '1',
+    '1970-01-01T00:00:00.000Z',
+    'Ada',
+    'Office',
+    'spool.weigh',
     'weighed spool S-1: 412 g → 398 g (a "b", c)',
   ]);
 });
@@ -100,7 +109,9 @@ it('filters by period', () => {
   // A Tuesday.
   const now = new Date(2027, 2, 2, 15).getTime();
   const at = (...parts: [number, number, number, number]) => anActivity({ at: new Date(...parts).getTime() });
-  const [early, sunday, monday] = [at(2027, 2, 2, 0), at(2027, 1, 28, 23), at(2027, 2, 1, 0)];
+  const early = at(2027, 2, 2, 0);
+  const sunday = at(2027, 1, 28, 23);
+  const monday = at(2027, 2, 1, 0);
   const list = [early, monday, sunday];
   expect(find(list, { ...all, time: 'today' }, now)).toEqual([early]);
   expect(find(list, { ...all, time: 'week' }, now)).toEqual([early, monday]);
@@ -109,14 +120,19 @@ it('filters by period', () => {
   const older = (shown: readonly Activity[], time: view.ActivityFilter['time']) =>
     view.mayHaveOlder(shown, { ...all, time }, now);
   expect([older(list, 'week'), older([early, monday], 'week'), older(list, ''), older([], 'today')]).toEqual([
-    ...[false, true, true, true],
+    false,
+    true,
+    true,
+    true,
   ]);
 });
 
 it('collapses a batch of any size into one row', () => {
   const created = (id: number, fields: Partial<Activity> = {}) =>
     anActivity({
-      ...{ id: String(id), at: 7, action: 'spool.create' },
+      id: String(id),
+      at: 7,
+      action: 'spool.create',
       changes: [{ table: 'spools', id: `S-${id}`, before: null, after: {} }],
       ...fields,
     });

@@ -3,11 +3,7 @@ import type { Activity, Shop } from '#shared/domain/model.ts';
 import { isUnchanged } from '#shared/domain/activity/activity.ts';
 import { isCorrection } from '#shared/domain/activity/undo-correction.ts';
 import { isUnchangedSince, isPrintAction } from '#shared/domain/activity/undo-print.ts';
-import {
-  clearsConnectedPlate,
-  isArchivedRejection,
-  isUndoable,
-} from '#shared/domain/activity/undo.ts';
+import { clearsConnectedPlate, isArchivedRejection, isUndoable } from '#shared/domain/activity/undo.ts';
 import { isStillAsLeft, subjectOf } from '#shared/domain/orders/activity.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -216,7 +212,12 @@ function dayFormat({ t, locale }: Translator, now: number): (at: number) => stri
 
 /** The CSV export's header. */
 export const ACTIVITY_HEADER: readonly string[] = [
-  ...['number', 'time', 'operator', 'workstation', 'action', 'detail'],
+  'number',
+  'time',
+  'operator',
+  'workstation',
+  'action',
+  'detail',
 ];
 
 /** Returns a CSV row: the raw fields and a formatted description. */

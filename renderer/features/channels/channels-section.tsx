@@ -1,11 +1,7 @@
 import { Bell, BellOff, Pencil, Plus, Trash2, TriangleAlert } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
 import { z } from 'zod';
-import {
-  type ChannelAction,
-  type ChannelView,
-  formatDeliveryProblem,
-} from '#shared/contract/channels.ts';
+import { type ChannelAction, type ChannelView, formatDeliveryProblem } from '#shared/contract/channels.ts';
 import { ChannelSettings } from '#shared/domain/notifications/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';

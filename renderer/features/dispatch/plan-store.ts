@@ -47,7 +47,9 @@ export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T
   let last: Readonly<{ inputs: readonly unknown[]; at: number; value: T }> | undefined;
   return createSlicedStore(function* () {
     if (useReplica.getState().index === null) return null;
-    const [shop, halt, at] = [getLiveShop(), getHalt(), Date.now()];
+    const shop = getLiveShop();
+    const halt = getHalt();
+    const at = Date.now();
     const states = [...shop.statuses.values()].map(({ state }) => state).join();
     const inputs = [shop.tables, halt, availabilityKey(shop), states];
     if (!last || !shallow(last.inputs, inputs) || Math.abs(at - last.at) > MAX_AGE_MS)

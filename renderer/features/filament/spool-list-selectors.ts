@@ -130,7 +130,8 @@ export function spoolList(
   const found = inOrder(spools)(filaments)(printerName).filter(matchesFilter(filter));
   const sign = descending ? -1 : 1;
   return found.sort((left, right) => {
-    const [a, b] = [left.keys[column], right.keys[column]];
+    const a = left.keys[column];
+    const b = right.keys[column];
     if (a === null || b === null) return Number(a === null) - Number(b === null);
     return sign * compare(a, b);
   });

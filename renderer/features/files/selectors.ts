@@ -57,7 +57,8 @@ export function findFiles(
         terms.every((term) => searchText(file).includes(term)),
     )
     .sort((left, right) => {
-      const [a, b] = [sortKeys(left)[order.column], sortKeys(right)[order.column]];
+      const a = sortKeys(left)[order.column];
+      const b = sortKeys(right)[order.column];
       if (a === null || b === null) return Number(a === null) - Number(b === null);
       const difference = typeof a === 'number' ? a - Number(b) : collator.compare(a, String(b));
       return order.descending ? -difference : difference;

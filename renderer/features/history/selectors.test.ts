@@ -34,6 +34,7 @@ it('marks an estimate, and never shows an unknown figure as zero', () => {
 });
 
 it('keeps the newer version of a duplicated job', () => {
-  const [newer, older] = [aJob({ note: 'newer' }), aJob({ note: 'older' })];
+  const newer = aJob({ note: 'newer' });
+  const older = aJob({ note: 'older' });
   expect([...jobsById([newer, older]).values()]).toEqual([newer]);
 });

@@ -15,8 +15,14 @@ import {
 
 const CHOSEN = { name: 'printers.csv', file: null, kind: null };
 const planned: ImportPreview = {
-  ...{ kind: 'printers', sure: true, creates: [{ line: 2, id: 'P1' }], changes: [], errors: [] },
-  ...{ warnings: [], ignored: [], counts: { creates: 1, changes: 0, same: 0, errors: 0, warnings: 0 } },
+  kind: 'printers',
+  sure: true,
+  creates: [{ line: 2, id: 'P1' }],
+  changes: [],
+  errors: [],
+  warnings: [],
+  ignored: [],
+  counts: { creates: 1, changes: 0, same: 0, errors: 0, warnings: 0 },
   commands: [{ type: 'printer.create', id: 'P1', maker: 'Prusa', model: 'MK4S' }],
 };
 const previewed = afterPreview(ENGLISH, CHOSEN, { ok: true, planned });
@@ -100,13 +106,16 @@ describe('afterSend', () => {
 
   it('offers a retry if the outcome is unknown', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unknown' })).toMatchObject({
-      ...{ step: 'unconfirmed', message: expect.stringMatching(/nothing will be imported twice/) as string },
+      step: 'unconfirmed',
+      message: expect.stringMatching(/nothing will be imported twice/) as string,
     });
   });
 
   it('returns to the preview with the reason if the command fails', () => {
     expect(afterSend(ENGLISH, CHOSEN, planned, { kind: 'unavailable' })).toMatchObject({
-      ...{ step: 'looked', planned, notice: expect.stringMatching(/^Nothing was imported/) as string },
+      step: 'looked',
+      planned,
+      notice: expect.stringMatching(/^Nothing was imported/) as string,
     });
     expect(afterSend(ENGLISH, CHOSEN, null, { kind: 'unavailable' })).toMatchObject({ step: 'choose' });
   });

@@ -20,7 +20,11 @@ type SearchRequest = Readonly<{
 function setup() {
   const requests: SearchRequest[] = [];
   const replica = createStore<Replica>(() => ({
-    ...{ tables: new ShopTables(), index: 1, live: true, connection: 'connected', health: null },
+    tables: new ShopTables(),
+    index: 1,
+    live: true,
+    connection: 'connected',
+    health: null,
   }));
   const history = createHistorySearch(
     {

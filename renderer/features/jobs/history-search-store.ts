@@ -95,13 +95,11 @@ export function createHistorySearch(
         const terms = splitTerms(normaliseQuery(newQuery.text));
         const { tables } = replica.getState();
         store.setState(({ found }) => ({
-          ...{
-            ...EMPTY,
-            searching: true,
-            found: found.filter((job) =>
-              matchesTerms(job, terms, { ...tables, printerName: printerNames(tables.printers) }),
-            ),
-          },
+          ...EMPTY,
+          searching: true,
+          found: found.filter((job) =>
+            matchesTerms(job, terms, { ...tables, printerName: printerNames(tables.printers) }),
+          ),
         }));
       }
       void fetchResults();

@@ -144,7 +144,8 @@ function formatPrinterLabel(
 }
 
 function spoolHint({ t }: Translator, start: StartOption): string {
-  const [toLoad, toLink] = [formatSpoolsToLoad(start), formatSpoolsToLink(start)];
+  const toLoad = formatSpoolsToLoad(start);
+  const toLink = formatSpoolsToLink(start);
   const steps = [
     toLoad && t('jobs.loadFirst', { spool: toLoad }),
     toLink && t('jobs.linkFirst', { spool: toLink }),

@@ -15,12 +15,7 @@ import {
   toolsToLink,
 } from '#shared/domain/preflight/blockers.ts';
 import type { Job, Printer, Shop } from '#shared/domain/model.ts';
-import {
-  type Placement,
-  type JobSuggestions,
-  Matcher,
-  placementOf,
-} from '#shared/domain/jobs/suggest.ts';
+import { type Placement, type JobSuggestions, Matcher, placementOf } from '#shared/domain/jobs/suggest.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { unique } from '#shared/domain/text.ts';
@@ -112,7 +107,8 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
 
 /** `Prints in White instead of Green`. */
 function formatSubstitution(translator: Translator, shop: QueueShop, id: string, place: Placement): string {
-  const [job, printer] = [shop.jobs.get(id), shop.printers.get(place.printer)];
+  const job = shop.jobs.get(id);
+  const printer = shop.printers.get(place.printer);
   if (!job || !printer) return '';
   const facts = factsOf(shop);
   const texts = materialsFor(job, printer).flatMap(({ tool, colour }) => {
@@ -159,11 +155,9 @@ export function nextOn(
 ): StartOption | null {
   const isNext = (one: string) => isReleased(suggestionsFor(shop, one));
   const id = planned && isNext(planned.job) ? planned.job : jobsFor(shop, printerId).find(isNext);
-  const [entry, job, printer] = [
-    suggestionsFor(shop, id ?? ''),
-    shop.jobs.get(id ?? ''),
-    shop.printers.get(printerId),
-  ];
+  const entry = suggestionsFor(shop, id ?? '');
+  const job = shop.jobs.get(id ?? '');
+  const printer = shop.printers.get(printerId);
   if (!entry || !job || !printer) return null;
   const place =
     planned?.job === job.id && planned.chosen.length > 0

@@ -93,7 +93,8 @@ subscribeToLiveShop(() => {
   const key = availabilityKey(shop);
   if (key === availability && shop.tables === records) return;
   const statuses = key === availability ? useQueueShop.getState().tables.statuses : new Map(shop.statuses);
-  [records, availability] = [shop.tables, key];
+  records = shop.tables;
+  availability = key;
   useQueueShop.setState({ tables: { ...records, ...(statuses && { statuses }) } });
 });
 

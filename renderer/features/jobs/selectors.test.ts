@@ -116,7 +116,8 @@ describe('findJobs', () => {
 });
 
 it('keeps the newer version of a job that was archived twice', () => {
-  const [newer, older] = [aJob({ note: 'newer', status: 'Done' }), aJob({ note: 'older', status: 'Done' })];
+  const newer = aJob({ note: 'newer', status: 'Done' });
+  const older = aJob({ note: 'older', status: 'Done' });
   expect(filterJobs([newer, older, aJob({ id: 'J-2' })], 'Done', '')).toEqual([newer]);
 });
 

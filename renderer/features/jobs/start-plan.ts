@@ -141,7 +141,11 @@ function supplyOf(
   const warnings = reasons.filter((blocker) => !isFinal(blocker));
   const clearPlate = all.some(({ code }) => code === 'plate');
   const start: SingleInput = {
-    ...{ type: 'job.start', id: job.id, printer: printer.id, spools, cleared: clearPlate },
+    type: 'job.start',
+    id: job.id,
+    printer: printer.id,
+    spools,
+    cleared: clearPlate,
     ...(warnings.length > 0 && { anyway: true, seen: warnings.map(acceptanceKey) }),
   };
   const commands = [...moves].flatMap(([id, slot]): SingleInput[] => {
@@ -171,7 +175,8 @@ function afterMoves(shop: QueueShop, printer: Printer, moves: ReadonlyMap<string
   const spools = new Map(shop.spools);
   const loaded = printer.loaded.map((id) => (moves.has(id ?? '') ? null : id));
   for (const [id, slot] of moves) {
-    const [spool, replaced] = [spools.get(id), spools.get(loaded[slot - 1] ?? '')];
+    const spool = spools.get(id);
+    const replaced = spools.get(loaded[slot - 1] ?? '');
     if (replaced) spools.set(replaced.id, { ...replaced, printer: null, slot: null });
     if (spool) spools.set(id, { ...spool, printer: printer.id, slot, doubt: null });
     loaded[slot - 1] = id;

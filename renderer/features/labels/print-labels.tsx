@@ -17,7 +17,8 @@ const isStockId = (id: string): id is StockId => Object.hasOwn(STOCK, id);
 /** Prints labels through the system's print dialog. While this is open, the print stylesheet shows only the labels. */
 export function PrintLabels({ ids }: Readonly<{ ids: readonly string[] }>) {
   const { t, number, locale } = useTranslator();
-  const [stockField, startField] = [useId(), useId()];
+  const stockField = useId();
+  const startField = useId();
   const { id: last } = useLastStock();
   const usual = /-(?:US|CA)\b/.test(locale) ? 'A5160' : 'L7160';
   const stockId = isStockId(last) ? last : usual;

@@ -1,10 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { startStopwatch } from '#shared/testing/stopwatch.ts';
-import {
-  formatInvitation,
-  parseInvitation,
-} from '#electron/cluster/membership/joining/invitation.ts';
+import { formatInvitation, parseInvitation } from '#electron/cluster/membership/joining/invitation.ts';
 import { extractInvitation } from './extract-invitation.ts';
 
 const INVITATION = formatInvitation({

@@ -20,7 +20,8 @@ export function OrdersScreen() {
   const orders = useReplica(({ tables }) => tables.orders);
   const { item } = useRoute();
   if (item !== null) return <OrderPage key={item} id={item} />;
-  const [open, ready] = [number(countOrders(orders, 'open')), number(countOrders(orders, 'ready'))];
+  const open = number(countOrders(orders, 'open'));
+  const ready = number(countOrders(orders, 'ready'));
   return (
     <>
       <OrdersHeader summary={t('orderScreens.summary', { open, ready })}>

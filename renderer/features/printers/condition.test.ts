@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { about } from '#shared/attention/item.ts';
 import { attentionItems } from '#shared/attention/items.ts';
-import {
-  NO_CONNECTION_STATUS,
-  OFFLINE_REPORT,
-  type PrinterStatus,
-} from '#shared/contract/printer-status.ts';
+import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import { connect } from '#shared/domain/testing/connected.ts';
 import { printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
@@ -73,8 +69,15 @@ function describePrinter(id: string, own = items.filter(({ subject }) => subject
 it('puts trouble first whatever its group, then tasks, prints and the rest', () => {
   const ranked = rankPrinters(shop, findPrinters(tables.printers, ALL), items);
   expect(ranked.map(({ id }) => id)).toEqual([
-    ...['I-runaway', 'H-runout', 'E-plate', 'F-failed', 'D-is-over'],
-    ...['C-prints', 'B-free', 'J-unplugged', 'A-mends'],
+    'I-runaway',
+    'H-runout',
+    'E-plate',
+    'F-failed',
+    'D-is-over',
+    'C-prints',
+    'B-free',
+    'J-unplugged',
+    'A-mends',
   ]);
   expect(countTones(ranked).slice(0, 3)).toEqual([
     { tone: 'trouble', count: 2 },
@@ -107,7 +110,11 @@ it('mentions the plate while a spool change comes first', () => {
   const change = {
     ...about('spoolChange', 'task', { type: 'printer', id: '', name: '' }),
     ...({ action: 'changeSpool', job: { id: 'J-1', name: 'lid.gcode' } } as const),
-    ...{ loads: [], unknownSlots: [], otherColour: false, jobs: 1, workMs: 0 },
+    loads: [],
+    unknownSlots: [],
+    otherColour: false,
+    jobs: 1,
+    workMs: 0,
   };
   expect(describePrinter('E-plate', [change])).toMatchObject({
     title: 'Spool to change',

@@ -24,10 +24,23 @@ export type Tone = (typeof TONES)[number];
 export type Condition = Readonly<{ tone: Tone; state: LiveState; item: AttentionItem | null }>;
 
 const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
-  ...{ error: 'trouble', unknown: 'trouble', paused: 'trouble', plate: 'task', ended: 'task' },
-  ...{ printing: 'printing', busy: 'printing', uploading: 'printing', starting: 'printing' },
-  ...{ stopping: 'printing', connecting: 'offline', off: 'off', offline: 'offline' },
-  ...{ switchingOn: 'off', free: 'free', maintenance: 'maintenance', retired: 'retired' },
+  error: 'trouble',
+  unknown: 'trouble',
+  paused: 'trouble',
+  plate: 'task',
+  ended: 'task',
+  printing: 'printing',
+  busy: 'printing',
+  uploading: 'printing',
+  starting: 'printing',
+  stopping: 'printing',
+  connecting: 'offline',
+  off: 'off',
+  offline: 'offline',
+  switchingOn: 'off',
+  free: 'free',
+  maintenance: 'maintenance',
+  retired: 'retired',
 };
 
 /** Questions about the records, which say nothing about what the printer is doing. */

@@ -8,7 +8,9 @@ const prints = table(aPrint({ id: 'P-1', job: 'J-1' }), aPrint({ id: 'P-2', job:
 const shop = (print: string | null) => ({ printers: table(aPrinter({ print })), prints, jobs });
 
 it('announces each start and end of a print once', () => {
-  const [free, first, second] = [shop(null), shop('P-1'), shop('P-2')];
+  const free = shop(null);
+  const first = shop('P-1');
+  const second = shop('P-2');
   expect(formatPrintChanges(ENGLISH, free, first)).toEqual(['MK4S-1 is printing bracket.gcode.']);
   expect(formatPrintChanges(ENGLISH, first, first)).toEqual([]);
   expect(formatPrintChanges(ENGLISH, first, shop('P-1'))).toEqual([]);

@@ -86,8 +86,16 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
 
 const COST_FIELDS = ['hourlyRateCents', 'powerWatts'] as const;
 const CAPABILITY_FIELDS = [
-  ...['slots', 'nozzlesUm', 'plate', 'widthMm', 'depthMm', 'heightMm'],
-  ...['materials', 'tags', 'group', 'slicerModels'],
+  'slots',
+  'nozzlesUm',
+  'plate',
+  'widthMm',
+  'depthMm',
+  'heightMm',
+  'materials',
+  'tags',
+  'group',
+  'slicerModels',
   ...COST_FIELDS,
 ];
 

@@ -8,7 +8,8 @@ describe('wallLayout', () => {
   it('shows up to 24 tiles on a television and enlarges fewer', () => {
     expect(wallLayout(24, TELEVISION)).toMatchObject({ columns: 6, rows: 4 });
     expect(wallLayout(60, TELEVISION)).toEqual(wallLayout(24, TELEVISION));
-    const [six, full] = [wallLayout(6, TELEVISION), wallLayout(24, TELEVISION)];
+    const six = wallLayout(6, TELEVISION);
+    const full = wallLayout(24, TELEVISION);
     expect(six).toMatchObject({ columns: 3, rows: 2 });
     expect(six.scale).toBeGreaterThan(1.9 * full.scale);
   });

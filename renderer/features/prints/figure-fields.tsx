@@ -65,7 +65,8 @@ export function FigureFields({ print, defaults }: Props) {
     <>
       {rows.map((row, position) => {
         const figure = print.usage[Number(row)];
-        const [spool, usedMg] = [rowField(row, 'spool'), rowField(row, 'usedMg')];
+        const spool = rowField(row, 'spool');
+        const usedMg = rowField(row, 'usedMg');
         const numbered = (label: string) =>
           rows.length > 1 ? t('usage.fields.numbered', { label, number: number(position + 1) }) : label;
         const slot = printer?.slots === 1 ? null : (figure?.slot ?? null);

@@ -94,8 +94,10 @@ function PartRow({ row, saved }: Readonly<{ row: number; saved: Part | undefined
   const translator = useTranslator();
   const { t } = translator;
   const filaments = useReplica(({ tables }) => tables.filaments);
-  const [fileId, plateIndex] = [useRowValue(row, 'fileId'), Number(useRowValue(row, 'plateIndex'))];
-  const [colour, material] = [useRowValue(row, 'colour').trim(), useRowValue(row, 'material').trim()];
+  const fileId = useRowValue(row, 'fileId');
+  const plateIndex = Number(useRowValue(row, 'plateIndex'));
+  const colour = useRowValue(row, 'colour').trim();
+  const material = useRowValue(row, 'material').trim();
   const file = useReplica(({ tables }) => tables.files.get(fileId));
   const plate = file && findPlate(file, plateIndex);
   const perPlate = plate?.objectCount ?? 1;

@@ -20,8 +20,10 @@ export function PlateFields({ row }: Readonly<{ row: number }>) {
   const { setValue } = useFormContext<Values>();
   const table = useReplica(({ tables }) => tables.files);
   const newestFirst = useMemo(() => [...table.values()].sort((a, b) => b.createdAt - a.createdAt), [table]);
-  const [fileId, plateIndex] = [useRowValue(row, 'fileId'), useRowValue(row, 'plateIndex')];
-  const [material, weightMg] = [useRowValue(row, 'material'), useRowValue(row, 'weightMg')];
+  const fileId = useRowValue(row, 'fileId');
+  const plateIndex = useRowValue(row, 'plateIndex');
+  const material = useRowValue(row, 'material');
+  const weightMg = useRowValue(row, 'weightMg');
   const plates = table.get(fileId)?.plates ?? [];
   const lacking = lackingFields(table, fileId, plateIndex);
   const set = (field: string, value: string) => setValue(rowField(row, field), value, { shouldDirty: true });

@@ -5,7 +5,8 @@ import { findProducts, type ProductFilter } from './selectors.ts';
 
 const part = (name: string, quantity: number) => ({ fileId: fileId(name), quantity });
 const shop = new ShopFixture().do(
-  ...[file('leg'), file('top')],
+  file('leg'),
+  file('top'),
   {
     type: 'product.create',
     sku: 'T-10',

@@ -52,7 +52,8 @@ describe('formatMemberStatus', () => {
 });
 
 describe('formatMembershipChanges', () => {
-  const [office, laser] = [aMember({ id: '1', name: 'Office' }), aMember({ id: '2', name: 'Laser' })];
+  const office = aMember({ id: '1', name: 'Office' });
+  const laser = aMember({ id: '2', name: 'Laser' });
   const snapshot = (...members: readonly ReturnType<typeof aMember>[]) => ({ members, requests: [] });
 
   it('announces nothing if only the lag changed', () => {

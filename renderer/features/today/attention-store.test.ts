@@ -6,7 +6,10 @@ import { attentionStore } from './attention-store.ts';
 
 it('never lists a plate without the job that is next on it', async () => {
   const shop = new ShopFixture().do(
-    ...[printer('P'), spool('S'), job('Done'), job('Next')],
+    printer('P'),
+    spool('S'),
+    job('Done'),
+    job('Next'),
     { type: 'spool.move', id: 'S', printer: 'P' },
     { type: 'job.start', id: 'Done', printer: 'P', spool: 'S' },
     { type: 'job.finish', id: 'Done' },

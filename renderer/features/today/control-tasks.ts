@@ -11,7 +11,8 @@ import type { OpenDialog } from '../../store/ui-store.ts';
  */
 export function taskBehind(action: ControlAction, id: string): OpenDialog | null {
   const { tables, statuses } = getLiveShop();
-  const [printer, status] = [tables.printers.get(id), statuses.get(id)];
+  const printer = tables.printers.get(id);
+  const status = statuses.get(id);
   const print = printer && tables.prints.get(currentPrintId(printer) ?? '');
   if (!print || useReplica.getState().health?.mode === 'readOnly') return null;
   if (action === 'cancel') {

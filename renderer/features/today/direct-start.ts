@@ -20,7 +20,8 @@ export function allOf(...steps: readonly (SingleInput | false | null)[]): Comman
 export function useDirectStart(printerId: string, jobId: string | null | undefined): SingleInput | null {
   const { tables } = useQueueShop();
   return useMemo(() => {
-    const [job, printer] = [tables.jobs.get(jobId ?? ''), tables.printers.get(printerId)];
+    const job = tables.jobs.get(jobId ?? '');
+    const printer = tables.printers.get(printerId);
     if (!job || !printer || job.completedAt !== null || waitingCopies(job) === 0) return null;
     if (isHeld(printer, settingsOf(tables)) || (job.printer ?? printerId) !== printerId) return null;
     const plan = planStart(tables, { ...job, held: false }, { printer: printerId });

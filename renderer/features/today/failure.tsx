@@ -98,10 +98,13 @@ function Failure({ print, printer }: Readonly<{ print: Print; printer: Printer }
       })}
       defaults={{ reason: outcome === 'failed' ? 'other' : '', note: '', retry: 'yes', cleared: 'yes' }}
       command={({ reason, note, ...chosen }) => {
-        const [retry, cleared] = [chosen.retry === 'yes', canClear && chosen.cleared === 'yes'];
+        const retry = chosen.retry === 'yes';
+        const cleared = canClear && chosen.cleared === 'yes';
         const isFailure = FAILURES.some((one) => one === reason);
         const answer: SingleInput = {
-          ...{ type: isFailure ? 'print.fail' : 'print.cancel', id, retry },
+          type: isFailure ? 'print.fail' : 'print.cancel',
+          id,
+          retry,
           reason: reason === 'other' ? note : t(`parts.reasons.${reason}`),
         };
         const { fileId, plateIndex } = print;

@@ -102,7 +102,10 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
       defaults={{ badParts: '0', reason: 'other', start: '' }}
       command={({ badParts, reason, start: starts }) => {
         const reject: SingleInput = {
-          ...{ type: 'job.reject', id: print?.job ?? '', print: print?.id, parts: badParts },
+          type: 'job.reject',
+          id: print?.job ?? '',
+          print: print?.id,
+          parts: badParts,
           reason: t(`parts.reasons.${reason}`),
         };
         return allOf(

@@ -91,7 +91,8 @@ type Mismatch = Readonly<{ kind: 'material' | 'colour'; has: string; wants: stri
 /** How a spool differs from the filament that it would continue. Null if no print uses the feed. */
 export function mismatchOf(shop: Shop, live: LivePrinter, feed: Feed, spool: string): Mismatch | null {
   const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id ?? '')?.filament ?? '');
-  const [old, chosen] = [filamentOf(feed.from), filamentOf(spool)];
+  const old = filamentOf(feed.from);
+  const chosen = filamentOf(spool);
   const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;
   if (!old || !chosen || !isUsed || old.id === chosen.id) return null;
   if (familyOf(old) !== familyOf(chosen))

@@ -127,7 +127,12 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
         if (from === null && live.status?.state === 'printing')
           return { type: 'spool.move', id: spool, printer: id, slot };
         return {
-          ...{ type: 'printer.changeSpool', id, slot, from, spool, usedMg },
+          type: 'printer.changeSpool',
+          id,
+          slot,
+          from,
+          spool,
+          usedMg,
           retire: retire === 'yes' && from !== null,
           print: live.print?.id ?? live.printer.connection?.external?.print,
         };
@@ -281,7 +286,8 @@ export function LoadSpools({ printer, loads }: LoadProps) {
 }
 
 /** The choices that are not spools. */
-const [ADD, UNLOAD] = ['+', '/'];
+const ADD = '+';
+const UNLOAD = '/';
 
 /** Says which spool a slot holds already, when the printer's report and the records leave that open. */
 export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {

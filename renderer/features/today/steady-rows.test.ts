@@ -5,20 +5,19 @@ import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts
 const printer = (id: string) => ({ type: 'printer', id, name: id }) as const;
 const plate = (id: string): AttentionItem => ({
   ...about('plate', 'task', printer(id)),
-  ...{
-    action: 'clearPlate',
-    print: null,
-    after: null,
-    unconfirmed: null,
-    stopped: null,
-    obstacle: null,
-    spoolFirst: false,
-    next: null,
-  },
+  action: 'clearPlate',
+  print: null,
+  after: null,
+  unconfirmed: null,
+  stopped: null,
+  obstacle: null,
+  spoolFirst: false,
+  next: null,
 });
 const start = (id: string): AttentionItem => ({
   ...about('start', 'task', printer(id)),
-  ...{ action: 'start', job: { id: 'J', name: 'J' } },
+  action: 'start',
+  job: { id: 'J', name: 'J' },
 });
 const doubt = (id: string): AttentionItem => ({
   ...about('identity', 'trouble', printer(id)),

@@ -336,7 +336,9 @@ function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: 
   const began = useReplica(({ tables }) => tables.prints.get(summary.id)?.attempt?.began);
   const print = { id: summary.job ?? '', print: summary.id };
   const ending = (type: 'job.finish' | 'job.requeue', label: string, icon: ReactNode): MenuAction => ({
-    ...{ label, icon, needs: type },
+    label,
+    icon,
+    needs: type,
     run: () => runCommand({ type, ...print }, `printer:${subject.id}`),
   });
   // A tile has no room for the whole reason.

@@ -25,19 +25,27 @@ export function UnknownSkuMenu({ item }: Readonly<{ item: ItemOf<'unknownSku'> }
   const { sku, personalised, orders } = item;
   const [first, second] = orders;
   const choose: MenuAction = {
-    ...{ label: t('tasks.sku.choose'), icon: <Link {...ICON} />, needs: 'product.edit' },
+    label: t('tasks.sku.choose'),
+    icon: <Link {...ICON} />,
+    needs: 'product.edit',
     run: () => openDialog({ form: 'sku.choose', sku }),
   };
   const add: MenuAction = {
-    ...{ label: t('tasks.sku.add'), icon: <Plus {...ICON} />, needs: 'product.create' },
+    label: t('tasks.sku.add'),
+    icon: <Plus {...ICON} />,
+    needs: 'product.create',
     run: () => openDialog({ form: 'product.create', sku }),
   };
   const edit: MenuAction = {
-    ...{ label: t('tasks.sku.editOrder'), icon: <Pencil {...ICON} />, needs: 'order.edit' },
+    label: t('tasks.sku.editOrder'),
+    icon: <Pencil {...ICON} />,
+    needs: 'order.edit',
     run: () => openDialog({ form: 'order.edit', id: first?.id ?? '' }),
   };
   const remove: MenuAction = {
-    ...{ label: t('tasks.sku.remove', { count: orders.length }), icon: <Trash2 {...ICON} />, danger: true },
+    label: t('tasks.sku.remove', { count: orders.length }),
+    icon: <Trash2 {...ICON} />,
+    danger: true,
     needs: 'order.edit',
     run: () => openDialog({ form: 'sku.remove', sku }),
   };

@@ -1,11 +1,6 @@
 /** Requests that may carry a password, PIN or token. Unlike commands, they are never stored or retried. */
 import { formatAuthError } from '#shared/contract/access.ts';
-import type {
-  AccessAction,
-  AuthFailure,
-  BrowserSignIn,
-  SessionParams,
-} from '#shared/contract/access.ts';
+import type { AccessAction, AuthFailure, BrowserSignIn, SessionParams } from '#shared/contract/access.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { browserSession, parseSignInLink, whenSignedIn } from '../../net/browser-session.ts';
@@ -15,17 +10,8 @@ import { errorToOutcome } from '../commands/command-client.ts';
 import { formatOutcome } from '../commands/format-outcome.ts';
 import { useLanguage } from '../preferences/language-store.ts';
 import { acceptSession, endSession, useAuth } from './auth-store.ts';
-import {
-  formatLanError,
-  type LanChange,
-  type LanListener,
-  type LanStatus,
-} from '#shared/contract/lan.ts';
-import {
-  type ChannelAction,
-  type ChannelView,
-  formatDeliveryProblem,
-} from '#shared/contract/channels.ts';
+import { formatLanError, type LanChange, type LanListener, type LanStatus } from '#shared/contract/lan.ts';
+import { type ChannelAction, type ChannelView, formatDeliveryProblem } from '#shared/contract/channels.ts';
 
 /** A result, or the reason for a failure in the user's language. */
 export type Answer<T = unknown> = (Readonly<{ ok: true }> & T) | Readonly<{ ok: false; message: string }>;

@@ -25,7 +25,11 @@ function setup(count: number) {
     },
   };
   const replica = createStore<Replica>(() => ({
-    ...{ tables: new ShopTables(), index: 1, live: true, connection: 'connected', health: null },
+    tables: new ShopTables(),
+    index: 1,
+    live: true,
+    connection: 'connected',
+    health: null,
   }));
   const archive = openArchive(reader, replica, 'jobs', 0);
   const ids = () => archive.store.getState().loaded?.records.map(({ id }) => Number(id.slice(2)));

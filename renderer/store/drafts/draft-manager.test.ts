@@ -119,7 +119,8 @@ it('deletes the draft if its dialog closes before the lock is acquired', async (
 describe('two concurrent windows', () => {
   it('keep separate drafts of the same form', async () => {
     const { open, draftStorage } = fakeBrowser();
-    const [one, other] = [await open(), await open()];
+    const one = await open();
+    const other = await open();
     await one.begin(edit, 'd-1');
     one.type({ note: 'one' });
     await other.begin(edit, 'd-2');

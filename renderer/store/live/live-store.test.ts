@@ -1,9 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import {
-  NO_CONNECTION_STATUS,
-  OFFLINE_REPORT,
-  type PrinterStatus,
-} from '#shared/contract/printer-status.ts';
+import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import { markStatusesStale, receiveStatuses, useLive } from './live-store.ts';
 
 const SOURCE = { printer: 'P', owner: null, updatedAt: 0, stale: false };

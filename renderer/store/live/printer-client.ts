@@ -1,10 +1,6 @@
 /** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
 import type { ControlAction } from '#shared/contract/controls.ts';
-import type {
-  ControlRequest,
-  ObjectsResult,
-  TemperatureSample,
-} from '#shared/contract/printer-control.ts';
+import type { ControlRequest, ObjectsResult, TemperatureSample } from '#shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';

@@ -88,7 +88,8 @@ it('offers new addresses, and asks for the key of a printer that cannot prove wh
 
 it('warns of clones, and asks about both when one has restarted', async () => {
   const clone = { identity: 'clone' };
-  const [left, right] = [await simulate('moonraker', clone), await simulate('moonraker', clone)];
+  const left = await simulate('moonraker', clone);
+  const right = await simulate('moonraker', clone);
   await connectPrinter(fixture().shop.url(1), 'Left', 'moonraker', left);
   await connectPrinter(fixture().shop.url(1), 'Right', 'moonraker', right);
   const page = await fixture().ui.open(2);

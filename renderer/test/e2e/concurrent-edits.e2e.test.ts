@@ -22,16 +22,24 @@ import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 
 const printer = (id: string): CommandInput => ({ type: 'printer.create', id, maker: 'Prusa', model: 'MK4S' });
 const spool = (id: string): CommandInput => ({
-  ...{ type: 'spool.create', id, filament: { id: 'F-1' } },
-  ...{ totalMg: 1_000_000, remainingMg: 900_000 },
+  type: 'spool.create',
+  id,
+  filament: { id: 'F-1' },
+  totalMg: 1_000_000,
+  remainingMg: 900_000,
 });
 /** Creates a job with its own printer and spool. */
 const job = (name: string, more: Readonly<{ estimateSeconds?: number }> = {}): readonly CommandInput[] => [
   printer(`P-${name}`),
   spool(`S-${name}`),
   {
-    ...{ type: 'job.create', id: `J-${name}`, printer: `P-${name}`, spool: `S-${name}` },
-    ...{ file: 'a.gcode', weightMg: 50_000, ...more },
+    type: 'job.create',
+    id: `J-${name}`,
+    printer: `P-${name}`,
+    spool: `S-${name}`,
+    file: 'a.gcode',
+    weightMg: 50_000,
+    ...more,
   },
 ];
 const start = (name: string): CommandInput => ({
@@ -79,8 +87,12 @@ describe('concurrent changes', () => {
 
   it('the cancel form adds a field for a new print without interrupting typing', async () => {
     const copy = (name: string): CommandInput => ({
-      ...{ type: 'job.start', id: 'J-two', printer: `P-${name}`, spool: `S-${name}` },
-      ...{ cleared: true, anyway: true },
+      type: 'job.start',
+      id: 'J-two',
+      printer: `P-${name}`,
+      spool: `S-${name}`,
+      cleared: true,
+      anyway: true,
     });
     await runElsewhere(...['one', 'two'].flatMap((name) => [printer(`P-${name}`), spool(`S-${name}`)]));
     const order = { file: 'c.gcode', material: 'PLA', weightMg: 200_000, copies: 2 };

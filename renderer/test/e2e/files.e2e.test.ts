@@ -80,7 +80,8 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
 it('queues every plate of the good files, explains the bad ones, and undoes the drop in one step', async () => {
   const { ui } = fixture();
   const folder = await createTempDir();
-  const [model, cut] = [join(folder, 'cube.stl'), join(folder, 'cut.gcode.3mf')];
+  const model = join(folder, 'cube.stl');
+  const cut = join(folder, 'cut.gcode.3mf');
   await writeFile(model, 'solid cube\nfacet normal 0 0 1\nendfacet\nendsolid cube\n');
   await writeFile(cut, (await readFile(samplePath('parts-box.gcode.3mf'))).subarray(0, 20_000));
   const page = await ui.open(1);
@@ -145,7 +146,9 @@ it('only stores a file dropped on Files, where it can be renamed, found, downloa
 });
 
 it('moves, tags, queues and deletes several files at once', async () => {
-  const [xl, sign, cup] = ['corner-bracket-xl.gcode', 'first-aid-sign.gcode', 'pen-cup.ufp'] as const;
+  const xl = 'corner-bracket-xl.gcode';
+  const sign = 'first-aid-sign.gcode';
+  const cup = 'pen-cup.ufp';
   const page = await fixture().ui.open(1);
   const bar = page.getByRole('region', { name: 'Selected files' });
   const select = (name: string) => fileOf(page, name).getByRole('checkbox').check();

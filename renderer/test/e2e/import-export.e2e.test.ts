@@ -25,7 +25,10 @@ import { fetchAsOwner } from '#electron/test/support/owner.ts';
 const fixture = setupE2e([
   { type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: 'By the door' },
   {
-    ...{ type: 'spool.create', id: 'S-1', totalMg: 1_000_000, remainingMg: 900_000 },
+    type: 'spool.create',
+    id: 'S-1',
+    totalMg: 1_000_000,
+    remainingMg: 900_000,
     filament: { product: { maker: 'Prusament', material: 'PLA', colour: 'White' } },
   },
 ]);
@@ -299,7 +302,10 @@ it.runIf(inject('host') === 'browser')('exports records that re-import without c
 
 it('imports a full export in parts, regardless of history size', async () => {
   const spools = Array.from({ length: 1_100 }, (_, n) => ({
-    ...{ type: 'spool.create' as const, id: `Kept-${n}`, totalMg: 1_000_000, remainingMg: 1_000 + n },
+    type: 'spool.create' as const,
+    id: `Kept-${n}`,
+    totalMg: 1_000_000,
+    remainingMg: 1_000 + n,
     filament: { id: 'Kept' },
   }));
   const lost = shopOf([{ type: 'filament.create', id: 'Kept', material: 'ASA', colour: 'Teal' }, ...spools]);

@@ -33,7 +33,9 @@ const fixture = setupE2e(
     ...Array.from({ length: RECENT_JOBS + OLDER - 1 }, (_, n) => `J-${n + 2}`).flatMap((id) => [
       {
         ...({ type: 'job.create', id, file: `part-${id.slice(2)}.gcode`, weightMg: 1 } as const),
-        ...{ printer: 'MK4S-1', spool: 'S-1', note: id === 'J-5' ? 'urgent for Grace' : '' },
+        printer: 'MK4S-1',
+        spool: 'S-1',
+        note: id === 'J-5' ? 'urgent for Grace' : '',
       },
       { type: 'job.cancel', id } as const,
     ]),

@@ -30,7 +30,8 @@ const SLOW = 1;
 const OTHERS = [2, 3] as const;
 /** CPU throttling rate of its pages, then the run and pause intervals of its process. */
 const THROTTLE_RATE = 6;
-const [AWAKE_MS, ASLEEP_MS] = [20, 40];
+const AWAKE_MS = 20;
+const ASLEEP_MS = 40;
 
 /** Fifty times what stays out of the archive. Each takes milliseconds to build, so more would take minutes. */
 const FINISHED_JOBS = 10_000;

@@ -112,7 +112,8 @@ it('explains a failed start, and asks about a print that a reboot interrupted', 
 });
 
 it.skipIf(inject('host') === 'desktop')('re-renders only the tile of the printer that reports', async () => {
-  const [printer] = [await addPrinter('C'), await addPrinter('D')];
+  const printer = await addPrinter('C');
+  await addPrinter('D');
   await start('C');
   const page = await fixture().ui.open(1);
   await page.addInitScript(RENDER_TRACKER_SCRIPT);
@@ -130,7 +131,8 @@ it.skipIf(inject('host') === 'desktop')('re-renders only the tile of the printer
 });
 
 it('reports each failure of a bulk action, and never cancels a later print', async () => {
-  const [first, second] = [await addPrinter('E'), await addPrinter('F')];
+  const first = await addPrinter('E');
+  const second = await addPrinter('F');
   for (const printer of [first, second]) {
     printer.store('vase.gcode');
     printer.start('vase.gcode');

@@ -21,8 +21,12 @@ import { scan } from '../support/scanner.ts';
 
 const fixture = setupE2e(
   [
-    ...[printer('P1'), printer('P2'), printer('P3', { model: 'XL' })],
-    ...[spool('S-0001'), spool('S-0002'), spool('nylon-u')],
+    printer('P1'),
+    printer('P2'),
+    printer('P3', { model: 'XL' }),
+    spool('S-0001'),
+    spool('S-0002'),
+    spool('nylon-u'),
     { type: 'spool.move', id: 'S-0001', printer: 'P1' },
     { type: 'task.create', printer: 'P1', name: 'Oil', everyHours: 1, usedSeconds: 7_200 },
   ],

@@ -64,7 +64,8 @@ const pressKeys = (page: Page, id: string, codes: readonly string[]) =>
   }, codes);
 
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
-  const [start, end] = [await from.boundingBox(), await to.boundingBox()];
+  const start = await from.boundingBox();
+  const end = await to.boundingBox();
   if (start === null || end === null) throw new Error('The drag source or target is not visible.');
   const middle = (box: typeof start) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
   await page.mouse.move(middle(start).x, middle(start).y);
@@ -119,7 +120,8 @@ describe('queue', () => {
   });
 
   it.skipIf(isKeyboardOnly)('reorders by mouse and replicates the order', async () => {
-    const [page, otherPage] = [await jobs(1), await jobs(2)];
+    const page = await jobs(1);
+    const otherPage = await jobs(2);
     await drag(page, handleOf(page, 'J-D'), handleOf(page, 'J-A'));
     await expectText(page.locator('.sort-hint'), 'Position 2 of 6, before J-A.gcode.');
     await page.mouse.up();
@@ -133,7 +135,8 @@ describe('queue', () => {
   });
 
   it.runIf(isKeyboardOnly)('reorders by menu and replicates the order', async () => {
-    const [page, otherPage] = [await jobs(1), await jobs(2)];
+    const page = await jobs(1);
+    const otherPage = await jobs(2);
     await choose(page, 'J-D', 'Move up');
     await expectOrder(page, 'HIGH A D C B HELD');
     await choose(page, 'J-D', 'Move up');

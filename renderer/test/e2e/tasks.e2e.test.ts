@@ -43,7 +43,9 @@ async function printing(id: string, autoDispatch = false) {
   const fileId = await uploadSample(url, 'corner-bracket.gcode');
   await seedAsOwner(url, [
     { type: 'printer.create', id, maker: 'Prusa', model: 'MK4S', autoDispatch },
-    ...[spool(`${id}-old`, 'Orange'), spool(`${id}-blue`, 'Blue'), spool(`${id}-new`, 'Orange')],
+    spool(`${id}-old`, 'Orange'),
+    spool(`${id}-blue`, 'Blue'),
+    spool(`${id}-new`, 'Orange'),
     { type: 'spool.move', id: `${id}-old`, printer: id },
     {
       type: 'job.create',

@@ -62,7 +62,14 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
     'spool.create': form(
       schemas.spoolCreate,
       [
-        ...['of', 'filament', ...product, 'totalMg', 'remainingMg', 'id', 'location', 'count'],
+        'of',
+        'filament',
+        ...product,
+        'totalMg',
+        'remainingMg',
+        'id',
+        'location',
+        'count',
         ...fieldsOf(spoolDefaults(decimal, null)),
       ],
       (body) => ({ type: 'spool.create', ...body }),

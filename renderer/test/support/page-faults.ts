@@ -33,7 +33,8 @@ export function watchPages(
     if (url.protocol !== 'data:' && !allowsUrl(url)) report(`requested ${request.url()}`);
   });
   context.on('response', (response) => {
-    const [status, url] = [response.status(), response.url()];
+    const status = response.status();
+    const url = response.url();
     if (status >= 400 && !isMissingPicture(url, status === 404)) report(`${status} for ${url}`);
   });
   context.on('weberror', (error) => report(`threw ${error.error().stack ?? error.error().message}`));

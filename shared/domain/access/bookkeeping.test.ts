@@ -9,7 +9,10 @@ import { OWNER, type Principal, V1_CLIENT, viaV1 } from './permissions.ts';
 
 const G = 1_000;
 const tokenOf = (n: number) => ({ kind: 'token', id: `T-000${n}` }) as const;
-const [SPOOLMAN, OF_P1, OF_MANUAL, SLICER] = [tokenOf(1), tokenOf(2), tokenOf(3), tokenOf(4)];
+const SPOOLMAN = tokenOf(1);
+const OF_P1 = tokenOf(2);
+const OF_MANUAL = tokenOf(3);
+const SLICER = tokenOf(4);
 
 /** P1 waits for work with S1, and P2 holds S2. Both are black PLA, F-0001. The shelf has red ABS, F-0002. */
 const shop = () =>

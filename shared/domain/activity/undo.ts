@@ -286,7 +286,9 @@ function revertFields(
       if (current.completedAt !== null && affectsQueue)
         return refuse({ code: 'jobEnded', params: { job: id } });
       return edit(draft, 'jobs', id, {
-        ...{ held, rank, priority },
+        held,
+        rank,
+        priority,
         orderDueAt: orderDueAt === undefined ? sortDate : orderDueAt,
       });
     }

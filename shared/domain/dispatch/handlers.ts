@@ -25,7 +25,8 @@ export const dispatchJob = command(
   { permission: null },
   ById.extend({ printer: Id, after: Id.nullable(), decision: Decision }),
   (draft, { id, after, decision, ...body }, meta) => {
-    const [job, printer] = [draft.get('jobs', id), draft.get('printers', body.printer)];
+    const job = draft.get('jobs', id);
+    const printer = draft.get('printers', body.printer);
     if (job === undefined || !isConnected(printer)) return STALE_REPORT;
     const { confirmation, lastPrint } = printer.connection;
     const isPermitted =

@@ -21,7 +21,8 @@ export function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer
     .filter((one) => printerBlock(one, settings, now) === null);
   if (printers.length === 0) return null;
   const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
-  const [before, after] = [factsIn(draft.unchanged()), factsIn(draft)];
+  const before = factsIn(draft.unchanged());
+  const after = factsIn(draft);
   // Every workstation must name the same one.
   for (const list of [printers, jobs]) list.sort((a, b) => byId(a.id, b.id));
   for (const job of jobs)

@@ -18,7 +18,9 @@ const starts = (job = 'low') => shop.try(dispatch(shop, job)).ok;
 const observe = (lists: object) =>
   ({
     type: 'printer.observe',
-    ...{ seen: [], lost: [], at: shop.now },
+    seen: [],
+    lost: [],
+    at: shop.now,
     observedBy: { workstation: 'a', uptimeMs: 0 },
     ...lists,
   }) as const;

@@ -27,7 +27,8 @@ export function ejectionObstacle(
   left = ejectionsLeft(printer),
 ): Obstacle | null {
   const { selfClearing, connection, ejectSnippet, maxEjectHeightMm } = printer;
-  const [{ file }, heightMm] = [subject, heightOf(subject)];
+  const { file } = subject;
+  const heightMm = heightOf(subject);
   if (!selfClearing || connection === null) return 'off';
   if (file === undefined || (!file.ejects && ejectSnippet === '')) return 'notMarked';
   if (!file.ejects && file.format !== 'gcode' && file.format !== '3mf') return 'format';

@@ -35,7 +35,9 @@ function correctLightness(lightness: number): number {
 
 /** @param hex `#rrggbb` */
 export function toOklab(hex: string): Oklab {
-  const [red, green, blue] = [linear(hex.slice(1, 3)), linear(hex.slice(3, 5)), linear(hex.slice(5, 7))];
+  const red = linear(hex.slice(1, 3));
+  const green = linear(hex.slice(3, 5));
+  const blue = linear(hex.slice(5, 7));
   const l = root(0.4122214708 * red + 0.5363325363 * green + 0.0514459929 * blue, 3);
   const m = root(0.2119034982 * red + 0.6806995451 * green + 0.1073969566 * blue, 3);
   const s = root(0.0883024619 * red + 0.2817188376 * green + 0.6299787005 * blue, 3);

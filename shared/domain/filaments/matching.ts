@@ -198,7 +198,8 @@ function hasValue(wanted: string, name: string, hex: string | null): boolean {
 }
 
 function sameName(a: string, b: string): boolean {
-  const [x, y] = [parseName(a), parseName(b)];
+  const x = parseName(a);
+  const y = parseName(b);
   return x.key === y.key || x.joined === y.joined;
 }
 
@@ -232,7 +233,8 @@ export function sharedColour({ colour, hex }: Coloured): string {
 /** Ranks filaments for `wanted`: 0 for the same name or value, then other matches, then the rest. Finite. */
 export function colourDistance(wanted: string, filament: Coloured): number {
   if (sameName(wanted, filament.colour) || lowerCase(wanted) === filament.hex) return 0;
-  const [from, to] = [colourHex(wanted), filament.hex ?? colourHex(filament.colour)];
+  const from = colourHex(wanted);
+  const to = filament.hex ?? colourHex(filament.colour);
   const distance = from && to ? difference(parseHex(from).value, parseHex(to).value) : UNKNOWN_DISTANCE;
   return distance + (colourMatches(wanted, filament) ? 1 : 2 * UNKNOWN_DISTANCE);
 }

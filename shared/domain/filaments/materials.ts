@@ -113,7 +113,8 @@ function refine(type: string, phrases: readonly string[], variants: readonly str
   const base = actual === undefined ? type : actual.replace(' ', '-') + family.slice(polymers.length);
   const result = variants.reduce((material, variant) => {
     const refined = `${material}-${variant}`;
-    const [before, after] = [materialFamily(material), materialFamily(refined)];
+    const before = materialFamily(material);
+    const after = materialFamily(refined);
     return before === after || before.split('-').includes(variant) ? material : refined;
   }, base);
   return MaterialName.safeParse(result).success ? result : type;
@@ -144,7 +145,8 @@ function refineByProfile(type: string, profileId: string, name: string): string 
 
 /** Other makers' profiles reuse Bambu Lab's ids, so an id counts only for its own polymer. */
 function withProfileId(type: string, profileId: string): string {
-  const [family, known] = [materialFamily(type), PROFILE_IDS.get(profileId)];
+  const family = materialFamily(type);
+  const known = PROFILE_IDS.get(profileId);
   if (known === undefined) return type;
   return family === polymersOf(known).join('-') || family === 'SUPPORT' ? known : type;
 }
@@ -196,9 +198,11 @@ const isClose = (a: string, b: string) =>
 
 /** `similar` is a variant, a blend or a close polymer, or a material whose polymer is unknown. */
 export function compareMaterials(wants: string, has: string): 'same' | 'similar' | 'other' {
-  const [wanted, actual] = [materialFamily(wants), materialFamily(has)];
+  const wanted = materialFamily(wants);
+  const actual = materialFamily(has);
   if (wanted === actual) return 'same';
-  const [a, b] = [polymersOf(wanted), polymersOf(actual)];
+  const a = polymersOf(wanted);
+  const b = polymersOf(actual);
   const isUnknown = a.length === 0 || b.length === 0;
   return isUnknown || a.some((one) => b.some((other) => isClose(one, other))) ? 'similar' : 'other';
 }

@@ -42,7 +42,8 @@ export function findProduct(
 ): Filament | undefined {
   const compatible = sameName.filter((other) =>
     TRAITS.every((trait) => {
-      const [a, b] = [traitOf(other, trait), traitOf(product, trait)];
+      const a = traitOf(other, trait);
+      const b = traitOf(product, trait);
       return a === b || a === '' || b === '';
     }),
   );
@@ -78,7 +79,8 @@ export class ProductIndex {
   }
 
   update(id: Id, before: Filament | undefined, after: Filament | null): void {
-    const [from, to] = [keyOf(before), keyOf(after)];
+    const from = keyOf(before);
+    const to = keyOf(after);
     if (from === to) return;
     if (from !== undefined) this.#shards[shardOf(from)]?.move(id, from, undefined);
     if (to !== undefined) (this.#shards[shardOf(to)] ??= new Groups()).move(id, undefined, to);

@@ -5,7 +5,8 @@ import { file, fileId, plate } from '../testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { variantFor } from './variants.ts';
 
-const [WHITE, RED] = ['#ffffff', '#ff0000'];
+const WHITE = '#ffffff';
+const RED = '#ff0000';
 const sliced = (name: string, filaments: readonly Partial<PlateFilament>[], printerModel = 'MK4S') => {
   const defaults = { material: 'PLA', colourHex: null, weightMg: 10_000, lengthMm: null };
   const plates = [plate({ filaments: filaments.map((one, tool) => ({ ...defaults, tool, ...one })) })];

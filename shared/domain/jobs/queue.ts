@@ -8,7 +8,8 @@ type QueuePosition = Pick<Job, 'id' | 'priority' | 'orderDueAt' | 'rank'>;
 /** Sorts the job to print next first. */
 export function inQueueOrder(job: QueuePosition, other: QueuePosition): number {
   if (job.priority !== other.priority) return other.priority - job.priority;
-  const [due, otherDue] = [job.orderDueAt ?? Infinity, other.orderDueAt ?? Infinity];
+  const due = job.orderDueAt ?? Infinity;
+  const otherDue = other.orderDueAt ?? Infinity;
   if (due !== otherDue) return due - otherDue;
   return job.rank - other.rank || byId(job.id, other.id);
 }

@@ -101,7 +101,9 @@ export class Matcher {
   readonly #idleSince = new Map<Id, number>();
 
   constructor(shop: Shop, statuses?: Statuses) {
-    const [filaments, spools, files] = [new Map(shop.filaments), new Map(shop.spools), new Map(shop.files)];
+    const filaments = new Map(shop.filaments);
+    const spools = new Map(shop.spools);
+    const files = new Map(shop.files);
     const printers = new Map(shop.printers);
     this.#facts = new ShopFacts(
       { filaments, spools, files, printers, jobs: [...shop.jobs.values()] },

@@ -26,7 +26,9 @@ const end = (shop: OrderShop, outcome: 'done' | 'failed' | 'cancelled', skippedP
 
 it('prints a skipped object again, unless a spare covers it', () => {
   expect(end(printing(4), 'done', 1).order('O')).toMatchObject({
-    ...{ state: 'open', good: 3, missing: 0 },
+    state: 'open',
+    good: 3,
+    missing: 0,
     openJobs: [{ id: J1, copies: 2, held: false }],
   });
   expect(end(printing(3), 'done', 1).order('O').state).toBe('ready');

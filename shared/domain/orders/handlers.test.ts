@@ -47,7 +47,9 @@ describe('an order', () => {
   it('is made once for an external id, in a batch and after it was cancelled', () => {
     const create = (quantity: number) => ({
       type: 'order.create' as const,
-      ...{ customer: 'Ada', externalId: '#1', lines: [{ fileId: LID, quantity }] },
+      customer: 'Ada',
+      externalId: '#1',
+      lines: [{ fileId: LID, quantity }],
     });
     const shop = new OrderShop();
     expect(shop.try({ type: 'batch', commands: [create(1), create(2)] })).toMatchObject({

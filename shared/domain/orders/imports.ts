@@ -20,7 +20,8 @@ import { Colour, isActive, MAX_ORDER_LINES, MAX_PRODUCT_PARTS, Name, ORDER_STATE
 import { orderFields, type OrderItem, partFields, productFields } from './schema.ts';
 
 /** The longest lists that a command can have. */
-const [MAX_ITEMS, MAX_JOBS] = [200, 32];
+const MAX_ITEMS = 200;
+const MAX_JOBS = 32;
 /** Far enough below the largest exact integer for sums and products to stay exact. */
 const Amount = Count.max(1e9);
 const Cost = z.object({ millicents: Count.max(1e13), gaps: Amount });
@@ -82,8 +83,15 @@ const Line = Design.extend({
 });
 
 const Item = Design.extend({
-  ...{ line: Amount, name: Name, part: Id.nullable(), perUnit: Parts },
-  ...{ fromStock: Amount, printed: Amount, spare: Amount, printCost: Cost, stockCost: Cost },
+  line: Amount,
+  name: Name,
+  part: Id.nullable(),
+  perUnit: Parts,
+  fromStock: Amount,
+  printed: Amount,
+  spare: Amount,
+  printCost: Cost,
+  stockCost: Cost,
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });
 

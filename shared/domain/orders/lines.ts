@@ -48,8 +48,14 @@ type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 
 const NO_DESIGN = { fileId: null, plateIndex: null, colour: null, material: null, weightMg: null };
 const NO_PROGRESS = {
-  ...{ wanted: 0, fromStock: 0, printed: 0, spare: 0, coming: 0 },
-  ...{ jobs: [], printCost: NO_COST, stockCost: NO_COST },
+  wanted: 0,
+  fromStock: 0,
+  printed: 0,
+  spare: 0,
+  coming: 0,
+  jobs: [],
+  printCost: NO_COST,
+  stockCost: NO_COST,
 };
 
 /** Sets what each item wants. The items of a removed line stay, because their jobs may still print and cost. */

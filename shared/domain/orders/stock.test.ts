@@ -4,7 +4,9 @@ import { file, fileId } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { job } from '../testing/shop-fixture.ts';
 
-const [J1, J2, PART] = ['J-0001', 'J-0002', 'PT-0001'];
+const J1 = 'J-0001';
+const J2 = 'J-0002';
+const PART = 'PT-0001';
 const lids = (id: string, quantity: number, overrides = {}) =>
   order(id, [{ sku: 'LID', quantity }], overrides);
 const count = (stock: number) => ({ type: 'part.count', id: PART, stock }) as const;

@@ -60,8 +60,12 @@ export const savePlug = command(
       settings && (checkUnshared(draft, id, settings) ?? (secret && storeSecret(draft, secret)));
     if (refusal) return refusal;
     const plug = settings && {
-      ...{ ...settings, secretName, revision: meta.index, hadNoEffect: false },
-      ...{ shutdown: kept?.shutdown ?? null, meter: kept?.meter ?? null },
+      ...settings,
+      secretName,
+      revision: meta.index,
+      hadNoEffect: false,
+      shutdown: kept?.shutdown ?? null,
+      meter: kept?.meter ?? null,
     };
     edit(draft, 'printers', id, { connection: { ...connection, ...(plug && { plug }) } });
     if (lost) recordGap(draft, id, 'unobserved');
@@ -141,10 +145,12 @@ export const wakePrinter = command(
   { permission: null },
   z.object({ printer: Id, job: Id }),
   (draft, body, meta) => {
-    const [job, printer] = [draft.get('jobs', body.job), draft.get('printers', body.printer)];
+    const job = draft.get('jobs', body.job);
+    const printer = draft.get('printers', body.printer);
     const plug = printer && plugOf(printer);
     if (!job || !printer || !plug) return STALE_REPORT;
-    const [shutdown, up] = [shutdownOf(printer), asIfOn(printer)];
+    const shutdown = shutdownOf(printer);
+    const up = asIfOn(printer);
     const isPermitted =
       shutdown?.phase === 'off' &&
       shutdown.by === 'auto' &&

@@ -32,7 +32,10 @@ function power(shop: ShopFixture, printer: string, event: PowerEvent) {
 
 const shopWith = (copies = 1) =>
   automaticShop('P1', 'P2').do(setPlug('P1'), setPlug('P2', { channel: '2' }), {
-    ...{ type: 'job.create', id: 'J', fileId: fileId('Würfel 2.gcode'), copies },
+    type: 'job.create',
+    id: 'J',
+    fileId: fileId('Würfel 2.gcode'),
+    copies,
   });
 
 function switchOff(shop: ShopFixture, event: PowerEvent, ...printers: string[]) {
@@ -73,7 +76,8 @@ describe('a plug', () => {
 
   it('lets either a start or a shutdown into the log, whichever comes first', () => {
     const shop = shopWith(2);
-    const [off, start] = [power(shop, 'P1', 'idle'), dispatch(shop, 'J', 'P2')];
+    const off = power(shop, 'P1', 'idle');
+    const start = dispatch(shop, 'J', 'P2');
     shop.do(dispatch(shop, 'J', 'P1'), power(shop, 'P2', 'idle'));
     expect([shop.try(off).ok, shop.try(start).ok]).toEqual([false, false]);
   });

@@ -31,7 +31,8 @@ export function isOnStandby(printer: Printer, status: PlugStatus | undefined): b
 
 /** Whether the plug shows that a printer cannot have printed, although the printer itself is silent. */
 export function isSeenOff(printer: Printer, status: PlugStatus | undefined): boolean {
-  const [phase, on] = [shutdownOf(printer)?.phase, status?.plug?.on ?? null];
+  const phase = shutdownOf(printer)?.phase;
+  const on = status?.plug?.on ?? null;
   return phase === 'switchingOn' ? on !== null : phase !== undefined && on === false;
 }
 

@@ -36,7 +36,8 @@ export class Amounts {
   }
 
   supply(need: ToolNeed, found: SpoolWithFilament): Supply {
-    const [{ spool }, { weightMg }] = [found, need.entry];
+    const { spool } = found;
+    const { weightMg } = need.entry;
     const whole = [{ spool, mg: weightMg }];
     const tooLittle = (freeMg: number): Supply => ({
       parts: whole,

@@ -6,7 +6,8 @@ import { isGenericModel } from '../printers/models.ts';
 
 const of = <const C extends string, S extends z.ZodRawShape>(code: C, shape: S) =>
   z.object({ code: z.literal(code), ...shape });
-const [text, number] = [z.string(), z.number()];
+const text = z.string();
+const number = z.number();
 
 /** `slot` is the printer's own label, such as A2, or the slot's number. */
 const InSlot = { tool: number, slot: text };

@@ -92,7 +92,9 @@ function nozzleBlockers(requirements: Requirements, printer: Printer, machine: M
     if (wantsUm === null || fitsNozzle(wantsUm, hasUm) || blockers.has(key)) continue;
     const isPerTool = machine.nozzles.length > 1 || requirements.tools.length > 1;
     blockers.set(key, {
-      ...{ code: 'nozzle', wantsUm, hasUm },
+      code: 'nozzle',
+      wantsUm,
+      hasUm,
       ...(reported && { reported: true }),
       ...(isPerTool && { tool: need.entry.tool }),
     });
@@ -128,11 +130,9 @@ const SAME_SIZE = 1.1;
 
 function volumeBlockers({ plate, variant }: Requirements, job: Job, printer: Printer): Blocker[] {
   return AXES.flatMap(([axis, name]) => {
-    const [hasMm, slicedFor, required] = [
-      printer[name],
-      plate?.buildVolume?.[name],
-      plate?.requiredVolume?.[name],
-    ];
+    const hasMm = printer[name];
+    const slicedFor = plate?.buildVolume?.[name];
+    const required = plate?.requiredVolume?.[name];
     if (hasMm === null) return [];
     const isSameSize = typeof slicedFor === 'number' && slicedFor <= hasMm * SAME_SIZE;
     // The slicer has placed the print on this very bed, whose edges the record may put elsewhere.

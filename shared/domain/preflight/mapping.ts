@@ -321,7 +321,8 @@ class Mapper {
     const { tools, isFixed } = this.#requirements;
     const blockers: Blocker[] = [];
     const toLoad = new Set<Id | number>();
-    let [otherColours, isLacking] = [0, false];
+    let otherColours = 0;
+    let isLacking = false;
     const mapping = tools.map((need): MappedMaterial => {
       const { tool, weightMg, colour, colourRequired } = need.entry;
       const option = this.#optionFor(need);

@@ -123,7 +123,9 @@ export class OptionChecker {
   loadedInto(option: Option, loadInto: SlotState | undefined, found: SpoolWithFilament | undefined): Option {
     const { need, slot, content, parts, blockers } = option;
     const { isSent } = this.#requirements;
-    const [{ tool }, into, wants] = [need.entry, loadInto?.label ?? null, productOf(content)];
+    const { tool } = need.entry;
+    const into = loadInto?.label ?? null;
+    const wants = productOf(content);
     const placed = (...more: Blocker[]) => ({
       need,
       slot,

@@ -33,7 +33,11 @@ type Setup = Readonly<{
 /** An automatic printer P with a confirmed plate, and a job J whose file needs 50 g of black PLA for each tool. */
 function shopWith({ record, machine = {}, loaded = [BLACK], tools = [{}], ...rest }: Setup = {}) {
   const filaments = tools.map((more, tool): PlateFilament => ({
-    ...{ tool, material: 'PLA', colourHex: '#000000', weightMg: 50_000, lengthMm: null },
+    tool,
+    material: 'PLA',
+    colourHex: '#000000',
+    weightMg: 50_000,
+    lengthMm: null,
     ...more,
   }));
   const shop = new ShopFixture().do(
@@ -49,7 +53,10 @@ function shopWith({ record, machine = {}, loaded = [BLACK], tools = [{}], ...res
     shop.do(reportsOf(shop, 'P').machine(machine), clearPlate(shop, 'P'));
   }
   const materials = filaments.map(({ tool, material, colourHex, weightMg }) => ({
-    ...{ tool, material, weightMg: weightMg ?? 0, colour: colourHex },
+    tool,
+    material,
+    weightMg: weightMg ?? 0,
+    colour: colourHex,
   }));
   return shop.do({ type: 'job.create', id: 'J', fileId: fileId('part.gcode'), materials, ...rest.job });
 }
@@ -271,7 +278,9 @@ describe('mapped tools', () => {
     expect(verdict(shop, { chosen: [{ tool: 0, spool: 'X' }] })).toEqual(['hard notLoaded']);
   });
 
-  const [black, white, red] = [{ colourHex: '#000000' }, { colourHex: '#ffffff' }, { colourHex: '#ff0000' }];
+  const black = { colourHex: '#000000' };
+  const white = { colourHex: '#ffffff' };
+  const red = { colourHex: '#ff0000' };
 
   it('takes each filament from wherever it is, and lets a person choose another slot', () => {
     const setup = { machine: ams(white, black, black), loaded: [WHITE, BLACK, BLACK] };
@@ -440,7 +449,8 @@ describe('the check before `starting`', () => {
 });
 
 it('starts anyway exactly if no blocker is hard', () => {
-  const [overridden, blocked] = [new Set<BlockerCode>(), new Set<BlockerCode>()];
+  const overridden = new Set<BlockerCode>();
+  const blocked = new Set<BlockerCode>();
   fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new ShopFixture();

@@ -41,7 +41,8 @@ export function preflight(
     all.push(...facts.about(printer).statusBlockers, ...settlingSlots(facts, printer, requirements, mapped));
   if (job.printer !== null && job.printer !== printer.id)
     all.unshift({ code: 'otherPrinter', printer: job.printer });
-  const [blockers, manual]: [Blocker[], Blocker[]] = [[], []];
+  const blockers: Blocker[] = [];
+  const manual: Blocker[] = [];
   for (const blocker of all.concat(incompatible, mapped.blockers))
     (severityOf(blocker) === 'manual' ? manual : blockers).push(blocker);
   const { mapping, changes, otherColours } = mapped;

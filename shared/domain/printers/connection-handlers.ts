@@ -144,7 +144,12 @@ function revise(
     ...(!keepsCameraLogin(old, settings, cameraUrl) && { cameraSecretName: null }),
     ...(serial && { identity: serial }),
     ...(trial && old?.kind === kind && !isReplaced && keptTrial(trial, traits, isNewMachine)),
-    ...{ kind, traits, url, cameraUrl, generation, revision: generation },
+    kind,
+    traits,
+    url,
+    cameraUrl,
+    generation,
+    revision: generation,
   };
   return { connection, isNewMachine };
 }

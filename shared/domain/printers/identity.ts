@@ -21,7 +21,8 @@ type Description = Readonly<{ identity: string | null; marks: Marks }>;
 
 /** Sorts the marks that both have into those that agree and those that do not. */
 function compareMarks(one: Marks, other: Marks) {
-  const [same, changed]: [(keyof Marks)[], (keyof Marks)[]] = [[], []];
+  const same: (keyof Marks)[] = [];
+  const changed: (keyof Marks)[] = [];
   for (const mark of ['name', 'board', 'instance'] as const)
     if (one[mark] !== null && other[mark] !== null) (one[mark] === other[mark] ? same : changed).push(mark);
   if (one.macs.length > 0 && other.macs.length > 0)

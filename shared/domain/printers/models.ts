@@ -159,7 +159,8 @@ export function matchModel(
   { maker, model, slicerModels }: Readonly<{ maker: string; model: string; slicerModels: readonly string[] }>,
 ): 'same' | 'accepted' | 'other' {
   if (slicedFor === null || isGenericModel(slicedFor)) return 'accepted';
-  const [targets, own] = [modelsOf(slicedFor), printerModels(maker)(model)];
+  const targets = modelsOf(slicedFor);
+  const own = printerModels(maker)(model);
   const isTarget = (one: Model) => targets.some((target) => isSame(target, one));
   if (own.some(isTarget)) return 'same';
   if (own.some((one) => targets.some((target) => isCompatible(target, one)))) return 'accepted';

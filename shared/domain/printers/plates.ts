@@ -50,6 +50,7 @@ const surfacesOf = memoize((name): readonly string[] =>
 
 /** Whether a file sliced for the plate `wants` suits the plate that a printer `has`. A vague name contradicts nothing. */
 export function isSamePlate(wants: string, has: string): boolean {
-  const [wanted, actual] = [surfacesOf(wants), surfacesOf(has)];
+  const wanted = surfacesOf(wants);
+  const actual = surfacesOf(has);
   return wanted.length === 0 || actual.length === 0 || wanted.some((surface) => actual.includes(surface));
 }

@@ -247,7 +247,8 @@ describe('a running print', () => {
 });
 
 describe('a tag', () => {
-  const [T, U] = [tagged('T'), tagged('U')];
+  const T = tagged('T');
+  const U = tagged('U');
 
   it('follows its spool between trays and printers, and off to the shelf', () => {
     const shop = new Shop(T, U).move('W').move('W2', 2);

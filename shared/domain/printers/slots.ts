@@ -190,7 +190,8 @@ export function slotOf(draft: Draft, id: Id, printer: Id): number | null {
  * nothing if there is no such slot or the spool is printing elsewhere.
  */
 export function mount(draft: Draft, id: Id, printerId: Id, keep: readonly Id[]): void {
-  const [spool, printer] = [draft.get('spools', id), draft.get('printers', printerId)];
+  const spool = draft.get('spools', id);
+  const printer = draft.get('printers', printerId);
   if (!spool || !printer || spool.printer === printerId || isPrintingElsewhere(spool, printerId)) return;
   const slots = Array.from({ length: printer.slots }, (_, i) => printer.loaded[i] ?? null);
   const occupant = slots.includes(null)

@@ -90,7 +90,8 @@ function check(
   materials: readonly PrintMaterial[],
   { slot, from, spool, retire, ...change }: Change,
 ): CommandResult | null {
-  const [old, next] = [draft.get('spools', from ?? ''), draft.get('spools', spool)];
+  const old = draft.get('spools', from ?? '');
+  const next = draft.get('spools', spool);
   if (from !== null && old === undefined) return notFound('spools', from);
   if (next === undefined) return notFound('spools', spool);
   if (old?.retired) return ALREADY_DONE;

@@ -59,7 +59,8 @@ export function attemptOn(draft: Draft, printer: Printer): AttemptedPrint | unde
 function subjectOf(draft: Draft, report: z.output<typeof Report>) {
   const print = draft.get('prints', report.print);
   if (!hasLiveAttempt(print)) return undefined;
-  const [printer, job] = [printerAt(draft, print.printer, report.generation), draft.get('jobs', print.job)];
+  const printer = printerAt(draft, print.printer, report.generation);
+  const job = draft.get('jobs', print.job);
   return printer && job && { print, printer, job };
 }
 
@@ -101,7 +102,11 @@ export const advanceAttempt = command(
       draft,
       { ...print, attempt },
       {
-        ...{ state: to, began, sentAt, reason, runId: runId ?? attempt.runId },
+        state: to,
+        began,
+        sentAt,
+        reason,
+        runId: runId ?? attempt.runId,
         ...(reason?.code === 'endUnseen' && { overAt: at }),
       },
     );

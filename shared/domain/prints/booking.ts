@@ -100,15 +100,13 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
     const figures = usage.filter((one) => one.tool === tool);
     const { spool, slot } = figures.at(-1) ?? plan;
     return {
-      ...{
-        tool,
-        spool: spool ?? '',
-        slot,
-        weightMg,
-        plannedMg: 0,
-        usedMg: sumOf(figures, 'usedMg'),
-        next: [],
-      },
+      tool,
+      spool: spool ?? '',
+      slot,
+      weightMg,
+      plannedMg: 0,
+      usedMg: sumOf(figures, 'usedMg'),
+      next: [],
       earlier: figures.slice(0, -1).map((one) => ({ spool: one.spool ?? '', usedMg: one.usedMg })),
     };
   });

@@ -136,7 +136,8 @@ function chooseMaterial(
   spool: Id,
   tool: number | undefined,
 ): PrintMaterial | CommandResult {
-  const [job, { materials }] = [print.job ?? '', print];
+  const job = print.job ?? '';
+  const { materials } = print;
   if (tool !== undefined)
     return (
       materials.find((one) => one.tool === tool) ?? refuse({ code: 'noSuchTool', params: { job, tool } })
@@ -144,7 +145,8 @@ function chooseMaterial(
   const finder = new SpoolFinder(inventoryOf(draft));
   const planned = materials.filter(({ next }) => next.some((one) => one.spool === spool));
   const similar = materials.filter((material) => {
-    const [from, to] = [finder.get(material.spool), finder.get(spool)];
+    const from = finder.get(material.spool);
+    const to = finder.get(spool);
     return from && to && isSubstitute(from.filament, to.filament);
   });
   const only = [materials, planned, similar].find(({ length }) => length === 1)?.[0];

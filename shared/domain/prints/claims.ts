@@ -96,7 +96,8 @@ function releaseExcess(draft: Draft, printer: Id): void {
   const print = draft.get('prints', draft.get('printers', printer)?.print ?? '');
   const last = print?.reports.spools.toSorted((a, b) => a.at - b.at).at(-1);
   if (!print?.attempt || last === undefined) return;
-  const [reportedMg, plannedMg] = [totalMg(print.reports.spools), sumOf(print.materials, 'weightMg')];
+  const reportedMg = totalMg(print.reports.spools);
+  const plannedMg = sumOf(print.materials, 'weightMg');
   if (reportedMg < plannedMg || isMatch(reportedMg, plannedMg)) return;
   const mg = Math.min(reportedMg - plannedMg, last.deductedMg);
   draft.put('prints', withReport(print, { ...last, usedMg: -mg, deductedMg: -mg }));

@@ -10,7 +10,11 @@ import { usageQuestions } from './questions.ts';
 
 const id = 'P-0001';
 const figure = (grams: number, more: Partial<Figure> = {}): Figure => ({
-  ...{ tool: 0, slot: 1, spool: 'S1', usedMg: grams * 1_000, source: 'estimated' },
+  tool: 0,
+  slot: 1,
+  spool: 'S1',
+  usedMg: grams * 1_000,
+  source: 'estimated',
   ...more,
 });
 const reading = (usage: Figure[], skippedParts = 0): Reading => ({

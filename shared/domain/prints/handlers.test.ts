@@ -240,7 +240,11 @@ describe('when filament runs short', () => {
 describe('a running job whose assigned spool was retired', () => {
   const withRetiredSpool = () =>
     new ShopFixture().do(
-      ...[printer('P1'), spool('S1'), spool('S2'), job('A', { spool: 'S1' }), start('A')],
+      printer('P1'),
+      spool('S1'),
+      spool('S2'),
+      job('A', { spool: 'S1' }),
+      start('A'),
       { type: 'job.changeSpool', id: 'A', spool: 'S2', usedMg: 0 },
       { type: 'spool.retire', id: 'S1' },
     );

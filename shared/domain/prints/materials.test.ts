@@ -33,10 +33,8 @@ const undo = (fixture: ShopFixture) =>
 const weigh = (id: string, grams: number) => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
 
 describe('a job with 80 g of PLA and 20 g of PETG', () => {
-  const [pla, petg] = [
-    { material: 'PLA', weightMg: 80 * G },
-    { material: 'PETG', weightMg: 20 * G },
-  ];
+  const pla = { material: 'PLA', weightMg: 80 * G };
+  const petg = { material: 'PETG', weightMg: 20 * G };
   const stocked = () => loaded([1000], [1000, { material: 'PETG' }]);
   const queued = () => stocked().do(order(pla, petg));
 

@@ -28,7 +28,8 @@ export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'f
 export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
   printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');
 
-const [HEAD, TAIL] = [32, 14];
+const HEAD = 32;
+const TAIL = 14;
 
 /** Shortens a job's or print's name for a sentence. Slicers put what tells files apart at both ends. */
 export function cutInMiddle(name: string): string {

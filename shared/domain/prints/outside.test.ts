@@ -21,8 +21,16 @@ const begin = (shop: ShopFixture) => shop.do(reportsOf(shop, 'P1').run(true));
 const end = (shop: ShopFixture, more: object = {}) =>
   shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100), ...more }));
 const entry = (historyKey: string, endedAt: number, more: object = {}): InternalCommand => ({
-  ...{ type: 'printer.pastRun', printer: 'P1', file: 'own.gcode', historyKey, seen: 'end', outcome: 'done' },
-  ...{ startedAt: endedAt - HOUR, endedAt, reading: readingOf(100), ...more },
+  type: 'printer.pastRun',
+  printer: 'P1',
+  file: 'own.gcode',
+  historyKey,
+  seen: 'end',
+  outcome: 'done',
+  startedAt: endedAt - HOUR,
+  endedAt,
+  reading: readingOf(100),
+  ...more,
 });
 const imported = (shop: ShopFixture) =>
   entry('old', shop.now - 50 * HOUR, { imported: true, reading: readingOf(100, null) });

@@ -162,14 +162,12 @@ function newPrint(draft: Draft, printer: Id, sighting: Sighting, at: number, imp
   const id = draft.newId('prints');
   const until = Math.min(at, endedAt);
   const print = newRecord(printFields, {
-    ...{
-      id,
-      job: null,
-      printer,
-      spool: '',
-      outside: { file, ...(imported && { imported }) },
-      reviewed: imported,
-    },
+    id,
+    job: null,
+    printer,
+    spool: '',
+    outside: { file, ...(imported && { imported }) },
+    reviewed: imported,
     startedAt:
       historyKey || seen === 'end'
         ? Math.max(0, Math.round(Math.min(startedAt, until - 1)))

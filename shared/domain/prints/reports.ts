@@ -64,7 +64,8 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   );
   if (reports.length === 0 || (open.length === 0 && fixed.length > 0)) return own;
 
-  const [ownMg, reportedMg] = [totalMg(open), totalMg(reports)];
+  const ownMg = totalMg(open);
+  const reportedMg = totalMg(reports);
   // Whatever made a run vanish, such as a power cut, may have taken its last reports too.
   const hasVanished = print.outcome === 'unknown' || Boolean(print.attempt?.reason);
   const leastMg = hasVanished && worstSource(open) !== 'unknown' ? ownMg : MIN_PLAUSIBLE * ownMg;
@@ -188,7 +189,8 @@ export function withReport(print: Print, { spool, usedMg, deductedMg, at }: Spoo
   const { spools } = print.reports;
   const old = spools.find((one) => one.spool === spool);
   const sum = {
-    ...{ spool, at },
+    spool,
+    at,
     usedMg: (old?.usedMg ?? 0) + usedMg,
     deductedMg: (old?.deductedMg ?? 0) + deductedMg,
   };

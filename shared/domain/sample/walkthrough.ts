@@ -37,10 +37,14 @@ export const ADD_FILE = {
 } satisfies InternalCommand;
 
 const FILAMENT = 'F-0001';
-const [FIRST, SECOND] = ['S-0001', 'S-0002'];
-const [JOB, REPEAT_JOB] = ['J-0001', 'J-0002'];
+const FIRST = 'S-0001';
+const SECOND = 'S-0002';
+const JOB = 'J-0001';
+const REPEAT_JOB = 'J-0002';
 const PRINTER = 'MK4S-1';
-const [ORDER, PRODUCT, PART] = ['O-0001', 'PD-0001', 'PT-0001'];
+const ORDER = 'O-0001';
+const PRODUCT = 'PD-0001';
+const PART = 'PT-0001';
 
 const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
   summary,
@@ -51,8 +55,13 @@ const step = (type: CommandType, id: string, body: object, summary: string): Ste
 const create = (type: CommandType, body: object, summary: string): Step => ({ summary, type, body });
 
 const product = {
-  ...{ maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' },
-  ...{ netMg: 1_000_000, emptyReelMg: 201_000, priceCents: 2_999 },
+  maker: 'Prusament',
+  material: 'PETG',
+  colour: 'Orange',
+  hex: '#ff6f1e',
+  netMg: 1_000_000,
+  emptyReelMg: 201_000,
+  priceCents: 2_999,
 };
 
 const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
@@ -60,8 +69,17 @@ const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', app
 /** The file states neither its material nor its weight. */
 const clip = { fileId: FILE, material: 'PETG', weightMg: 4_000 };
 const waitingLine = {
-  ...{ id: 1, name: 'Ring', quantity: 2, priceCents: null, sku: 'RING', product: null },
-  ...{ fileId: null, plateIndex: null, colour: null, material: null, weightMg: null },
+  id: 1,
+  name: 'Ring',
+  quantity: 2,
+  priceCents: null,
+  sku: 'RING',
+  product: null,
+  fileId: null,
+  plateIndex: null,
+  colour: null,
+  material: null,
+  weightMg: null,
 };
 
 export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)[] = [

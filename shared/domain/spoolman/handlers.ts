@@ -108,7 +108,8 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
 });
 
 function changeFilament(draft: Draft, spool: Spool, filament: Id): CommandResult {
-  const [from, to] = [draft.get('filaments', spool.filament), draft.get('filaments', filament)];
+  const from = draft.get('filaments', spool.filament);
+  const to = draft.get('filaments', filament);
   if (from === undefined || to === undefined) return notFound('filaments', filament);
   if (to.retired) return retired('filaments', filament);
   if (spool.reservedMg > 0) return inUse('spools', spool.id, 'jobs');

@@ -38,7 +38,11 @@ const byHand = (isNamed = true, weightMg = 100 * G) =>
   );
 
 const figure = (grams: number, source: Source = 'measured', more: Partial<Figure> = {}): Figure => ({
-  ...{ tool: 0, slot: 1, spool: 'S1', usedMg: Math.round(grams * G), source },
+  tool: 0,
+  slot: 1,
+  spool: 'S1',
+  usedMg: Math.round(grams * G),
+  source,
   ...more,
 });
 const readingOf = (...usage: Figure[]) => ({ usage, duration: null, skippedParts: 0 });
@@ -442,7 +446,9 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
     fc.constantFrom('S1', 'S3'),
     (prints, isNamed, active) => {
       const { shop, report, used, begin, end, find, startJob, endJob } = connected(isNamed);
-      let [trueGrams, purgedGrams, unsent] = [0, 0, 0];
+      let trueGrams = 0;
+      let purgedGrams = 0;
+      let unsent = 0;
       const missed: Figure[] = [];
       const flush = () => {
         if (unsent > 0) report(active, unsent);

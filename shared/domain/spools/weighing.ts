@@ -55,7 +55,8 @@ function recordOutsideUsage(draft: Draft, print: Print, spool: Id, lostMg: numbe
   const seenMg = mgOn(usage, spool);
   const wholeMg = Math.max(seenMg, mgOn(ifDone?.usage ?? [], spool));
   const mostMg = Math.min(wholeMg, seenMg + Math.round(CHECKPOINT_LAG * wholeMg));
-  const [reportedMg, recordedMg] = [deductedMg(print, spool), mgOn(usageBySpool(print), spool)];
+  const reportedMg = deductedMg(print, spool);
+  const recordedMg = mgOn(usageBySpool(print), spool);
   const takenMg = Math.min(mostMg, Math.max(seenMg, reportedMg + recordedMg + lostMg));
   const usedMg = Math.max(0, takenMg - reportedMg);
   if (usedMg === recordedMg) return;

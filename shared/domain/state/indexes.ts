@@ -53,7 +53,8 @@ class FinishedJobs {
 
   /** Binary search for the entry's index or insertion point. */
   #lowerBound(entry: Completion): number {
-    let [low, high] = [this.#first, this.#sorted.length];
+    let low = this.#first;
+    let high = this.#sorted.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const candidate = this.#sorted[middle];
@@ -121,10 +122,8 @@ export class ShopIndexes implements Indexes {
   }
 
   #updateJob(id: Id, before: Job | undefined, after: Job | null): void {
-    const [previous, current] = [
-      before && completionIfFinished(before),
-      after && completionIfFinished(after),
-    ];
+    const previous = before && completionIfFinished(before);
+    const current = after && completionIfFinished(after);
     if (previous && previous.at !== current?.at) this.#finished.remove(previous);
     if (current && previous?.at !== current.at) this.#finished.add(current);
     if (after !== null && current === null) this.#open.add(id);

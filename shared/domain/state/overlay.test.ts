@@ -30,7 +30,8 @@ const queryIndexes = ({ index, ...shop }: State) => ({
 it('behaves like the real shop for any commands and leaves the base unchanged', () => {
   fc.assert(
     fc.property(commandLogs, fc.double({ min: 0, max: 1, noNaN: true }), (log, fraction) => {
-      const [shop, base] = [new Tables(), new Tables()];
+      const shop = new Tables();
+      const base = new Tables();
       const splitAt = Math.floor(fraction * log.length);
       for (const [n, command] of log.slice(0, splitAt).entries())
         for (const tables of [shop, base]) {
@@ -41,7 +42,8 @@ it('behaves like the real shop for any commands and leaves the base unchanged', 
       const overlay = new ShopOverlay(base);
       for (const [n, command] of log.slice(splitAt).entries()) {
         const meta = metaOf(splitAt + n + 1);
-        const [real, overlaid] = [apply(shop, command, meta), apply(overlay, command, meta)];
+        const real = apply(shop, command, meta);
+        const overlaid = apply(overlay, command, meta);
         expect(overlaid.answer).toEqual(real.answer);
         shop.commit(real.changes, real.appends);
         overlay.commit(overlaid.changes, overlaid.appends);

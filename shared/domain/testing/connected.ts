@@ -21,7 +21,10 @@ function readingOf(shop: Shop, printer: string, print: Print | undefined, told: 
   const guessed = outcome === 'done' && print ? 'computed' : progress === null ? 'unknown' : 'estimated';
   const loaded = { tool: 0, slot: 1, spool: shop.printers.get(printer)?.loaded[0], weightMg: 100_000 };
   const usage = (print?.materials ?? [loaded]).map(({ tool, slot, spool, weightMg }) => ({
-    ...{ tool, slot, spool: spool || null, usedMg: print || mm !== null ? Math.round(weightMg * share) : 0 },
+    tool,
+    slot,
+    spool: spool || null,
+    usedMg: print || mm !== null ? Math.round(weightMg * share) : 0,
     source: mm === null ? guessed : ('measured' as const),
   }));
   return { usage, duration: null, skippedParts: 0 } as Reading;
@@ -73,8 +76,15 @@ export const nozzle = (diameterUm: number, side: Nozzle['side'] = null): Nozzle 
 });
 
 export const tray = (slot: number, facts: Partial<TrayFacts> = {}): TrayFacts => ({
-  ...{ slot, label: String(slot), external: false, loaded: null, material: null, colourHex: null },
-  ...{ profileId: null, tag: null, nozzles: null },
+  slot,
+  label: String(slot),
+  external: false,
+  loaded: null,
+  material: null,
+  colourHex: null,
+  profileId: null,
+  tag: null,
+  nozzles: null,
   ...facts,
 });
 
@@ -222,8 +232,15 @@ const run = fc.tuple(fc.boolean(), fc.constantFrom('1', '2'), ending).map(
 const pastRun = fc
   .tuple(fc.nat(3), ending, fc.boolean())
   .map(([n, told, imported]): Step => (shop, printer) => ({
-    ...{ type: 'printer.pastRun', printer, file: `${n}.gcode`, historyKey: `${n}`, seen: 'end', imported },
-    ...{ startedAt: shop.now - 9_000, endedAt: shop.now - n * 1_000, outcome: told.outcome },
+    type: 'printer.pastRun',
+    printer,
+    file: `${n}.gcode`,
+    historyKey: `${n}`,
+    seen: 'end',
+    imported,
+    startedAt: shop.now - 9_000,
+    endedAt: shop.now - n * 1_000,
+    outcome: told.outcome,
     reading: readingOf(shop, printer, undefined, told),
   }));
 const meter = fc.tuple(recent, ending, fc.nat(2)).map(([pick, told, skippedParts]): Step => (shop, id) => {
@@ -265,7 +282,13 @@ const usageStep = fc.oneof(
   { weight: 3, arbitrary: run },
   { weight: 2, arbitrary: undo },
   { weight: 2, arbitrary: assign },
-  ...[pastRun, meter, correct, report, onJob, answer, replace],
+  pastRun,
+  meter,
+  correct,
+  report,
+  onJob,
+  answer,
+  replace,
 );
 
 const logsOf = (anyStep: fc.Arbitrary<Step>) =>

@@ -79,8 +79,12 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
   [
     12,
     (shop, n, amount) => ({
-      ...{ type: 'job.start', id: openJob(shop, n), printer: amount % 2 === 0 ? 'P1' : 'P2' },
-      ...{ spool: amount % 2 === 0 ? 'S1' : 'S2', cleared: true, anyway: true },
+      type: 'job.start',
+      id: openJob(shop, n),
+      printer: amount % 2 === 0 ? 'P1' : 'P2',
+      spool: amount % 2 === 0 ? 'S1' : 'S2',
+      cleared: true,
+      anyway: true,
     }),
   ],
   [

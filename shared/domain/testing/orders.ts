@@ -6,7 +6,8 @@ import { file, fileId, plate } from './files.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
 
 /** A plate has four lids, or one box. Each takes an hour and 100 g of black PLA. */
-export const [LID, BOX] = [fileId('lid'), fileId('box')];
+export const LID = fileId('lid');
+export const BOX = fileId('box');
 
 type Lines = Extract<CommandInput, { type: 'order.create' }>['lines'];
 

@@ -4,7 +4,10 @@ import { job, printer, spool } from './shop-fixture.ts';
 
 /** Starts job `J` on spool `S0`. */
 export const STARTED: readonly CommandInput[] = [
-  ...[printer('P'), spool('S0'), spool('S1'), job('J')],
+  printer('P'),
+  spool('S0'),
+  spool('S1'),
+  job('J'),
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S0' },
 ];
 

@@ -6,8 +6,15 @@ import { commandLogs, maybe, mg } from './commands.ts';
 import { runOutLogs, singleJobLogs } from './single-job-logs.ts';
 
 export const TAG_FIELD: ExtraField = {
-  ...{ entity: 'spool', key: 'tag', name: 'Tag', type: 'text', order: 0 },
-  ...{ unit: null, defaultValue: null, choices: null, isMultiple: null },
+  entity: 'spool',
+  key: 'tag',
+  name: 'Tag',
+  type: 'text',
+  order: 0,
+  unit: null,
+  defaultValue: null,
+  choices: null,
+  isMultiple: null,
 };
 
 const spool = fc.constantFrom('S-0001', 'S-0002', '🧵e\u0301');

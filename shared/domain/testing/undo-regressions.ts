@@ -12,7 +12,10 @@ const GIVE_UP = { type: 'job.fail', id: 'J', retry: false } as const;
 
 /** Five activities that leave a copy of job `J` printing. */
 const started = (fields: object): readonly CommandInput[] => [
-  ...[printer('P'), spool('S1'), spool('S2'), job('J', { copies: 2, ...fields })],
+  printer('P'),
+  spool('S1'),
+  spool('S2'),
+  job('J', { copies: 2, ...fields }),
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S1' },
 ];
 
@@ -24,9 +27,11 @@ export const UNDO_REGRESSIONS = {
   /** If a second passes before the weighing, this would leave no total usage but 100 g used from the first spool. */
   lessThanEarlier: [
     ...started({ estimateSeconds: 1, copies: 1 }),
-    ...[undo(5), undo(6)],
+    undo(5),
+    undo(6),
     { type: 'spool.weigh', id: 'S1', remainingMg: 900_000 },
-    ...[undo(5), undo(9)],
+    undo(5),
+    undo(9),
     { type: 'job.changeSpool', id: 'J', spool: 'S2' },
     undo(10),
   ],

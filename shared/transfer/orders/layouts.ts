@@ -115,8 +115,13 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
 function layout(headers: Partial<Record<keyof OrderRow, string>>): TableLayout {
   return {
     columns: Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
-      ...{ field, header: headers[field as keyof OrderRow] ?? header, aliases: [] },
-      ...{ read, quantity, computed: false, write: () => '' },
+      field,
+      header: headers[field as keyof OrderRow] ?? header,
+      aliases: [],
+      read,
+      quantity,
+      computed: false,
+      write: () => '',
     })),
     requiredColumns: [
       ['order', 'sku', 'quantity'],

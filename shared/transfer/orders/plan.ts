@@ -167,8 +167,11 @@ class OrderPlanner {
     const values = order.rows.map(({ given }) => given);
     const externalId = this.#externalId(order.number);
     const result = this.#dryRun.try({
-      ...{ type: 'order.create', externalId, customer: this.#customerOf(order) },
-      ...{ dueAt: firstOf(values, 'dueAt'), note: firstOf(values, 'note') },
+      type: 'order.create',
+      externalId,
+      customer: this.#customerOf(order),
+      dueAt: firstOf(values, 'dueAt'),
+      note: firstOf(values, 'note'),
       lines: wanted.map(({ given }, n) => toLine(shop, given, `${externalId}/${n}`)),
     });
     if (!result.ok) {
@@ -215,7 +218,12 @@ class OrderPlanner {
   result(readErrors: readonly LineError[], columns: readonly FileColumn[]): ImportPlan {
     const errors = inLineOrder([...readErrors, ...this.#errors]);
     return {
-      ...{ creates: this.#creates, changes: [], same: this.#same, errors, columns, overflow: null },
+      creates: this.#creates,
+      changes: [],
+      same: this.#same,
+      errors,
+      columns,
+      overflow: null,
       commands: errors.length > 0 ? [] : this.#dryRun.commands,
       warnings: [...inLineOrder(this.#warnings), ...inLineOrder(this.#shipped)],
     };

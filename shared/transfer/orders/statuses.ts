@@ -11,7 +11,8 @@ export const firstOf = <F extends keyof OrderRow>(rows: readonly OrderRow[], fie
  * @param rows all rows of the order
  */
 export function skipReasons(rows: readonly OrderRow[]): (row: OrderRow) => SkipReason | null {
-  const [status, payment] = [firstOf(rows, 'status'), firstOf(rows, 'payment')];
+  const status = firstOf(rows, 'status');
+  const payment = firstOf(rows, 'payment');
   const isCancelled = rows.some(({ cancelled }) => cancelled);
   const isUnpaid = payment === 'pending' || rows.every((row) => 'paid' in row && row.paid === undefined);
   // A payment that is "completed" has shipped nothing.

@@ -15,10 +15,21 @@ it('exports one row per changed record, oldest first, with formulas escaped', ()
     row.kind === 'row' ? row.cells : [],
   );
   expect(header).toEqual([
-    ...['Number', 'When (UTC)', 'Operator', 'Workstation', 'Action'],
-    ...['Table', 'ID', 'Before', 'After', 'Note', 'Takes back', 'Authenticated as'],
+    'Number',
+    'When (UTC)',
+    'Operator',
+    'Workstation',
+    'Action',
+    'Table',
+    'ID',
+    'Before',
+    'After',
+    'Note',
+    'Takes back',
+    'Authenticated as',
   ]);
-  const [before, after] = ['{"note":""}', '{"note":"x, \\"y\\""}'];
+  const before = '{"note":""}';
+  const after = '{"note":"x, \\"y\\""}';
   expect(rows.map(([number, , , , ...cells]) => [number, ...cells])).toEqual([
     ['1', 'printer.create', 'printers', "'=P1", '', expect.stringContaining('"id":"=P1"'), '', '', ''],
     ['2', 'printer.edit', 'printers', "'=P1", before, after, '', '', ''],

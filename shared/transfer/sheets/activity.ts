@@ -5,8 +5,18 @@ import { formatTimestamp } from './dates.ts';
 import { principalId } from '../../domain/access/permissions.ts';
 
 const HEADER = [
-  ...['Number', 'When (UTC)', 'Operator', 'Workstation', 'Action'],
-  ...['Table', 'ID', 'Before', 'After', 'Note', 'Takes back', 'Authenticated as'],
+  'Number',
+  'When (UTC)',
+  'Operator',
+  'Workstation',
+  'Action',
+  'Table',
+  'ID',
+  'Before',
+  'After',
+  'Note',
+  'Takes back',
+  'Authenticated as',
 ];
 
 /**

@@ -6,7 +6,8 @@ import { fitsShorthand } from '../../domain/jobs/materials.ts';
 import type { JobMaterial } from '../../domain/model.ts';
 import { amount, type Codec, joinParts, list, splitParts, yesNo } from './codecs.ts';
 
-const [whole, grams] = [amount('whole'), amount('mg')];
+const whole = amount('whole');
+const grams = amount('mg');
 
 const materialCodec: Codec<JobMaterial> = {
   write: ({ tool, weightMg, material, colour, colourRequired, spool }) => {

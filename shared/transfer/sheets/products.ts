@@ -19,14 +19,19 @@ type PartCell = Readonly<{
 }>;
 type ProductRow = Partial<Omit<Product, 'parts'> & Readonly<{ parts: readonly PartCell[] }>>;
 
-const [whole, grams] = [amount('whole'), amount('mg')];
+const whole = amount('whole');
+const grams = amount('mg');
 
 /** `file | quantity | plate | colour | material | grams`. Only the file is required. */
 const partCodec: Codec<PartCell> = {
   write: ({ file, quantity, plateIndex, colour, material, weightMg }) =>
     joinParts([
-      ...[file, whole.write(quantity), plateIndex === null ? '' : whole.write(plateIndex)],
-      ...[colour, material, weightMg === null ? '' : grams.write(weightMg)],
+      file,
+      whole.write(quantity),
+      plateIndex === null ? '' : whole.write(plateIndex),
+      colour,
+      material,
+      weightMg === null ? '' : grams.write(weightMg),
     ]),
   read(cell, format) {
     const [file = '', quantityText = '', plateText = '', colour = '', material = '', gramsText = ''] =
@@ -38,8 +43,12 @@ const partCodec: Codec<PartCell> = {
     const weight = grams.read(gramsText, format);
     if (!weight.ok) return weight;
     return ok({
-      ...{ file, quantity: quantity.value ?? 1, plateIndex: plate.value ?? null },
-      ...{ colour: colour || null, material: material || null, weightMg: weight.value ?? null },
+      file,
+      quantity: quantity.value ?? 1,
+      plateIndex: plate.value ?? null,
+      colour: colour || null,
+      material: material || null,
+      weightMg: weight.value ?? null,
     });
   },
 };
@@ -109,7 +118,11 @@ export const productSheet: Sheet = {
   columns: [
     ...columnsFor(productFields),
     {
-      ...{ field: 'parts', header: 'Parts', aliases: ['files'], computed: false, read: partsCodec.read },
+      field: 'parts',
+      header: 'Parts',
+      aliases: ['files'],
+      computed: false,
+      read: partsCodec.read,
       write: ({ parts = [] }: ProductRow) => partsCodec.write(parts),
     },
   ],

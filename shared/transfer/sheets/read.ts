@@ -186,7 +186,8 @@ function* readRow(
   const given: Record<string, unknown> = {};
   let hasErrors = false;
   for (const [i, cell] of cells.entries()) {
-    const [column, format] = [columns[i], formats[i]];
+    const column = columns[i];
+    const format = formats[i];
     if (column === undefined || format === undefined || column.computed) continue;
     const percentField = cell.trimEnd().endsWith('%') ? percentFields?.[column.field] : undefined;
     const codec = percentField === undefined ? column : PERCENT;

@@ -43,19 +43,24 @@ export function shopifyCsv(...rows: readonly Cells[]): string {
     SHOPIFY,
     rows.map(({ Name = '#1001', ...row }) => {
       const order = !seen.has(Name) && {
-        ...{ 'Financial Status': 'paid', 'Fulfillment Status': 'unfulfilled', Currency: 'EUR' },
-        ...{ 'Billing Name': 'Ada Lovelace', 'Shipping Name': 'Charles Babbage' },
+        'Financial Status': 'paid',
+        'Fulfillment Status': 'unfulfilled',
+        Currency: 'EUR',
+        'Billing Name': 'Ada Lovelace',
+        'Shipping Name': 'Charles Babbage',
       };
       seen.add(Name);
       return {
-        ...{ Name, ...order, 'Created at': '2027-01-02 10:15:00 +0100' },
-        ...{
-          'Lineitem quantity': '1',
-          'Lineitem name': 'Lid',
-          'Lineitem price': '4.50',
-          'Lineitem sku': 'LID',
-        },
-        ...{ 'Lineitem requires shipping': 'true', 'Lineitem fulfillment status': 'pending', ...row },
+        Name,
+        ...order,
+        'Created at': '2027-01-02 10:15:00 +0100',
+        'Lineitem quantity': '1',
+        'Lineitem name': 'Lid',
+        'Lineitem price': '4.50',
+        'Lineitem sku': 'LID',
+        'Lineitem requires shipping': 'true',
+        'Lineitem fulfillment status': 'pending',
+        ...row,
       };
     }),
   );
@@ -66,14 +71,15 @@ export const etsyCsv = (...rows: readonly Cells[]): string =>
   table(
     ETSY,
     rows.map((row) => ({
-      ...{ 'Sale Date': '01/02/27', 'Date Paid': '01/02/2027', 'Order ID': '3001', Currency: 'EUR' },
-      ...{
-        'Item Name': 'Lid',
-        Quantity: '1',
-        Price: '4.50',
-        SKU: 'LID',
-        'Ship Name': 'Grace Hopper',
-        ...row,
-      },
+      'Sale Date': '01/02/27',
+      'Date Paid': '01/02/2027',
+      'Order ID': '3001',
+      Currency: 'EUR',
+      'Item Name': 'Lid',
+      Quantity: '1',
+      Price: '4.50',
+      SKU: 'LID',
+      'Ship Name': 'Grace Hopper',
+      ...row,
     })),
   );

@@ -12,8 +12,12 @@ export const shop = () =>
     { type: 'filament.create', id: 'F1', maker: 'eSun', material: 'PLA', colour: 'Red', hex: '#ff0000' },
     { type: 'filament.create', id: 'F2', material: 'PETG', colour: 'Blue' },
     ...(['S1', 'S2', 'S3'] as const).map((id) => ({
-      ...{ type: 'spool.create' as const, id, filament: { id: 'F1' } },
-      ...{ totalMg: 1_000_000, remainingMg: 500_000, location: 'Shelf' },
+      type: 'spool.create' as const,
+      id,
+      filament: { id: 'F1' },
+      totalMg: 1_000_000,
+      remainingMg: 500_000,
+      location: 'Shelf',
     })),
     { type: 'spool.move', id: 'S1', printer: 'P1', slot: 1 },
     { type: 'spool.move', id: 'S2', printer: 'P1', slot: 2 },
@@ -36,7 +40,8 @@ export const errors = (name: SheetName, csv: string) => {
 };
 export const error = (line: number, column: string | null, pattern: string | RegExp) =>
   expect.objectContaining({
-    ...{ line, column },
+    line,
+    column,
     character: expect.any(Number) as number,
     message: expect.stringMatching(pattern) as string,
   }) as object;

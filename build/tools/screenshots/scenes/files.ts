@@ -20,8 +20,14 @@ const withAllSelected = (name: string, action?: string): Scene => ({
 });
 
 const TWO_COLOURS = forkGcode({
-  ...{ slicer: 'Creality_Print V6.0.3.1354', maker: 'Creality', model: 'K2 Plus', time: '2h 4m' },
-  ...{ bed: [0, 0, 350, 350], heightMm: 350, objects: [[150, 150, 50, 50]], outlineMm: 60 },
+  slicer: 'Creality_Print V6.0.3.1354',
+  maker: 'Creality',
+  model: 'K2 Plus',
+  time: '2h 4m',
+  bed: [0, 0, 350, 350],
+  heightMm: 350,
+  objects: [[150, 150, 50, 50]],
+  outlineMm: 60,
   filaments: ['#D03036', '#FDFDFD'].map((colour) => ({ type: 'PLA', name: 'Hyper PLA', colour })),
   layers: Array.from({ length: 40 }, () => [0, 1]),
 });

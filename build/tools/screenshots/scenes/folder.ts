@@ -16,7 +16,11 @@ const rowsFor = (id: string): Change[] => [
     table: 'watchedFolders',
     id,
     entity: {
-      ...{ id, path: PATH, includeExisting: false, problem: 'missing', skipped: 12 },
+      id,
+      path: PATH,
+      includeExisting: false,
+      problem: 'missing',
+      skipped: 12,
       rejected: [{ id: fileId('project'), name: `${NAME}.3mf`, reason: 'notSliced' }],
     },
   },

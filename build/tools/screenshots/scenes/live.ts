@@ -1,8 +1,5 @@
 /** Connected printers on tiles, the list, the wall, their panel and the Jobs screen. */
-import {
-  TEMPERATURE_INTERVAL_MS,
-  type TemperatureSample,
-} from '#shared/contract/printer-control.ts';
+import { TEMPERATURE_INTERVAL_MS, type TemperatureSample } from '#shared/contract/printer-control.ts';
 import { disconnectAfterLoad, intercept, stubRequest } from './intercept.ts';
 import { press, type Scene } from './scene.ts';
 

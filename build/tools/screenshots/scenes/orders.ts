@@ -75,7 +75,9 @@ export const ORDERS: readonly Scene[] = [
 ];
 
 const resolveSku = (name: string, action: string): Scene => ({
-  ...{ name, stage: 'orders', screen: 'today' },
+  name,
+  stage: 'orders',
+  screen: 'today',
   async act({ press, item }) {
     await press('Resolve');
     await item(action).click();

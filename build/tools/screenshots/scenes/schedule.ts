@@ -4,11 +4,7 @@ import {
   startSimulatedPrinter,
 } from '#electron/printers/simulator/simulated-printers.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
-import {
-  connectPrinter,
-  uploadSample,
-  waitForPrinter,
-} from '#renderer/test/support/connected-printers.ts';
+import { connectPrinter, uploadSample, waitForPrinter } from '#renderer/test/support/connected-printers.ts';
 import { HOUR } from '#shared/dispatch/hours.ts';
 import { press, type Scene } from './scene.ts';
 

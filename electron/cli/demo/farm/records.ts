@@ -95,7 +95,8 @@ function equipment(): SingleInput[] {
 function pastDay(day: number, fileId: FileIds): SingleInput[][] {
   const morning: SingleInput[] = [];
   const waves = WAVES.map((): SingleInput[] => []);
-  const [order, step] = [Math.floor(day / ORDER_DAYS), day % ORDER_DAYS];
+  const order = Math.floor(day / ORDER_DAYS);
+  const step = day % ORDER_DAYS;
   PRINTERS.forEach(({ id: printer, slice }, index) => {
     const n = order * PRINTERS.length + index;
     const id = numbered('J', n);

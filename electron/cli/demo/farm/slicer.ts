@@ -21,7 +21,8 @@ const extent = (shape: readonly Box[], axis: 0 | 1 | 2) =>
 
 /** Arranges the parts in a grid in the middle of the bed. */
 function arrange({ part, series }: Slice): Placed[] {
-  const [width, depth] = [extent(part.shape, 0), extent(part.shape, 1)];
+  const width = extent(part.shape, 0);
+  const depth = extent(part.shape, 1);
   const columns = Math.ceil(Math.sqrt(part.count));
   const rows = Math.ceil(part.count / columns);
   const place = (n: number, of: number, size: number) =>
@@ -89,8 +90,11 @@ const DIALECTS: Readonly<Record<Series['slicer'], Dialect>> = {
 function drawThumbnail({ part, filament }: Slice, objects: readonly Placed[]): Buffer {
   const faces = objects.flatMap((object) =>
     part.shape.flatMap(([left, back, z, width, depth, height]) => {
-      const [x, y] = [object.x + left, object.y + back];
-      const [right, front, top] = [x + width, y + depth, z + height];
+      const x = object.x + left;
+      const y = object.y + back;
+      const right = x + width;
+      const front = y + depth;
+      const top = z + height;
       // prettier-ignore
       const sides = [
         [[x, y, top], [right, y, top], [right, front, top], [x, front, top]],
@@ -102,10 +106,12 @@ function drawThumbnail({ part, filament }: Slice, objects: readonly Placed[]): B
   );
   const span = (axis: 'x' | 'y') => {
     const values = faces.flat().map((point) => point[axis]);
-    const [min, max] = [Math.min(...values), Math.max(...values)];
+    const min = Math.min(...values);
+    const max = Math.max(...values);
     return { middle: (min + max) / 2, length: max - min };
   };
-  const [across, down] = [span('x'), span('y')];
+  const across = span('x');
+  const down = span('y');
   const scale = (0.92 * PIXELS) / Math.max(across.length, down.length);
   const png = new PNG({ width: PIXELS, height: PIXELS });
   faces.forEach((face, n) => {

@@ -9,7 +9,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { announcementPacket, foreignPacket, header, queryPacket } from './packets.ts';
 
 const [kind = '', count = '0', addresses = ''] = process.argv.slice(2);
-const [GROUP, PORT] = ['224.0.0.251', 5353];
+const GROUP = '224.0.0.251';
+const PORT = 5353;
 /** Packets sent per event loop turn. */
 const BATCH = 50;
 

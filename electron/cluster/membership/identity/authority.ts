@@ -131,8 +131,7 @@ async function sign({ subject, publicKey, issuer, extensions }: SigningRequest):
         signingKey,
         extensions: extensions(x509),
       },
-      // The library expects the DOM type of the same object.
-      webcrypto as unknown as Crypto,
+      webcrypto,
     );
     return Buffer.from(certificate.rawData).toString('base64');
   } catch (cause) {

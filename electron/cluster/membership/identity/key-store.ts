@@ -117,7 +117,8 @@ class FileKeyStore implements KeyStore {
   }
 
   async readAuthorities(): Promise<readonly AuthorityKey[]> {
-    const [file, node] = [await this.#read('authority.json', AuthorityFile), await this.readNode()];
+    const file = await this.#read('authority.json', AuthorityFile);
+    const node = await this.readNode();
     if (file === null) return [];
     try {
       if (node === null) throw new IdentityError(errorDetail('noIdentity'));

@@ -84,7 +84,8 @@ it('follows a diverged log, so that members admitted under its CA are trusted', 
 
 it('reports a failed write and retries on the next update', async () => {
   const store = createKeyStore(await createTempDir());
-  const [full, onError] = [new Error('the disk is full'), vi.fn()];
+  const full = new Error('the disk is full');
+  const onError = vi.fn();
   vi.spyOn(store, 'writeRemovals').mockRejectedValueOnce(full);
   const removals = await RevocationCache.open(store, onError);
   removals.update(roster('a', 'b', 'X'));
@@ -104,7 +105,8 @@ async function storeWith(text: string): Promise<KeyStore> {
 }
 
 it('reports a corrupt file and rebuilds it from the log', async () => {
-  const [store, onError] = [await storeWith('{"format":1}'), vi.fn()];
+  const store = await storeWith('{"format":1}');
+  const onError = vi.fn();
   const removals = await RevocationCache.open(store, onError);
   expect(String(onError.mock.lastCall)).toMatch(/removals\.json is damaged/);
   removals.update(roster('a', 'b', 'X'));

@@ -89,7 +89,8 @@ describe('a man in the middle', () => {
     const ours = host.step(toInput(theirs[0]));
     // Each side now accepts only the opening that matches the commitment.
     joiner.step(toInput(ours[0]));
-    const [waitingJoiner, waitingMember] = [joiner.state, host.state];
+    const waitingJoiner = joiner.state;
+    const waitingMember = host.state;
     expect([waitingJoiner.at, waitingMember.at]).toEqual(['opened', 'committed']);
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), (bytes) => {

@@ -5,10 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { base32Length, decodeBase32, encodeBase32 } from './base32.ts';
-import {
-  type MembershipMessage,
-  membershipMessage,
-} from '#shared/contract/membership-messages.ts';
+import { type MembershipMessage, membershipMessage } from '#shared/contract/membership-messages.ts';
 import { type InvitationContents, packContents, unpackContents } from './invitation-codec.ts';
 import { deriveInvitationId } from './secrets.ts';
 

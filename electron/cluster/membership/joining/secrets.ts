@@ -74,6 +74,7 @@ function deriveKeys(secret: Uint8Array): { scalar: Buffer; point: Buffer } {
 
 /** An uncompressed point: 4, x, y (SEC 1 §2.3.3). */
 function jwk(point: Buffer) {
-  const [x, y] = [point.subarray(1, 33), point.subarray(33)];
+  const x = point.subarray(1, 33);
+  const y = point.subarray(33);
   return { kty: 'EC', crv: 'P-256', x: x.toString('base64url'), y: y.toString('base64url') };
 }

@@ -74,6 +74,7 @@ it('creates one audit event per user action, and none for automatic or repeated 
   expect(toAuditEvent(roster, three, admitted)).toEqual({ action: 'member.admit', about: 'CNC' });
   const left: RosterCommand = { type: 'roster.remove', id: 'c', reason: 'left' };
   expect(toAuditEvent(three, applyRoster(three, left, context).roster, left)).toEqual({
-    ...{ action: 'member.leave', about: 'CNC' },
+    action: 'member.leave',
+    about: 'CNC',
   });
 });

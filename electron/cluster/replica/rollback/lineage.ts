@@ -30,11 +30,14 @@ export type Fork = Readonly<{
 export function findFork(own: Lineage, other: Lineage): Fork | null {
   if (own[0] === undefined || other[0] === undefined) return null;
   const from = Math.max(own[0].index, other[0].index);
-  const [ours, theirs] = [since(own, from), since(other, from)];
+  const ours = since(own, from);
+  const theirs = since(other, from);
   for (let n = 0; n < Math.max(ours.length, theirs.length); n++) {
-    const [a, b] = [ours[n], theirs[n]];
+    const a = ours[n];
+    const b = theirs[n];
     if (tenureName(a) === tenureName(b)) continue;
-    const [ourStart, theirStart] = [a?.index ?? Infinity, b?.index ?? Infinity];
+    const ourStart = a?.index ?? Infinity;
+    const theirStart = b?.index ?? Infinity;
     const ids = new Map(ours.map(({ term, id }) => [term, id]));
     return {
       index: Math.max(from, Math.min(ourStart, theirStart)),

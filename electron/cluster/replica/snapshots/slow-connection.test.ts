@@ -34,7 +34,10 @@ async function restartOnSlowConnection(bytesPerSecond: number, missed: number, t
   await shop.start(slow);
   await shop.until('a first chunk', () => chunks.length > 0);
   return {
-    ...{ shop, slow, write, chunks },
+    shop,
+    slow,
+    write,
+    chunks,
     lag: () => leader.printers('MK4') - shop.node(slow).printers('MK4'),
     uncovered: () => leader.storage.entries.length,
     snapshotsSent: () => new Set(chunks.map(({ snapshot }) => snapshot.index)).size,

@@ -73,7 +73,8 @@ it('skips queued entries that a snapshot supersedes', async () => {
 });
 
 it.each([60, 3, 1])('yields to the event loop during a long log in batches of %i', async (size) => {
-  let [inThisTurn, maxPerTurn] = [0, 0];
+  let inThisTurn = 0;
+  let maxPerTurn = 0;
   const harness = setup({
     apply: () => {
       advance(1);

@@ -16,8 +16,16 @@ function archive() {
 
 const record = (id: string, note = ''): Job =>
   makeRecord('jobs', {
-    ...{ id, note, printer: 'P1', spool: 'S1', file: `${id}.gcode`, weightMg: 1_000 },
-    ...{ status: 'Done', print: null, createdAt: 1, completedAt: 2 },
+    id,
+    note,
+    printer: 'P1',
+    spool: 'S1',
+    file: `${id}.gcode`,
+    weightMg: 1_000,
+    status: 'Done',
+    print: null,
+    createdAt: 1,
+    completedAt: 2,
   });
 
 /** Includes repeated ids, and notes long enough that segments fill by size as well as by count. */
@@ -58,7 +66,8 @@ describe('SegmentedArchive', () => {
   it('reaches the same state when records are prepared in advance, even if some are never added', () => {
     fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, batchSize, lost) => {
-        const [plain, ahead] = [archive(), archive()];
+        const plain = archive();
+        const ahead = archive();
         for (const one of all) plain.stored.add(one);
         for (let at = 0; at < all.length; at += batchSize) {
           const batch = all.slice(at, at + batchSize);

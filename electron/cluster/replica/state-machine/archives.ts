@@ -185,7 +185,8 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   }
 
   #segmentOf(position: number): Segment | undefined {
-    let [low, high] = [0, this.#segments.length];
+    let low = 0;
+    let high = this.#segments.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       const segment = this.#segments[middle];

@@ -14,7 +14,9 @@ it('expires keys after a day and evicts the oldest at capacity', () => {
   expect([...keys.records()][0]?.key).toBe('key 5');
   use('later', MAX_KEYS + 2 + EXPIRY_AGE);
   expect(Array.from(keys.records(), ({ key }) => key)).toEqual([
-    ...[`key ${MAX_KEYS + 2}`, `key ${MAX_KEYS + 3}`, `key ${MAX_KEYS + 4}`],
+    `key ${MAX_KEYS + 2}`,
+    `key ${MAX_KEYS + 3}`,
+    `key ${MAX_KEYS + 4}`,
     'later',
   ]);
 });

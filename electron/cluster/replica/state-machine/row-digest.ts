@@ -50,8 +50,10 @@ export class RowDigest {
     this.#remove(table, id, cached.newer.get(id) ?? cached.older.get(id));
     cached.older.delete(id);
     if (entity === null) return void cached.newer.delete(id);
-    if (cached.newer.size >= this.#capacity)
-      [cached.older, cached.newer] = [cached.newer, new Map<string, Row>()];
+    if (cached.newer.size >= this.#capacity) {
+      cached.older = cached.newer;
+      cached.newer = new Map<string, Row>();
+    }
     const row = new Row(table, entity);
     this.#digest.add(row);
     cached.newer.set(id, row);

@@ -25,13 +25,17 @@ export class SegmentCompressor {
   /** Compresses, in steps, the segments that the `added` lines will fill. */
   *precompress(added: Iterable<string>, filling: OpenSegment): Generator<undefined, void> {
     this.#precompressed.clear();
-    let [first, lines, characters] = [filling.first, [...filling.lines], filling.characters];
+    let first = filling.first;
+    let lines = [...filling.lines];
+    let characters = filling.characters;
     for (const line of added) {
       lines.push(line);
       characters += line.length + 1;
       if (isFull(lines.length, characters)) {
         this.#precompressed.set(first, compress(lines));
-        [first, lines, characters] = [first + lines.length, [], 0];
+        first = first + lines.length;
+        lines = [];
+        characters = 0;
       }
       yield;
     }

@@ -231,7 +231,9 @@ describe('StateMachine', () => {
   it('prepares a large batch without side effects and reaches the same state', () => {
     const create = CommandSchema.parse({ type: 'printer.create', id: 'p1', maker: 'Prusa', model: 'MK4' });
     const notes = Array.from({ length: 4 }, (_, n) => ({
-      ...{ type: 'printer.edit', id: 'p1', note: `${n}`.padEnd(400, '.') },
+      type: 'printer.edit',
+      id: 'p1',
+      note: `${n}`.padEnd(400, '.'),
     }));
     const large = (step: Proposal): Proposal => {
       if (step.type !== 'run' || isRosterCommand(step.command) || step.command.type === 'batch') return step;
@@ -242,7 +244,8 @@ describe('StateMachine', () => {
     fc.assert(
       fc.property(bodies, ([openA, openB, ...steps]) => {
         const log = logOf([openA, openB, first, ...steps.map(large)] as Proposal[]);
-        const [plain, prepared] = [new StateMachine(), new StateMachine()];
+        const plain = new StateMachine();
+        const prepared = new StateMachine();
         for (const entry of log) {
           const { digest } = prepared;
           const steps = prepared.prepare(entry);
@@ -390,7 +393,11 @@ describe('StateMachine', () => {
   it('records membership changes in the activity log', () => {
     const machine = new StateMachine();
     const rename: Proposal = {
-      ...{ type: 'run', session: 'a:1', seq: 1, low: 1, operator: 'Ada' },
+      type: 'run',
+      session: 'a:1',
+      seq: 1,
+      low: 1,
+      operator: 'Ada',
       command: { type: 'roster.rename', id: 'a', name: 'Front desk' },
     };
     const applied = applyAll(machine, logOf([{ type: 'open', node: 'a', session: 'a:1' }, rename]));
@@ -398,8 +405,13 @@ describe('StateMachine', () => {
     expect(throughSnapshot(machine).digest).toBe(machine.digest);
     const { members } = bootstrap;
     expect(machine.shop.archive.activity.at(0)).toMatchObject({
-      ...{ id: '1', operator: 'Ada', workstation: members[0]?.name, action: 'member.rename' },
-      ...{ note: `${members[0]?.name} → Front desk`, changes: [], undoes: null },
+      id: '1',
+      operator: 'Ada',
+      workstation: members[0]?.name,
+      action: 'member.rename',
+      note: `${members[0]?.name} → Front desk`,
+      changes: [],
+      undoes: null,
     });
   });
 
@@ -446,7 +458,8 @@ describe('StateMachine', () => {
 
 it('keeps the conflicts of an undo list across a snapshot', () => {
   const command: Command = { type: 'activity.undo', id: ['7'] };
-  const [machine, restored] = [new StateMachine(), new StateMachine()];
+  const machine = new StateMachine();
+  const restored = new StateMachine();
   const log = logOf([
     { type: 'open', node: 'a', session: 'a:1' },
     { type: 'run', session: 'a:1', seq: 1, low: 1, key: 'undo', command },

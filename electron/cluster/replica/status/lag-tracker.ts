@@ -50,7 +50,8 @@ export class LagTracker {
 
   /** Records the applied index reported by the leader. */
   recordLeaderApplied(applied: Index): void {
-    const [at, localApplied] = [this.#options.now(), this.#options.applied()];
+    const at = this.#options.now();
+    const localApplied = this.#options.applied();
     this.#keptUpAt = this.#reports.findLast((report) => report.applied <= localApplied)?.at ?? this.#keptUpAt;
     this.#reports = this.#reports.filter((_, n, all) => at - (all[n + 1]?.at ?? at) < FAR_BEHIND_MS);
     this.#reports.push({ at, applied });

@@ -33,10 +33,8 @@ describe('quorumStatus', () => {
   });
 
   it('reports the weaker quorum of a joint configuration', () => {
-    const [near, far] = [
-      ['a', 'b', 'c'],
-      ['a', 'c', 'd'],
-    ];
+    const near = ['a', 'b', 'c'];
+    const far = ['a', 'c', 'd'];
     const lacking = { reachableVoters: 1, majority: 2 };
     expect(quorumStatus(configuration(near, far), 'a', connected)).toEqual(lacking);
     expect(quorumStatus(configuration(far, near), 'a', connected)).toEqual(lacking);

@@ -7,7 +7,8 @@ import { type TestMessage, tlsNet } from './nodes.ts';
 
 async function main(): Promise<void> {
   const net = tlsNet();
-  const [a, b] = [await net.start('a'), await net.start('b')];
+  const a = await net.start('a');
+  const b = await net.start('b');
   await Promise.all([a.untilConnected('b'), b.untilConnected('a')]);
   const note: TestMessage = { type: 'note', text: 'Größe' };
   a.transport.send('b', note);

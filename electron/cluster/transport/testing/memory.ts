@@ -65,7 +65,8 @@ class Network<M> {
 
   heal(a: NodeId, b: NodeId): void {
     this.#cuts.delete(pairKey(a, b));
-    const [one, other] = [this.#running.get(a), this.#running.get(b)];
+    const one = this.#running.get(a);
+    const other = this.#running.get(b);
     if (one !== undefined && other !== undefined) this.#connect(one, other);
   }
 

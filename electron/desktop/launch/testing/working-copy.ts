@@ -13,7 +13,15 @@ export type WorkingCopy = Readonly<{
 
 export async function copyProject(): Promise<WorkingCopy> {
   const root = await createTempDir();
-  const sources = ['electron', 'renderer', 'shared', 'build', 'package.json', 'tsconfig.json'];
+  const sources = [
+    'electron',
+    'renderer',
+    'shared',
+    'build',
+    'package.json',
+    'tsconfig.json',
+    'tsconfig.test.json',
+  ];
   await Promise.all(sources.map((path) => cp(join(ROOT, path), join(root, path), { recursive: true })));
   await symlink(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   const write = (file: string, text: string) => writeFile(join(root, file), text);

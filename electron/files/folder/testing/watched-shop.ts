@@ -49,15 +49,22 @@ export async function createWatchedShop() {
       return library.add(...args);
     };
     const watcher = new FolderWatcher({
-      ...{ ...ports, library: { add }, now: () => world.now, isSuperseded: () => false },
-      ...{ log: testLogger(errors), ...overrides },
+      ...ports,
+      library: { add },
+      now: () => world.now,
+      isSuperseded: () => false,
+      log: testLogger(errors),
+      ...overrides,
     });
     watcher.start();
     watchers.set(self, watcher);
     return watcher;
   };
   return {
-    ...{ shop, world, folder, start },
+    shop,
+    world,
+    folder,
+    start,
     watch: (self = 'a', includeExisting = false) =>
       (watchers.get(self) ?? start(self)).choose({ path: folder, includeExisting }),
     path: (name: string) => join(folder, name),

@@ -90,16 +90,25 @@ function writeMoves({ maker, objects, layers, outlineMm }: ForkProject): string[
       (object, index) =>
         `EXCLUDE_OBJECT_DEFINE NAME=${objectName(index)} POLYGON=${JSON.stringify(corners(object))}`,
     ),
-    ...['M73 P0', 'G90', 'M83', ...start(selected)],
+    'M73 P0',
+    'G90',
+    'M83',
+    ...start(selected),
     ...layers.flatMap((tools, index) => {
       const z = ((index + 1) * LAYER_MM).toFixed(1);
       return [
-        ...[';LAYER_CHANGE', `;Z:${z}`, ...layer(index + 1), `G1 Z${z}`],
+        ';LAYER_CHANGE',
+        `;Z:${z}`,
+        ...layer(index + 1),
+        `G1 Z${z}`,
         `M73 P${Math.floor((100 * index) / layers.length)}`,
         ...tools.flatMap((tool) => [...(tool === selected ? [] : change((selected = tool))), ...outlines]),
       ];
     }),
-    ...[...end, 'M73 P100 R0', '; EXECUTABLE_BLOCK_END', ''],
+    ...end,
+    'M73 P100 R0',
+    '; EXECUTABLE_BLOCK_END',
+    '',
   ];
 }
 

@@ -10,7 +10,8 @@ export function largestError(
   skipped: readonly string[] = [],
 ): number {
   // The simulator measures from the first command to the last.
-  const [first = 0, last = 1] = [profile.percentages.places[0], profile.percentages.places.at(-1)];
+  const first = profile.percentages.places[0] ?? 0;
+  const last = profile.percentages.places.at(-1) ?? 1;
   const truth = new Map<number, number>();
   let largest = 0;
   steps.forEach(({ end, tool, object, mm }, n) => {

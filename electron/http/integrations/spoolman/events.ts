@@ -159,11 +159,13 @@ function track<R extends { id: string }>(resource: Resource<R>, initial: Shop) {
           .filter(exists)
           .map((record) => [idOf(record), record]),
       );
-    const [before, after] = [select(known), select(records(shop))];
+    const before = select(known);
+    const after = select(records(shop));
     for (const record of before.values()) known.delete(record.id);
     for (const record of after.values()) known.set(record.id, record);
     return [...new Map([...before, ...after])].flatMap(([id, record]): Event[] => {
-      const [old, payload] = [before.get(id), view(record, shop)];
+      const old = before.get(id);
+      const payload = view(record, shop);
       const type = old === undefined ? 'added' : after.has(id) ? 'updated' : 'deleted';
       const isSame = type === 'updated' && JSON.stringify(old && view(old, shop)) === JSON.stringify(payload);
       return isSame ? [] : [{ type, resource: name, id, payload }];

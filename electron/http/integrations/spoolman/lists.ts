@@ -34,7 +34,8 @@ function parsePaging<T>(input: unknown, keysFor: (field: string) => SortKey<T>[]
     const rows = items.map((item) => ({ item, keys: order.map(({ key }) => key(item)) }));
     rows.sort((one, other) => {
       for (const [position, { sign }] of order.entries()) {
-        const [a, b] = [one.keys[position], other.keys[position]];
+        const a = one.keys[position];
+        const b = other.keys[position];
         if (a === b) continue;
         if (a === undefined || b === undefined) return a === undefined ? 1 : -1;
         return a < b ? -sign : sign;

@@ -205,7 +205,9 @@ it("gives AFC what it reads from a spool, with a printer's token", async () => {
     await served.solo.execute(command);
   const { token } = await addToken(served.auth, 'spoolman', 'Voron', 'Voron');
   expect((await call(served, 'GET', `/spoolman/${token}/api/v1/spool/1`)).body).toMatchObject({
-    ...{ initial_weight: 1_000, remaining_weight: 400, spool_weight: 190 },
+    initial_weight: 1_000,
+    remaining_weight: 400,
+    spool_weight: 190,
     filament: { ...PLA, color_hex: 'FF0000', settings_extruder_temp: 215, settings_bed_temp: 60 },
   });
 });

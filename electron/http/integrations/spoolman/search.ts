@@ -55,7 +55,8 @@ function textMatches(
   return views
     .flatMap((view) => {
       const found = terms.flatMap((term) => bestFor(view, term)).sort(byRank);
-      const [best, worst] = [found[0], found[terms.length - 1]];
+      const best = found[0];
+      const worst = found[terms.length - 1];
       return best && worst ? { ...best, rank: worst.rank } : [];
     })
     .sort(byRank);

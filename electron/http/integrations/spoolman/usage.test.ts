@@ -11,7 +11,8 @@ import { addToken } from '../../auth/testing/sessions.ts';
 import { serveIntegrations } from '../testing/serve.ts';
 
 const MM_PER_GRAM = 1_000 / (1.24 * Math.PI * 0.875 ** 2);
-const [A, B] = ['S-0001', 'S-0002'];
+const A = 'S-0001';
+const B = 'S-0002';
 
 /** Printer P1 with spool A loaded, and spool B on the shelf. */
 async function serve({ isConnected = true, isNamed = true, url = 'P1.local' } = {}) {
@@ -36,7 +37,10 @@ async function serve({ isConnected = true, isNamed = true, url = 'P1.local' } = 
     skippedParts: 0,
   });
   return {
-    ...{ solo, base, send, execute },
+    solo,
+    base,
+    send,
+    execute,
     report: async (id: number, grams: number) => {
       const { status } = await send('PUT', `/spool/${id}/use`, { use_length: grams * MM_PER_GRAM });
       expect(status).toBe(200);

@@ -7,15 +7,7 @@ import type { InternalCommand } from '#shared/domain/commands.ts';
 import { omitUndefined } from '#shared/domain/fields.ts';
 import { MaterialName, NO_MATERIAL } from '#shared/domain/filaments/schema.ts';
 import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
-import {
-  Density,
-  MAX_MG,
-  Mg,
-  PositiveMg,
-  Price,
-  Temperature,
-  Timestamp,
-} from '#shared/domain/quantities.ts';
+import { Density, MAX_MG, Mg, PositiveMg, Price, Temperature, Timestamp } from '#shared/domain/quantities.ts';
 import {
   AnyDiameter,
   ColourDirection,

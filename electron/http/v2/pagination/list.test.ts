@@ -194,18 +194,18 @@ describe('large archive', () => {
     const appends = Array.from({ length: 1_500 }, (_, n) => ({
       archive: 'activity' as const,
       entity: {
-        ...{
-          id: String(n + 1),
-          at: n,
-          operator: '',
-          workstation: '',
-          action: 'job.edit',
-          note: '',
-          undoes: null,
-        },
+        id: String(n + 1),
+        at: n,
+        operator: '',
+        workstation: '',
+        action: 'job.edit',
+        note: '',
+        undoes: null,
         changes: Array.from({ length: 10 }, () => ({
-          ...{ table: 'jobs' as const, id: 'J' },
-          ...{ before: { file }, after: { file } },
+          table: 'jobs' as const,
+          id: 'J',
+          before: { file },
+          after: { file },
         })),
       },
     }));

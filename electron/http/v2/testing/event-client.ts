@@ -73,7 +73,8 @@ export class EventClient {
 
   /** Per the specification, an ID applies even without data. */
   #dispatch(lines: readonly string[]): void {
-    let [event, data] = ['message', ''];
+    let event = 'message';
+    let data = '';
     for (const line of lines) {
       if (line.startsWith(':')) this.comments.push(line);
       const [, field = '', value = ''] = /^(\w+): ?(.*)$/.exec(line) ?? [];

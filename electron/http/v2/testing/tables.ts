@@ -5,8 +5,16 @@ import { makeRecord } from '#shared/domain/testing/records.ts';
 
 export const job = (id: string, overrides: Partial<Job> = {}): Job =>
   makeRecord('jobs', {
-    ...{ id, printer: null, spool: null, file: 'a.gcode', weightMg: 1, note: '', status: 'Queued' },
-    ...{ print: null, createdAt: 1, completedAt: null },
+    id,
+    printer: null,
+    spool: null,
+    file: 'a.gcode',
+    weightMg: 1,
+    note: '',
+    status: 'Queued',
+    print: null,
+    createdAt: 1,
+    completedAt: null,
     ...overrides,
   });
 

@@ -37,7 +37,8 @@ function withReportsApart(print: Print, { spools }: PrintContext): Print {
   let reported = print;
   const materials = print.materials.map((material) => {
     const { spool, usedMg } = material;
-    const [at, mg] = [spools.get(spool)?.spoolman.lastUsedAt ?? null, weighedMg(material)];
+    const at = spools.get(spool)?.spoolman.lastUsedAt ?? null;
+    const mg = weighedMg(material);
     if (at === null || at < print.startedAt || mg === 0) return material;
     reported = withReport(reported, { spool, at, usedMg: mg, deductedMg: mg });
     return { ...material, usedMg: usedMg - mg };

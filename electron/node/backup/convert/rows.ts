@@ -24,7 +24,8 @@ export function convertSpool(old: unknown, weighings: ReadonlyMap<Id, number>): 
 
 /** By spool, when it was last weighed, in epoch ms. Only the activity log knew that. */
 export function lastWeighings(activities: readonly Activity[]): ReadonlyMap<Id, number> {
-  const [weighings, undone] = [new Map<Id, number>(), new Set<Id>()];
+  const weighings = new Map<Id, number>();
+  const undone = new Set<Id>();
   for (const { id, at, action, undoes, changes } of activities.toReversed()) {
     if (undone.has(id)) continue;
     if (undoes !== null) undone.add(undoes);

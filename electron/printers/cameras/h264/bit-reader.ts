@@ -18,7 +18,8 @@ export class BitReader {
 
   constructor(unit: Uint8Array) {
     const bytes = new Uint8Array(unit.length);
-    let [size, zeros] = [0, 0];
+    let size = 0;
+    let zeros = 0;
     for (let n = 1; n < unit.length; n++) {
       const byte = unit[n]!;
       // After two zeros, a 3 is only there to prevent a start code.

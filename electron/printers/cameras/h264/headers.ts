@@ -14,7 +14,7 @@ const DEFAULTS: Weights = [DEFAULT_WEIGHTS_4, DEFAULT_WEIGHTS_4, DEFAULT_WEIGHTS
 
 function readScalingList(reader: BitReader, size: number): readonly number[] {
   const list: number[] = [];
-  for (let [last, next] = [8, 8]; list.length < size; list.push(last)) {
+  for (let last = 8, next = 8; list.length < size; list.push(last)) {
     if (next !== 0) next = (last + reader.signed()) & 255;
     if (next === 0 && list.length === 0) return size === 16 ? DEFAULT_WEIGHTS_4 : DEFAULT_WEIGHTS_8;
     last = next || last;
@@ -65,13 +65,17 @@ export function readSequenceSet(reader: BitReader) {
   }
   reader.unsigned(); // max_num_ref_frames
   reader.bit(); // gaps_in_frame_num_value_allowed_flag
-  const [columns, rows] = [reader.unsigned() + 1, reader.unsigned() + 1];
+  const columns = reader.unsigned() + 1;
+  const rows = reader.unsigned() + 1;
   if (!reader.flag()) throw new H264Error('interlaced');
   if (columns * rows > MAX_MACROBLOCKS) throw new H264Error(`${16 * columns}×${16 * rows}`);
   reader.bit(); // direct_8x8_inference_flag
   const isCropped = reader.flag();
   const margin = () => (isCropped ? 2 * reader.unsigned() : 0);
-  const [left, right, top, bottom] = [margin(), margin(), margin(), margin()];
+  const left = margin();
+  const right = margin();
+  const top = margin();
+  const bottom = margin();
   const crop = { left, top, width: 16 * columns - left - right, height: 16 * rows - top - bottom };
   if (crop.width <= 0 || crop.height <= 0) throw new H264Error();
   const order = { frameNumberBits, orderType, orderBits, hasOrderDelta };
@@ -83,7 +87,8 @@ export function readPictureSet(reader: BitReader, sequences: ReadonlyMap<number,
   const id = reader.unsigned();
   const sequence = sequences.get(reader.unsigned());
   if (sequence === undefined) throw new H264Error();
-  const [isCabac, hasBottomOrder] = [reader.flag(), reader.flag()];
+  const isCabac = reader.flag();
+  const hasBottomOrder = reader.flag();
   if (reader.unsigned() > 0) throw new H264Error('FMO');
   // Reference lists and weighted prediction
   reader.unsigned();
@@ -92,7 +97,9 @@ export function readPictureSet(reader: BitReader, sequences: ReadonlyMap<number,
   const qp = 26 + reader.signed();
   reader.signed(); // pic_init_qs_minus26
   const cbOffset = reader.signed();
-  const [hasFilterControl, , hasRedundancy] = [reader.flag(), reader.flag(), reader.flag()];
+  const hasFilterControl = reader.flag();
+  reader.flag(); // constrained_intra_pred_flag
+  const hasRedundancy = reader.flag();
   const isExtended = reader.hasMore;
   const allows8x8 = isExtended && reader.flag();
   const weights =
@@ -125,7 +132,8 @@ export function readSliceHeader(reader: BitReader, header: number, sets: Readonl
   const set = sets.get(reader.unsigned());
   if (!isIntra || set === undefined) throw new H264Error();
   const { frameNumberBits, orderType, orderBits, hasOrderDelta } = set.sequence.order;
-  const [isIdr, isReference] = [(header & 31) === 5, header >> 5 !== 0];
+  const isIdr = (header & 31) === 5;
+  const isReference = header >> 5 !== 0;
   reader.bits(frameNumberBits);
   if (isIdr) reader.unsigned();
   reader.bits(orderBits);

@@ -14,7 +14,10 @@ import {
 import { type Plane, Slice } from './slice.ts';
 
 /** NAL unit types (table 7-1). */
-export const [SLICE, IDR_SLICE, SEQUENCE_SET, PICTURE_SET] = [1, 5, 7, 8];
+export const SLICE = 1;
+export const IDR_SLICE = 5;
+export const SEQUENCE_SET = 7;
+export const PICTURE_SET = 8;
 
 /** NAL units without start codes: the parameter sets, and then the slices in order. */
 export type Keyframe = readonly Uint8Array[];
@@ -32,11 +35,13 @@ function createPlanes({ columns, rows }: SequenceSet): Plane[] {
 
 /** Throws H264Error. The time that it takes is bounded by the sizes of the keyframe and of the largest picture. */
 export function decodeKeyframe(units: Keyframe): Picture {
-  const [sequences, sets] = [new Map<number, SequenceSet>(), new Map<number, PictureSet>()];
+  const sequences = new Map<number, SequenceSet>();
+  const sets = new Map<number, PictureSet>();
   let picture: Readonly<{ sequence: SequenceSet; planes: readonly Plane[] }> | undefined;
   let done = 0;
   for (const unit of units) {
-    const [reader, header = 0] = [new BitReader(unit), unit[0]];
+    const reader = new BitReader(unit);
+    const header = unit[0] ?? 0;
     if ((header & 31) === SEQUENCE_SET) {
       const sequence = readSequenceSet(reader);
       sequences.set(sequence.id, sequence);

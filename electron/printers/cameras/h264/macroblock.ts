@@ -2,14 +2,21 @@
 import type { BitReader } from './bit-reader.ts';
 
 /** Values of `mb_type` (table 7-11). Those in between are predicted as one block of 16×16. */
-export const [I_NXN, I_PCM] = [0, 25];
+export const I_NXN = 0;
+export const I_PCM = 25;
 
 /** The kinds of residual block, numbered as `ctxBlockCat` (table 9-42). */
-export const [LUMA_DC, LUMA_AC, LUMA_4X4, CHROMA_DC, CHROMA_AC, LUMA_8X8] = [0, 1, 2, 3, 4, 5];
+export const LUMA_DC = 0;
+export const LUMA_AC = 1;
+export const LUMA_4X4 = 2;
+export const CHROMA_DC = 3;
+export const CHROMA_AC = 4;
+export const LUMA_8X8 = 5;
 export const COEFFICIENTS = [16, 15, 16, 4, 15, 64];
 
 /** A macroblock's blocks are numbered row by row: 16 of Y, 4 of Cb, 4 of Cr, and then the DC block of each. */
-export const [FIRST_CHROMA, FIRST_DC] = [16, 24];
+export const FIRST_CHROMA = 16;
+export const FIRST_DC = 24;
 const BLOCKS = 27;
 
 /** What later macroblocks need to know of an earlier one. */

@@ -1,16 +1,23 @@
 /** Intra prediction (8.3). Each function fills the block whose top left sample is `plane[at]`. */
 
 /** The neighbours of a block that may be used, as bits. */
-export const [LEFT, ABOVE, ABOVE_LEFT, ABOVE_RIGHT] = [1, 2, 4, 8];
+export const LEFT = 1;
+export const ABOVE = 2;
+export const ABOVE_LEFT = 4;
+export const ABOVE_RIGHT = 8;
 /** The modes of a 16×16 block. The first three are also those of smaller blocks. */
-export const [VERTICAL, HORIZONTAL, DC, PLANE] = [0, 1, 2, 3];
+export const VERTICAL = 0;
+export const HORIZONTAL = 1;
+export const DC = 2;
+export const PLANE = 3;
 
 /**
  * The samples around a block, from its bottom left to its top right. From `TWO` on are the means of each and the
  * next, and from `THREE` on the means of each and both neighbours. Every directional mode only copies from here.
  */
 const edge = new Uint8Array(96);
-const [TWO, THREE] = [32, 64];
+const TWO = 32;
+const THREE = 64;
 
 /** Where in `edge` a sample of a block comes from (8.3.1.2, 8.3.2.2). */
 function sourceOf(size: number, mode: number, x: number, y: number): number {
@@ -41,7 +48,8 @@ const sourcesFor = (size: number) =>
   Array.from({ length: 9 }, (_, mode) =>
     Uint8Array.from({ length: size * size }, (_, n) => sourceOf(size, mode, n % size, Math.floor(n / size))),
   );
-const [SOURCES_4, SOURCES_8] = [sourcesFor(4), sourcesFor(8)];
+const SOURCES_4 = sourcesFor(4);
+const SOURCES_8 = sourcesFor(8);
 
 function smoothEdge(last: number): void {
   for (let n = 0, before = edge[0]!; n <= last; before = edge[n++]!) {

@@ -232,7 +232,8 @@ export class Slice {
   #read8x8(mb: Macroblock, first: number): void {
     const { levels, positions } = this.#entropy;
     const { isCabac, weights } = this.#set;
-    const [qp, parts] = [this.#qp, isCabac ? 1 : 4];
+    const qp = this.#qp;
+    const parts = isCabac ? 1 : 4;
     for (let part = 0, count = 0; part < 4; part++) {
       const block = BLOCK_ORDER[first + part]!;
       if (part < parts) count = this.#entropy.residual(mb, isCabac ? LUMA_8X8 : LUMA_4X4, block);

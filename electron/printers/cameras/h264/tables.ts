@@ -3,12 +3,14 @@
 /** The raster position of each coefficient, in scan order (8.5.6, 8.5.7). */
 function zigzag(size: number): Uint8Array {
   const rank = (n: number) => {
-    const [x, y] = [n % size, Math.floor(n / size)];
+    const x = n % size;
+    const y = Math.floor(n / size);
     return (x + y) * size + ((x + y) % 2 === 0 ? x : y);
   };
   return Uint8Array.from({ length: size * size }, (_, n) => n).sort((a, b) => rank(a) - rank(b));
 }
-export const [ZIGZAG_4, ZIGZAG_8] = [zigzag(4), zigzag(8)];
+export const ZIGZAG_4 = zigzag(4);
+export const ZIGZAG_8 = zigzag(8);
 
 /** `normAdjust` (8.5.9), by the quantiser modulo 6 and then in scan order. */
 export const SCALES_4 = [

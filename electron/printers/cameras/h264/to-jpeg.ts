@@ -27,8 +27,11 @@ export function toJpeg(picture: Picture, maxPixels: number): Uint8Array {
     number,
   ];
   const { grey, redOfCr, blueOfCb, greenOfCr, greenOfCb } = colourTables(picture);
-  const [luma, chroma, crs] = [planes[0]!, planes[1]!, planes[2]!.samples];
-  const [ys, cbs] = [luma.samples, chroma.samples];
+  const luma = planes[0]!;
+  const chroma = planes[1]!;
+  const crs = planes[2]!.samples;
+  const ys = luma.samples;
+  const cbs = chroma.samples;
   // Each pixel of a reduced picture is the mean of four.
   const [right, down] = step > 1 ? [1, luma.stride] : [0, 0];
   const data = new Uint8ClampedArray(4 * width * height);

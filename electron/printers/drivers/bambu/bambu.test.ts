@@ -128,7 +128,8 @@ describe('Bambu Lab: quirks', () => {
   it("hears from a quiet printer, and does not take a broker's answers for those of a printing one", async () => {
     const [idle, hung] = await Promise.all([connected(), connected()]);
     hung.printer.start(START.name);
-    const [heardIdle, heardHung] = [vi.fn(), vi.fn()];
+    const heardIdle = vi.fn();
+    const heardHung = vi.fn();
     await openDriver(connectBambu, hung, { onAlive: heardHung });
     await openDriver(connectBambu, idle, { onAlive: heardIdle });
     const requests = vi.spyOn(idle.firmware, 'receive');
@@ -425,7 +426,8 @@ describe.skipIf(!hasRecordings('bambu'))('Bambu Lab: captures', () => {
     new Firmware(printer, options, (message) => sent.push(message)).receive(
       JSON.stringify({ info: { command: 'get_version' }, pushing: { command: 'pushall' } }),
     );
-    const [simulated, real] = [combine(sent), read(name)];
+    const simulated = combine(sent);
+    const real = read(name);
     expect(shapeOf(read('p1p-finish').info)).toEqual(expect.arrayContaining(shapeOf(simulated.info)));
     expect(shapeOf(real.print)).toEqual(expect.arrayContaining(shapeOf(simulated.print)));
     for (const key of [

@@ -20,7 +20,11 @@ const HEATERS = [
 /** The least that any model can do. */
 const UNKNOWN_MODEL = { nozzleC: 300, bedC: 80 };
 
-const [AMS, AMS_LITE, AMS_2_PRO, AMS_HT, AMS_LITE_OF_A2L] = [1, 2, 3, 4, 5];
+const AMS = 1;
+const AMS_LITE = 2;
+const AMS_2_PRO = 3;
+const AMS_HT = 4;
+const AMS_LITE_OF_A2L = 5;
 const MAX_DRYING_C = new Map([
   [AMS_2_PRO, 65],
   [AMS_HT, 85],

@@ -157,11 +157,15 @@ export class Run {
     facts.plateIndex = plateIn(status.gcode_file) ?? (status.plate_idx || facts.plateIndex);
     if (status.mapping === undefined || String(status.mapping) === this.#mapping) return;
     const slots = mappedSlots(status, status.mapping);
-    if (slots.length > 0) [this.#mapping, facts.toolSlots] = [String(status.mapping), slots];
+    if (slots.length > 0) {
+      this.#mapping = String(status.mapping);
+      facts.toolSlots = slots;
+    }
   }
 
   #forgetCommand(): void {
-    [this.command, this.#mapping] = [null, ''];
+    this.command = null;
+    this.#mapping = '';
     Object.assign(this.facts, { plateIndex: null, toolSlots: [] });
   }
 

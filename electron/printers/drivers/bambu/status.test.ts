@@ -310,10 +310,8 @@ describe('a run', () => {
     [{ ams_mapping: [-1], ams_mapping2: [{ ams_id: 254, slot_id: 0 }] }, [5]],
     [{ ams_mapping: [40] }, []],
   ])('reads its slots from %j, before or after the state', (fields, toolSlots) => {
-    const [first, begun] = [
-      { ...IDLE, vt_tray: { id: '254' } },
-      { ...GO, subtask_name: 'b' },
-    ];
+    const first = { ...IDLE, vt_tray: { id: '254' } };
+    const begun = { ...GO, subtask_name: 'b' };
     expect(track(first, start(fields), begun).toolSlots).toEqual(toolSlots);
     expect(track(first, begun, start(fields)).toolSlots).toEqual(toolSlots);
   });

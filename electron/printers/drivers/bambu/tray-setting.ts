@@ -25,7 +25,8 @@ const GENERIC = new Map<string, readonly [profile: string, minC: number, maxC: n
 /** A variant without a profile gets its polymer's. Throws `refused` if the printer cannot be told. */
 export function filamentSetting({ slot, material, colourHex }: TraySetting, status: Print) {
   const type = GENERIC.has(material) ? material : (material.split('-')[0] ?? '');
-  const [generic, address] = [GENERIC.get(type), trayAddress(status, slot)];
+  const generic = GENERIC.get(type);
+  const address = trayAddress(status, slot);
   if (generic === undefined || address === null || colourHex === null) throw new DriverError('refused');
   const [profile, minC, maxC] = generic;
   return {

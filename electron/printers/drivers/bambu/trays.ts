@@ -161,7 +161,8 @@ export function placeOfUnit(
 /** Marks the units that have gone since `before`, and keeps them, so that the slots after them do not move. */
 export function keepUnplugged(before: Print, status: Print): Print {
   if (status.ams === undefined || status.ams === before.ams) return status;
-  const [oldBits, bits] = [before.ams?.ams_exist_bits, status.ams.ams_exist_bits];
+  const oldBits = before.ams?.ams_exist_bits;
+  const bits = status.ams.ams_exist_bits;
   const listed = (status.ams.ams ?? []).map((unit) => {
     const bit = layoutOf(unit.id)?.unitBit;
     if (bit === undefined || oldBits === undefined || bits === undefined) return unit;

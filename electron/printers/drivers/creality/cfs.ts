@@ -113,7 +113,8 @@ export function matchesFor(equipment: Equipment, wanted: StartRequest['trays']):
     const tray = trays.find((one) => one.slot === slot);
     if (tool >= MAX_CFS_TOOLS || !tray?.material || tray.colourHex === null || tray.external)
       throw new DriverError('trayMissing', tray?.label ?? String(slot));
-    const [boxId, materialId] = [Math.ceil(slot / 4), (slot - 1) % 4];
+    const boxId = Math.ceil(slot / 4);
+    const materialId = (slot - 1) % 4;
     return { id: `T${labelOf(tool)}`, type: tray.material, color: tray.colourHex, boxId, materialId };
   });
 }

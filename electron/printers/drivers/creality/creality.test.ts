@@ -24,8 +24,13 @@ const serve: typeof serveCreality = async (printer, options) => {
 };
 
 describeDriverContract('Creality', {
-  ...{ connect: connectCreality, serve, format: 'gcode', identity: true, lacks: creality.lacks },
-  ...{ authenticates: false, tellsFullStorage: false },
+  connect: connectCreality,
+  serve,
+  format: 'gcode',
+  identity: true,
+  lacks: creality.lacks,
+  authenticates: false,
+  tellsFullStorage: false,
 });
 
 const NAME = 'part.gcode';

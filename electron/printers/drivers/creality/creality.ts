@@ -29,8 +29,15 @@ import { startPrint } from './start.ts';
 /** Newer models report the code of their board. */
 const MODELS: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    ...{ F001: 'Ender-3 V3', F002: 'Ender-3 V3 Plus', F005: 'Ender-3 V3 KE', F018: 'Hi', F022: 'SPARKX i7' },
-    ...{ F008: 'K2 Plus', F012: 'K2 Pro', F016: 'K2 SE', F021: 'K2' },
+    F001: 'Ender-3 V3',
+    F002: 'Ender-3 V3 Plus',
+    F005: 'Ender-3 V3 KE',
+    F018: 'Hi',
+    F022: 'SPARKX i7',
+    F008: 'K2 Plus',
+    F012: 'K2 Pro',
+    F016: 'K2 SE',
+    F021: 'K2',
   }),
 );
 

@@ -111,7 +111,8 @@ async function hashOf(chunks: AsyncIterable<Buffer>, sizeBytes: number): Promise
       if (head.length < Math.min(sizeBytes, MAX_WRAPPER_BYTES)) continue;
       const wrapper = /^--.+\r\n(?:Content-.+\r\n)+\r\n/.exec(head.toString('latin1', 0, MAX_WRAPPER_BYTES));
       wrapperBytes = wrapper?.[0].length ?? 0;
-      [chunk, bytes] = [head.subarray(wrapperBytes), 0];
+      chunk = head.subarray(wrapperBytes);
+      bytes = 0;
     }
     hash.update(chunk.subarray(0, Math.max(0, sizeBytes - bytes)));
     bytes += chunk.length;

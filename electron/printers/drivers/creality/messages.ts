@@ -16,8 +16,16 @@ export const nameOf = (path: string): string => path.replace(/^.*?\/gcodes\//, '
 
 /** The values of `state`, as Creality Print names them. `starting` is from the capture. */
 export const STATE = {
-  ...{ idle: 0, printing: 1, complete: 2, failed: 3, aborted: 4 },
-  ...{ paused: 5, pausing: 6, stopping: 7, resuming: 8, starting: 9 },
+  idle: 0,
+  printing: 1,
+  complete: 2,
+  failed: 3,
+  aborted: 4,
+  paused: 5,
+  pausing: 6,
+  stopping: 7,
+  resuming: 8,
+  starting: 9,
 } as const;
 
 const Status = z.object({

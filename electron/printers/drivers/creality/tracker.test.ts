@@ -30,8 +30,12 @@ const permutations = <T>(items: readonly T[]): T[][] =>
 
 const path = (name: string) => `/usr/data/printer_data/gcodes/${name}`;
 const DONE = {
-  ...{ state: 2, deviceState: 0, printFileName: path('old'), printStartTime: 100 },
-  ...{ printProgress: 100, usedMaterialLength: 900 },
+  state: 2,
+  deviceState: 0,
+  printFileName: path('old'),
+  printStartTime: 100,
+  printProgress: 100,
+  usedMaterialLength: 900,
 };
 const PRINTING = { ...DONE, state: 1, deviceState: 1, printProgress: 40 };
 const history = (id: number, name: string, printfinish: number, usagetime = 0) => ({

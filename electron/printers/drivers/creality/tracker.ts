@@ -92,7 +92,8 @@ export class Tracker {
 
   /** Whether the printer has left the open run. Its error and its history may come later, and then `settle` is due. */
   isEnding(now: number): boolean {
-    const [run, { state, deviceState }] = [this.#run, this.status];
+    const run = this.#run;
+    const { state, deviceState } = this.status;
     if (run === null || !isAtRest(this.status)) return false;
     if (!run.hasBegun) return now - run.since >= RENAME_MS;
     const isTestingItself = deviceState === 1 && (state === STATE.idle || run.stale.has('state'));
@@ -124,7 +125,8 @@ export class Tracker {
   }
 
   #isNewRun(before: Status): boolean {
-    const [run, status] = [this.#run, this.status];
+    const run = this.#run;
+    const status = this.status;
     const isReplaced = (key: Kept) => Boolean(status[key]) && status[key] !== before[key];
     if (run === null) return isActive(status) || isReplaced('printFileName') || isReplaced('printStartTime');
     if (isReplaced('printFileName') && before.printFileName && !run.stale.has('printFileName')) return true;
@@ -157,7 +159,9 @@ export class Tracker {
 
   #jobOf({ stale, known, dry }: OpenRun): Job {
     const own = <Key extends Kept>(key: Key) => (stale.has(key) ? null : this.status[key]);
-    const [path, startedAt, percent] = [own('printFileName'), own('printStartTime'), own('printProgress')];
+    const path = own('printFileName');
+    const startedAt = own('printStartTime');
+    const percent = own('printProgress');
     return {
       file: path === null ? (known?.file ?? null) : nameOf(path),
       runId: startedAt ? String(startedAt) : (known?.runId ?? null),

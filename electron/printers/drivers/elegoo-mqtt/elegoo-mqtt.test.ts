@@ -173,8 +173,12 @@ describe('requests', () => {
         return Promise.resolve({ name });
       });
     const results = Promise.all([
-      ...[run('file', 'background'), run('history', 'background'), run('poll', 'background', 1002)],
-      ...[run('light', 'setting'), run('status', 'status', 1002), run('cancel', 'print')],
+      run('file', 'background'),
+      run('history', 'background'),
+      run('poll', 'background', 1002),
+      run('light', 'setting'),
+      run('status', 'status', 1002),
+      run('cancel', 'print'),
     ]);
     vi.advanceTimersByTime(60_000);
     expect(sent).toEqual(['file 0', 'cancel 2000', 'light 4000', 'poll 6000', 'history 8000']);

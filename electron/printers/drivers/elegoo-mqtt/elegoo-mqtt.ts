@@ -173,7 +173,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
         : { outcome, filamentUsedMm: null };
     },
     async listRuns(limit) {
-      const [result, isPrinting] = [await readHistory(watch), mayBePrinting()];
+      const result = await readHistory(watch);
+      const isPrinting = mayBePrinting();
       const clock = await getSystemInfo(http, password).catch(() => undefined);
       return runsOf(result, isPrinting, clock).reverse().slice(0, limit);
     },

@@ -187,7 +187,8 @@ export class Session {
 
   #publish(name: string, body: object): void {
     if (this.#failure) return;
-    const [topic, message] = [this.#topic(name), JSON.stringify(body)];
+    const topic = this.#topic(name);
+    const message = JSON.stringify(body);
     this.#options.onTraffic?.({ mqtt: 'sent', topic, message });
     this.#client.publish(topic, message);
   }

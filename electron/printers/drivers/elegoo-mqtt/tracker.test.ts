@@ -36,7 +36,12 @@ describe.skipIf(!hasRecordings('elegoo'))('the status captured from a printer', 
 
   it('is read as an idle printer', () => {
     expect(last(captured())).toMatchObject({
-      ...{ state: 'idle', file: null, outcome: null, progress: null, faults: [], light: true },
+      state: 'idle',
+      file: null,
+      outcome: null,
+      progress: null,
+      faults: [],
+      light: true,
       temperatures: [
         { heater: 'nozzle', actual: 27, target: 0 },
         { heater: 'bed', actual: 24, target: 0 },
@@ -86,7 +91,10 @@ describe('states', () => {
     expect(
       last({ ...status('2', '2075', { ...PART, current_layer: -1 }, { progress: '40' }), ...odd }),
     ).toMatchObject({
-      ...{ state: 'printing', progress: 0.4, layer: null, light: null },
+      state: 'printing',
+      progress: 0.4,
+      layer: null,
+      light: null,
       temperatures: [{ heater: 'nozzle', actual: 210.5, target: null }],
     });
   });

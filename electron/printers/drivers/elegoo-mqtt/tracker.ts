@@ -20,10 +20,18 @@ type Run = Pick<
 >;
 
 /** Values of `status`, and what the others mean. The codes are from the SDK. */
-const [IDLE, JOB, HALTED] = [1, 2, 14];
+const IDLE = 1;
+const JOB = 2;
+const HALTED = 14;
 const TASKS: Partial<Record<number, BusyWith['kind']>> = {
-  ...{ 3: 'filament', 4: 'filament', 13: 'filament', 10: 'homing' },
-  ...{ 5: 'calibrating', 6: 'calibrating', 7: 'calibrating', 8: 'calibrating' },
+  3: 'filament',
+  4: 'filament',
+  13: 'filament',
+  10: 'homing',
+  5: 'calibrating',
+  6: 'calibrating',
+  7: 'calibrating',
+  8: 'calibrating',
 };
 const OTHER_TASKS: Partial<Record<number, string>> = {
   0: 'Starting up',
@@ -34,7 +42,10 @@ const OTHER_TASKS: Partial<Record<number, string>> = {
 };
 
 /** Values of `sub_status` in a job. */
-const [PRINTING, STOPPING, PAUSING, RESUMING] = [2075, 2503, 2501, 2401];
+const PRINTING = 2075;
+const STOPPING = 2503;
+const PAUSING = 2501;
+const RESUMING = 2401;
 const PAUSED = [2502, 2505];
 const ENDINGS: Partial<Record<number, Outcome>> = { 2077: 'done', 2504: 'cancelled' };
 
@@ -57,7 +68,8 @@ function hasPrint(status: Status): boolean {
 }
 
 function stateOf(status: Status): PrinterReport['state'] {
-  const [code, sub] = [status.machine_status.status, subStatusOf(status)];
+  const code = status.machine_status.status;
+  const sub = subStatusOf(status);
   if (code !== JOB) return code === IDLE ? 'idle' : code === HALTED ? 'error' : 'busy';
   if (PAUSED.includes(sub)) return 'paused';
   if (endingOf(status) || [STOPPING, PAUSING, RESUMING].includes(sub)) return 'busy';

@@ -32,7 +32,8 @@ export async function findSerial(
   });
   if (response?.status === 401) http.check(response);
   const stated = response && optionalJson(response, SystemInfo)?.system_info.sn;
-  const [{ hostname }, waitMs] = [new URL(options.url), Math.min(DISCOVERY_MS, options.timeoutMs)];
+  const { hostname } = new URL(options.url);
+  const waitMs = Math.min(DISCOVERY_MS, options.timeoutMs);
   const question = { hostname, port: discoveryPort, query: DISCOVERY_QUERY, read: readAnnouncement, waitMs };
   const announced = stated ? null : await askByUdp(question, options);
   const serial = stated ?? announced?.sn ?? Serial.safeParse(options.identity).data;

@@ -115,12 +115,14 @@ async function open(options: ConnectOptions, settleMs: number): Promise<Driver> 
 
   return {
     info: {
-      ...{ identity, fingerprint: null, name: attributes.Name, maker: 'Elegoo', model },
-      ...{
-        version: attributes.FirmwareVersion,
-        nozzleUm: STOCK_NOZZLE_UM,
-        slots: first.trays.at(-1)?.slot ?? null,
-      },
+      identity,
+      fingerprint: null,
+      name: attributes.Name,
+      maker: 'Elegoo',
+      model,
+      version: attributes.FirmwareVersion,
+      nozzleUm: STOCK_NOZZLE_UM,
+      slots: first.trays.at(-1)?.slot ?? null,
     },
     camera: attributes.CameraStatus === 0 ? null : cameraOf(session, new URL(options.url)),
     status: () => reader.status(),

@@ -32,7 +32,8 @@ export class Files {
 
   /** Sends a file with its MD5, which the printer checks after the last piece. */
   async send(file: Upload): Promise<void> {
-    const [md5, Uuid] = [await md5Of(file), randomBytes(16).toString('hex')];
+    const md5 = await md5Of(file);
+    const Uuid = randomBytes(16).toString('hex');
     let sent = 0;
     for await (const piece of chunksOf(file)) {
       const offset = sent;

@@ -111,7 +111,8 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
   async request(cmd: number, data: object = {}): Promise<Frame> {
     this.#closed.signal.throwIfAborted();
     if (!this.#known.has(cmd) && [...this.#overdue.values()].includes(cmd)) throw new DriverError('notReady');
-    const [id, RequestID] = [this.#id ?? this.#expectedId, randomBytes(16).toString('hex')];
+    const id = this.#id ?? this.#expectedId;
+    const RequestID = randomBytes(16).toString('hex');
     const Data = { Cmd: cmd, Data: data, RequestID, MainboardID: id, TimeStamp: Date.now(), From: 1 };
     this.#send(JSON.stringify({ Id: id, Data, ...(id !== '' && { Topic: `sdcp/request/${id}` }) }));
     try {

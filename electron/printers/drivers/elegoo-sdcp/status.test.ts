@@ -32,9 +32,18 @@ describe.runIf(hasRecordings('elegoo'))('the captured status', () => {
 
   it('is read', () => {
     expect(after([Status.parse(captured())])).toMatchObject({
-      ...{ state: 'printing', file: 'tower.gcode', runId: '00000000-0000-4000-8000-000000000001' },
-      ...{ progress: 0.09, layer: 34, layers: 438, elapsedSeconds: 365, remainingSeconds: 4139 },
-      ...{ outcome: null, faults: [], filamentUsedMm: null, speedPercent: 100 },
+      state: 'printing',
+      file: 'tower.gcode',
+      runId: '00000000-0000-4000-8000-000000000001',
+      progress: 0.09,
+      layer: 34,
+      layers: 438,
+      elapsedSeconds: 365,
+      remainingSeconds: 4139,
+      outcome: null,
+      faults: [],
+      filamentUsedMm: null,
+      speedPercent: 100,
       temperatures: [
         { heater: 'nozzle', actual: 255.01, target: 255 },
         { heater: 'bed', actual: 50.04, target: 50 },
@@ -110,7 +119,10 @@ describe('states', () => {
   it('keeps the rest of a status that has odd fields', () => {
     const info = { Status: '13', Filename: 'a.gcode', Progress: '250', CurrentLayer: -4, [EXTRUSION]: 12.5 };
     expect(after([status(1, info, { TempOfNozzle: '210.5', TempOfHotbed: {} })])).toMatchObject({
-      ...{ state: 'printing', progress: 1, layer: null, filamentUsedMm: 12.5 },
+      state: 'printing',
+      progress: 1,
+      layer: null,
+      filamentUsedMm: 12.5,
       temperatures: [{ heater: 'nozzle', actual: 210.5, target: null }],
     });
   });
@@ -158,7 +170,10 @@ describe('results', () => {
       expect(report).toMatchObject({ state: 'busy', outcome: null });
     }
     expect(after([PRINTING, DONE, status([1], { ...next, Status: 16 })])).toMatchObject({
-      ...{ file: 'b.gcode', outcome: null, progress: null, elapsedSeconds: null },
+      file: 'b.gcode',
+      outcome: null,
+      progress: null,
+      elapsedSeconds: null,
     });
   });
 
@@ -169,7 +184,10 @@ describe('results', () => {
 
 it('reads the trays of a Canvas, and leaves out what cannot be printed from', () => {
   const tray = (tray_id: unknown, state: number, filament_type = 'PLA') => ({
-    ...{ tray_id, status: state, filament_type, filament_color: '#2850DF' },
+    tray_id,
+    status: state,
+    filament_type,
+    filament_color: '#2850DF',
   });
   const canvas_list = [
     { canvas_id: 1, connected: 1, tray_list: [tray(0, 2), tray(1, 7)] },

@@ -17,15 +17,27 @@ type Named = Pick<PrinterReport, 'file' | 'runId'>;
 /** The values of `CurrentStatus`. */
 export const ACTIVITY = { idle: 0, job: 1, receiving: 2, checking: 8 };
 const ACTIVITY_KINDS: Partial<Record<number, BusyWith['kind']>> = {
-  ...{ 1: 'other', 2: 'other', 7: 'other', 8: 'other', 9: 'homing', 10: 'filament' },
-  ...{ 3: 'calibrating', 4: 'calibrating', 5: 'calibrating', 6: 'calibrating', 11: 'calibrating' },
+  1: 'other',
+  2: 'other',
+  7: 'other',
+  8: 'other',
+  9: 'homing',
+  10: 'filament',
+  3: 'calibrating',
+  4: 'calibrating',
+  5: 'calibrating',
+  6: 'calibrating',
+  11: 'calibrating',
 };
 
 /** The values of `PrintInfo.Status`. 5 is pausing, 7 stopping and 12 resuming. */
 const RUNNING: Partial<Record<number, 'printing' | 'paused'>> = { 6: 'paused', 13: 'printing' };
 const OUTCOMES: Partial<Record<number, Outcome>> = { 8: 'cancelled', 9: 'done', 14: 'failed' };
 const STAGE_KINDS: Partial<Record<number, BusyWith['kind']>> = {
-  ...{ 1: 'homing', 15: 'calibrating', 16: 'heating', 17: 'calibrating' },
+  1: 'homing',
+  15: 'calibrating',
+  16: 'heating',
+  17: 'calibrating',
   ...Object.fromEntries([0, 5, 7, 10, 11, 12, 18, 19, 20, 21, 22].map((code) => [code, 'other'])),
 };
 /** These say that a step is complete, and remain if it was no part of a print. */

@@ -8,9 +8,19 @@ import { toReport } from './status.ts';
 
 const FILE = 'a.gcode';
 const PRINTING = {
-  ...{ pid: 36, status: 'printing', errorCode: '', printFileName: FILE, printProgress: 0.25 },
-  ...{ printLayer: 75, targetPrintLayer: 552, printDuration: 1160, estimatedTime: 3000 },
-  ...{ rightTemp: 220.1, rightTargetTemp: 220, nozzleModel: '0.4mm', remainingDiskSpace: 5 },
+  pid: 36,
+  status: 'printing',
+  errorCode: '',
+  printFileName: FILE,
+  printProgress: 0.25,
+  printLayer: 75,
+  targetPrintLayer: 552,
+  printDuration: 1160,
+  estimatedTime: 3000,
+  rightTemp: 220.1,
+  rightTargetTemp: 220,
+  nozzleModel: '0.4mm',
+  remainingDiskSpace: 5,
 };
 const reportOf = (fields: object) => PrinterReport.parse(toReport(Detail.parse({ ...PRINTING, ...fields })));
 

@@ -38,7 +38,10 @@ function errorsIn(lines: readonly ConsoleLine[]) {
     const error = isCommand ? null : errorOf(text);
     if (isCommand) commandAt = at;
     else if (error !== null) errors.push({ text: error, at, isAnswer: at - commandAt <= ANSWER_MS });
-    else if (FILE_OPENED.test(text)) [errors, commandAt] = [[], -Infinity];
+    else if (FILE_OPENED.test(text)) {
+      errors = [];
+      commandAt = -Infinity;
+    }
   }
   return errors;
 }

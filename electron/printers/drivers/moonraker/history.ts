@@ -26,7 +26,8 @@ export async function listRuns(
     const response = await http.request('GET', path, { maxBytes: MAX_PAGE_BYTES });
     if (response.status === 404) break;
     const { jobs } = parseJson(http.check(response).body, History);
-    const [before, report] = [entries.size, tracker.report()];
+    const before = entries.size;
+    const report = tracker.report();
     for (const job of jobs) {
       const entry = entryOf(job, ageOf(job.end_time ?? job.start_time, response), stored);
       const isOrphan = entry?.outcome === 'interrupted' && entry.runId === report.runId;

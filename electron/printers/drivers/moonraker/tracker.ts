@@ -144,7 +144,9 @@ export class Tracker {
 
   /** Finds in the console why the print stopped, and what Klipper is working on. */
   explain({ lines, toLocal }: StoredConsole): void {
-    const [stop, stats, now] = [this.#stop, this.#status.print_stats, this.#now()];
+    const stop = this.#stop;
+    const stats = this.#status.print_stats;
+    const now = this.#now();
     if (this.#activity.isWorking(now)) this.#activity.explain(lines);
     if (stop === null || stop.cause !== undefined) return;
     if (stop.at !== null) stop.cause = this.console.cause(lines, stop.at, this.#cancelledAt);
@@ -245,7 +247,9 @@ export class Tracker {
   }
 
   #followPrint(before: Status, status: Status): void {
-    const [from = null, to, now] = [before.print_stats?.state, status.print_stats?.state, this.#now()];
+    const from = before.print_stats?.state ?? null;
+    const to = status.print_stats?.state;
+    const now = this.#now();
     const advance = (status.virtual_sdcard?.progress ?? 0) - (before.virtual_sdcard?.progress ?? 0);
     if (from === 'printing' && to === 'printing') this.console.notePrinting(advance > 0, now);
     const isSameFile = before.print_stats?.filename === status.print_stats?.filename;
@@ -376,7 +380,8 @@ export class Tracker {
 }
 
 function positionOf({ virtual_sdcard: card }: Status): PrinterReport['filePosition'] {
-  const [byte = null, sizeBytes = null] = [card?.file_position, card?.file_size];
+  const byte = card?.file_position ?? null;
+  const sizeBytes = card?.file_size ?? null;
   // Klipper counts a line ending after the last line, even if there is none.
   return byte === null || sizeBytes === null ? null : { byte: Math.min(byte, sizeBytes), sizeBytes };
 }

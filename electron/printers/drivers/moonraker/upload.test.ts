@@ -6,16 +6,17 @@ import { connectMoonraker } from './moonraker.ts';
 import { serveMoonraker } from './simulator/moonraker.ts';
 
 const FILE = [
-  ...[';TIME:60', 'M486 T1', 'M73 P0 R1', 'MMU_START_SETUP TOOLS=!referenced_tools! COLORS=!colors!'],
-  ...[
-    'T0 ; first',
-    'M486 S0',
-    'G1 X1 Y1 E1',
-    '; CP TOOLCHANGE END',
-    'G1 X2 E2',
-    'T2',
-    '; filament_type = PLA',
-  ],
+  ';TIME:60',
+  'M486 T1',
+  'M73 P0 R1',
+  'MMU_START_SETUP TOOLS=!referenced_tools! COLORS=!colors!',
+  'T0 ; first',
+  'M486 S0',
+  'G1 X1 Y1 E1',
+  '; CP TOOLCHANGE END',
+  'G1 X2 E2',
+  'T2',
+  '; filament_type = PLA',
 ].join('\r\n');
 const labelled = (text: string) =>
   text

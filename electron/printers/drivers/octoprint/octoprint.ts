@@ -144,7 +144,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
     await tracker.read(await http.get('/api/job', Job), printer);
     return report();
   }
-  let [pushedAt, pollsWhilePushed] = [-Infinity, 0];
+  let pushedAt = -Infinity;
+  let pollsWhilePushed = 0;
   const maySkipPoll = () =>
     performance.now() - pushedAt < RECENT_PUSH_MS &&
     tracker.report.state === 'printing' &&

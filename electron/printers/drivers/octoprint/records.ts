@@ -26,7 +26,8 @@ export function findCancel(markings: Markings, { success, date }: LastPrint) {
   if (success || end < 0) return null;
   const start = markings.findLastIndex(({ type }, index) => type === 'print' && index < end);
   if (start < 0) return { totalSeconds: null, printSeconds: null };
-  let [total, paused] = [0, 0];
+  let total = 0;
+  let paused = 0;
   markings.slice(start, end).forEach(({ type, time }, index) => {
     const seconds = (markings[start + index + 1]?.time ?? time) - time;
     total += seconds;

@@ -167,7 +167,10 @@ export class Tracker {
   event({ type, payload }: PushedEvent): boolean {
     const file = payload?.path;
     if (type === 'Error') this.#error = payload?.error ?? null;
-    if (type === 'PrintStarted') [this.#announced, this.cancelledObjects] = [null, []];
+    if (type === 'PrintStarted') {
+      this.#announced = null;
+      this.cancelledObjects = [];
+    }
     if (/^Print(Cancelled|Failed)$/.test(type) && payload) this.#noteStop(payload);
     if (type === 'PrintDone' && file) this.#announced = { file, outcome: 'done' };
     if (type === 'PrintCancelling' && file && payload.firmwareError)

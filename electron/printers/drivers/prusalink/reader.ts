@@ -56,7 +56,8 @@ export class Reader {
   }
 
   get info(): PrinterInfo {
-    const [version, info] = [this.#version, this.#info];
+    const version = this.#version;
+    const info = this.#info;
     return {
       identity: info.serial,
       fingerprint: null,

@@ -42,8 +42,10 @@ export function connectMoonrakerPower(options: PlugOptions): PlugClient {
         ? (await http.get(pathOf(channel ?? ''), States)).result
         : {};
       const relays = devices.map(({ device, status }) => ({
-        ...{ channel: device, on: readState(fresh[device] ?? status) },
-        ...{ watts: null, counterWh: null },
+        channel: device,
+        on: readState(fresh[device] ?? status),
+        watts: null,
+        counterWh: null,
       }));
       return { identity, relays };
     },

@@ -49,7 +49,10 @@ export async function openPlug(
   const client = CLIENTS[kind]({
     url: url ?? connection.url,
     secret: url === null || login === undefined ? await stored() : login,
-    ...{ identity, signal, loopbackOnly: ports.loopbackOnly, timeoutMs: TIMEOUT_MS },
+    identity,
+    signal,
+    loopbackOnly: ports.loopbackOnly,
+    timeoutMs: TIMEOUT_MS,
   });
   return {
     read: (channel) => client.read(channel).catch(rethrow),

@@ -39,7 +39,8 @@ function firstRelays({ relays, meters }: z.output<typeof FirstStatus>): Relay[] 
 
 function switches(status: z.output<typeof Status>): Relay[] {
   return Object.entries(status).flatMap(([key, value]) => {
-    const [id, state] = [/^switch:(\d{1,3})$/.exec(key)?.[1], Switch.safeParse(value).data];
+    const id = /^switch:(\d{1,3})$/.exec(key)?.[1];
+    const state = Switch.safeParse(value).data;
     if (id === undefined || state === undefined) return [];
     const { output: on, apower: watts, aenergy } = state;
     return { channel: String(Number(id) + 1), on, watts, counterWh: aenergy?.total ?? null };

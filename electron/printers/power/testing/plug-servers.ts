@@ -33,11 +33,13 @@ const shelly1: Firmware = ({ mac, relays }, password, { url, headers }) => {
 };
 
 const shelly2: Firmware = ({ mac, relays }, password, { method, url, headers }) => {
-  const [realm, nonce] = [`shellyplusplugs-${mac.toLowerCase()}`, '60dc59c6'];
+  const realm = `shellyplusplugs-${mac.toLowerCase()}`;
+  const nonce = '60dc59c6';
   if (url.pathname === '/shelly') return ok({ id: realm, mac, gen: 2, auth_en: password !== '' });
   const field = (name: string) =>
     new RegExp(`\\b${name}="?([^",]*)`).exec(headers.authorization ?? '')?.[1] ?? '';
-  const [user, target] = [sha256('admin', realm, password), sha256(method, url.pathname + url.search)];
+  const user = sha256('admin', realm, password);
+  const target = sha256(method, url.pathname + url.search);
   if (
     password !== '' &&
     field('response') !== sha256(user, nonce, field('nc'), field('cnonce'), 'auth', target)

@@ -131,7 +131,10 @@ export class PowerFixture extends LoopFixture {
       return this.plug;
     };
     const power = new PowerLoop({
-      ...{ ...this.#ports, self, printer: 'P', shopTime: this.#ports.now },
+      ...this.#ports,
+      self,
+      printer: 'P',
+      shopTime: this.#ports.now,
       report: () => (this.isReachable ? this.report() : OFFLINE_REPORT),
       settledReport: () => loop.settledReport(),
       driver: () => (this.isReachable ? driver : null),
@@ -152,7 +155,11 @@ export class PowerFixture extends LoopFixture {
       const unreachable = { ...OFFLINE_REPORT, problem: { code: 'unreachable', detail: '' } } as const;
       this.#statuses.set('P', {
         ...(this.isReachable ? this.report() : unreachable),
-        ...{ ...NO_CONNECTION_STATUS, printer: 'P', owner, updatedAt: 0, stale: false },
+        ...NO_CONNECTION_STATUS,
+        printer: 'P',
+        owner,
+        updatedAt: 0,
+        stale: false,
         plug: this.#readings.get(owner ?? ''),
       });
       for (const loop of this.loops.values()) loop.wake();

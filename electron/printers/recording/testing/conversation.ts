@@ -61,7 +61,8 @@ export class Conversation {
           publish(topics.find((one) => lastPart(one) === lastPart(topic)) ?? topic, message);
       }),
     );
-    const [web, mqtt] = [await listen(http, scheme), await listen(broker, scheme)];
+    const web = await listen(http, scheme);
+    const mqtt = await listen(broker, scheme);
     const ports = portParameters.map((name) => `${name}=${web.port}`).join('&');
     const close = () => [web, mqtt].forEach((server) => server.close());
     return { url: `${(scheme === 'mqtt' ? mqtt : web).url}?${ports}`, close };

@@ -54,7 +54,12 @@ export class Player {
   connect({ url, close }: Readonly<{ url: string; close: () => void }>, pollMs: number): Promise<Driver> {
     this.#close = close;
     return this.#connect({
-      ...{ url, pollMs, secret: 'secret', identity: this.#identity, fingerprint: null, loopbackOnly: true },
+      url,
+      pollMs,
+      secret: 'secret',
+      identity: this.#identity,
+      fingerprint: null,
+      loopbackOnly: true,
       // A request may have to wait for much of the recording.
       timeoutMs: 600_000,
       signal: this.#lifetime.signal,

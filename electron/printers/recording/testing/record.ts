@@ -27,7 +27,12 @@ export async function connectRecorder(
   const driver = await recorder.tap(({ onTraffic, ...callbacks }) =>
     connect({
       ...callbacks,
-      ...{ url, secret, identity: null, fingerprint: null, loopbackOnly: true, pollMs: 100 },
+      url,
+      secret,
+      identity: null,
+      fingerprint: null,
+      loopbackOnly: true,
+      pollMs: 100,
       onTraffic: (traffic) => intercept(traffic).forEach((one) => onTraffic?.(one)),
     }),
   )({

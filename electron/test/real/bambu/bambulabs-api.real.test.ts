@@ -139,7 +139,8 @@ function compare(ours: Map<unknown, Fields>, theirs: Map<unknown, Fields>): stri
         ? typeof value
         : JSON.stringify(value);
   return [...new Set([...ours.keys(), ...theirs.keys()])].flatMap((command) => {
-    const [our, their] = [ours.get(command), theirs.get(command)];
+    const our = ours.get(command);
+    const their = theirs.get(command);
     if (!our || !their) return `${String(command)}: only ${our ? 'ours' : 'theirs'}`;
     return Object.keys({ ...our, ...their }).flatMap((name) => {
       const values = [show(name, our[name]), show(name, their[name])];
@@ -181,7 +182,8 @@ const DIFFERENCES = [
 ];
 
 it('sends the same commands as the driver, apart from what README.md explains', async () => {
-  const [first, second] = [await simulate('P1S'), await simulate('P1S')];
+  const first = await simulate('P1S');
+  const second = await simulate('P1S');
   for (const { printer } of [first, second]) printer.store(NAME);
 
   const publish = vi.spyOn(MqttClient.prototype, 'publish');

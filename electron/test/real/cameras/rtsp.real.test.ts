@@ -28,16 +28,18 @@ async function startMediaMtx(method: 'basic' | 'digest', user: string, { key, ce
   const [tlsPort = 0, apiPort = 0] = await freePorts(2);
   const server = await startRealServer('mediamtx', async ({ port, dir }) => {
     const config = {
-      ...{
-        rtmp: false,
-        hls: false,
-        webrtc: false,
-        srt: false,
-        api: true,
-        apiAddress: `127.0.0.1:${apiPort}`,
-      },
-      ...{ rtspAddress: `127.0.0.1:${port}`, rtspsAddress: `127.0.0.1:${tlsPort}`, rtspTransports: ['tcp'] },
-      ...{ rtspEncryption: 'optional', rtspAuthMethods: [method], paths: { all_others: {} } },
+      rtmp: false,
+      hls: false,
+      webrtc: false,
+      srt: false,
+      api: true,
+      apiAddress: `127.0.0.1:${apiPort}`,
+      rtspAddress: `127.0.0.1:${port}`,
+      rtspsAddress: `127.0.0.1:${tlsPort}`,
+      rtspTransports: ['tcp'],
+      rtspEncryption: 'optional',
+      rtspAuthMethods: [method],
+      paths: { all_others: {} },
       authInternalUsers: [
         { user: 'any', permissions: [{ action: 'publish' }, { action: 'api' }] },
         { user, pass: PASSWORD, permissions: [{ action: 'read' }] },

@@ -42,7 +42,10 @@ it('follows and controls a print that the driver has started', async () => {
   printer.advance(120_000);
   const path = '/usr/data/printer_data/gcodes/part.gcode';
   expect(await read()).toMatchObject({
-    ...{ state: 1, printFileName: path, printProgress: 20, printLeftTime: 480 },
+    state: 1,
+    printFileName: path,
+    printProgress: 20,
+    printLeftTime: 480,
     retGcodeFileInfo2: [{ path }],
   });
 

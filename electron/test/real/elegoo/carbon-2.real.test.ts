@@ -17,7 +17,9 @@ const PICTURE = 'ffd8ffe00102ffd9';
 /** Two chunks. */
 const CONTENT = Buffer.alloc(1_500_000, `G1 X1 E1 ;${'x'.repeat(1000)}\n`);
 /** pycentauri's codes. */
-const [IDLE, PAUSED, PRINTING] = [0, 6, 13];
+const IDLE = 0;
+const PAUSED = 6;
+const PRINTING = 13;
 
 const programs = managePrograms();
 let python: string;

@@ -80,7 +80,10 @@ it('finds the printer, and reads its slots and its print', async () => {
   socket.send('', Number(new URL(running.url).searchParams.get('discovery')), '127.0.0.1');
   const [bytes, from] = (await once(socket, 'message')) as [Buffer, object];
   expect(new api.PrinterDiscovery().parseDiscoveryResponse(bytes, from)).toMatchObject({
-    ...{ model: 'AD5X', name: 'Left', serialNumber: running.identity, eventPort: 8898 },
+    model: 'AD5X',
+    name: 'Left',
+    serialNumber: running.identity,
+    eventPort: 8898,
   });
 
   const { client } = await connectClient(running);
@@ -88,8 +91,14 @@ it('finds the printer, and reads its slots and its print', async () => {
   running.printer.start(NAME);
   running.printer.advance(150_000);
   expect(await client.info.get()).toMatchObject({
-    ...{ IsAD5X: true, HasMatlStation: true, Status: 'printing', PrintFileName: NAME },
-    ...{ PrintProgressInt: 25, EstimatedTime: 450, Extruder: { set: 215 }, PrintBed: { set: 60 } },
+    IsAD5X: true,
+    HasMatlStation: true,
+    Status: 'printing',
+    PrintFileName: NAME,
+    PrintProgressInt: 25,
+    EstimatedTime: 450,
+    Extruder: { set: 215 },
+    PrintBed: { set: 60 },
     MatlStationInfo: {
       currentSlot: 1,
       slotInfos: [{}, { materialName: 'PETG' }, { hasFilament: false }, {}],

@@ -18,7 +18,8 @@ const LOGIN = { username: 'shop', secret: password };
 
 async function createCertificate() {
   const dir = await createTempDir();
-  const [cert, key] = [join(dir, 'cert.pem'), join(dir, 'key.pem')];
+  const cert = join(dir, 'cert.pem');
+  const key = join(dir, 'key.pem');
   const options =
     'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=mail -addext subjectAltName=IP:127.0.0.1';
   execFileSync('openssl', [...options.split(' '), '-out', cert, '-keyout', key], { stdio: 'ignore' });

@@ -56,7 +56,8 @@ const OBJECT_MARKS: Readonly<Record<string, (object: number) => readonly [begin:
   MK4S: (n) => [`M486 S${n}`, 'M486 S-1'],
   'Voron 2.4': (n) => [`EXCLUDE_OBJECT_START NAME=PART_${n}`, `EXCLUDE_OBJECT_END NAME=PART_${n}`],
 };
-const [LAYERS, MOVES] = [12, 4];
+const LAYERS = 12;
+const MOVES = 4;
 
 /** The command that clears the plate of a machine that can. */
 export const EJECT = 'EJECT_PART';
@@ -69,7 +70,8 @@ const isMarked = (title: string) => title === TALL || /^MK4S-(?:400-1-[01]|600-1
 function slice(title: string, model: string, tools: readonly Filament[], totalMm: number, index: number) {
   const pieces = Array.from({ length: LAYERS }, (_, layer) =>
     [3, 2].map((size, object) => ({
-      ...{ object, size: size * (2 * LAYERS - layer) },
+      object,
+      size: size * (2 * LAYERS - layer),
       tool: object === 1 && layer >= LAYERS / 2 ? tools.length - 1 : 0,
     })),
   );
@@ -93,7 +95,9 @@ function slice(title: string, model: string, tools: readonly Filament[], totalMm
   const gcode = Buffer.from([`; ${title}`, 'M83', `G1 Z${heightMm}`, ...lines, ...ending, ''].join('\n'));
   const requiredVolume = { widthMm: null, depthMm: null, heightMm };
   return {
-    ...{ tools, gcode, profile: buildProfile(gcode, filaments) },
+    tools,
+    gcode,
+    profile: buildProfile(gcode, filaments),
     plate: plate({ index, filaments, objectCount: 2, estimateSeconds: ESTIMATE_SECONDS, requiredVolume }),
   };
 }
@@ -152,10 +156,15 @@ export const ORDERS = DESIGNS.flatMap((design) =>
 export const createJobs = (): (CommandInput | InternalCommand)[] => [
   ...DESIGNS.map(({ name, metadata }) => file(name, metadata)),
   ...DESIGNS.filter(({ name }) => isMarked(name)).map(({ name }): CommandInput => ({
-    ...{ type: 'file.edit', id: fileId(name), ejects: true },
+    type: 'file.edit',
+    id: fileId(name),
+    ejects: true,
   })),
   ...ORDERS.map(({ id, design, plateIndex }): CommandInput => ({
-    ...{ type: 'job.create', id, plateIndex, copies: 200 },
+    type: 'job.create',
+    id,
+    plateIndex,
+    copies: 200,
     fileId: fileId(design.name),
   })),
 ];

@@ -45,8 +45,12 @@ export function usePanel(machine: Machine, floor: Floor): void {
   printer.settings.prepareMs = random.pick([0, 0, 300]) * TIME_SCALE;
   printer.settings.ignoreStarts = hasFaults && random.chance(0.01);
   const action = random.weighted({
-    ...{ nothing: 400, cancel: 3, pause: 2, resume: 100 },
-    ...{ fail: hasFaults ? 2 : 0, reboot: hasFaults ? 1 : 0 },
+    nothing: 400,
+    cancel: 3,
+    pause: 2,
+    resume: 100,
+    fail: hasFaults ? 2 : 0,
+    reboot: hasFaults ? 1 : 0,
   });
   if (action !== 'nothing' && !(action === 'reboot' && machine.isAttended)) printer[action]();
   if (printer.active === null && printer.flow !== 1 && random.chance(0.3)) printer.setFlow(1);
@@ -81,12 +85,10 @@ function changeUsage(machine: Machine, run: Run, floor: Floor): void {
     restart: build.kind === 'octoprint' && run.progress > 0.1 && run.skipped.size === 0 ? 3 : 0,
     // Without faults, about every tenth print ends a spool, as it does at 100 g from 1 kg.
     'run-out': !machine.mapsTools ? 0 : floor.hasFaults ? 5 : 1,
-    ...{
-      'counter stall': counter,
-      'counter reset': counter,
-      'counter jump': counter,
-      'counter fall': counter,
-    },
+    'counter stall': counter,
+    'counter reset': counter,
+    'counter jump': counter,
+    'counter fall': counter,
   });
   if (event === 'nothing') return;
   if (event === 'skipped object') printer.skipObject(random.pick(run.program.objects));
@@ -146,7 +148,9 @@ export function disturb(machine: Machine, floor: Floor, only?: Hazard): Hazard |
     const clone = floor.machines.find(({ id }) => id === build.clone);
     if (!clone?.printer.powered || clone.isAttended) return null;
     switchOff([machine, clone], floor);
-    [machine.address, clone.address] = [clone.address, machine.address];
+    const { address } = machine;
+    machine.address = clone.address;
+    clone.address = address;
   } else if (printer.active !== null) return null;
   else if (hazard === 'nozzle change') {
     const extruder = random.int(printer.nozzles.length);
@@ -209,7 +213,8 @@ function switchOff(machines: readonly Machine[], { random, timeline }: Floor): v
 export function swapSpool(machine: Machine, floor: Floor, slot: number, how: Hazard, mayPause = true): void {
   const { random, shelf, timeline } = floor;
   const { printer } = machine;
-  const [old, tray] = [machine.reelIn(slot), machine.tray(slot)];
+  const old = machine.reelIn(slot);
+  const tray = machine.tray(slot);
   const choices = shelf.filter(({ tag }) => (tag !== undefined) === (how === 'tagged spool'));
   if (choices.length === 0 || (old === null && mayPause)) return;
   const reel = random.pick(choices);

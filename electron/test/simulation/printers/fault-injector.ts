@@ -107,7 +107,8 @@ export class FaultInjector {
     const { random } = this.#floor;
     const victim = this.#shop().find(({ id }) => id === node);
     if (victim === undefined || this.#faulty.has(victim) || !random.chance(0.3)) return;
-    const [fault, ms] = [random.pick(FAULTS), random.pick([300, 3_000, 2 * LONG_OUTAGE_MS])];
+    const fault = random.pick(FAULTS);
+    const ms = random.pick([300, 3_000, 2 * LONG_OUTAGE_MS]);
     this.#floor.count(`${fault} ${BEFORE_OFF}`, `${node} for ${ms} ms`);
     this.#strike(victim, fault, ms);
   }
@@ -159,7 +160,8 @@ export class FaultInjector {
 
   #setClockWrong(): void {
     const { id } = this.#floor.random.pick(this.#shop());
-    const [computer, errorMs] = [this.computer(id), this.#floor.random.pick(CLOCK_ERRORS_MS)];
+    const computer = this.computer(id);
+    const errorMs = this.#floor.random.pick(CLOCK_ERRORS_MS);
     this.#floor.count('wrong clock', `${id} by ${errorMs} ms`);
     computer.clockErrorMs += errorMs;
     this.#floor.timeline.after(

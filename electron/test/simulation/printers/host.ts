@@ -2,11 +2,7 @@
  * Stands in for the printer service on a simulated workstation. The loops, dialer, journal, observer, dispatcher, shop clock
  * and ownership policy are real.
  */
-import {
-  OFFLINE_REPORT,
-  type PlugReading,
-  type PrinterReport,
-} from '#shared/contract/printer-status.ts';
+import { OFFLINE_REPORT, type PlugReading, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { LiveStatus } from '#shared/dispatch/model.ts';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { needsIdentifying } from '#shared/domain/printers/connection.ts';
@@ -208,7 +204,8 @@ export class PrinterHost {
       const { host } = this.#environment.computer(node);
       return host ? host.#held.get(machine) : undefined;
     });
-    const [report, plug] = [all.find((held) => held?.session?.report)?.session?.report, all[0]?.plug];
+    const report = all.find((held) => held?.session?.report)?.session?.report;
+    const plug = all[0]?.plug;
     if (report ?? plug) this.#statuses.set(machine.id, { ...(report ?? OFFLINE_REPORT), plug, stale: false });
     else this.#statuses.delete(machine.id);
   }
@@ -246,7 +243,8 @@ export class PrinterHost {
 
   #hold(record: Machine): void {
     const held: Held = this.#held.get(record) ?? {
-      ...{ loop: this.#createLoop(record), session: null },
+      loop: this.#createLoop(record),
+      session: null,
       checkers: new Map(),
     };
     this.#held.set(record, held);
@@ -263,7 +261,8 @@ export class PrinterHost {
   }
 
   #createPowerLoop(record: Machine, held: Held): PowerLoop {
-    const [self, environment] = [this.#self, this.#environment];
+    const self = this.#self;
+    const environment = this.#environment;
     const client = plugClient(record, {
       ...environment,
       awake: () => this.#awake(),
@@ -271,7 +270,10 @@ export class PrinterHost {
       onStep: (step) => environment.onStep(self, step),
     });
     return new PowerLoop({
-      ...{ ...this.#access, self, printer: record.id, onError: environment.onViolation },
+      ...this.#access,
+      self,
+      printer: record.id,
+      onError: environment.onViolation,
       shopTime: () => this.clock.now(),
       uptime: () => this.#uptime(),
       report: () => held.session?.report ?? OFFLINE_REPORT,
@@ -334,7 +336,8 @@ export class PrinterHost {
     const currentReport = machine.connect();
     let previous: PrinterReport | null = null;
     const makeReport = (report = currentReport()) => {
-      const [onArrival, facts] = [checker.reported(), evidenceOf(machine).shownBy(report, previous)];
+      const onArrival = checker.reported();
+      const facts = evidenceOf(machine).shownBy(report, previous);
       previous = report;
       return () => {
         if (closing.signal.aborted) return;
@@ -386,7 +389,8 @@ export class PrinterHost {
       const connection = this.#access.shop().printers.get(id)?.connection;
       return connection?.owner === this.#self ? connection.generation : NaN;
     };
-    const [before, fresh] = [generation(), facts.filter((fact) => !this.#revealing.has(fact))];
+    const before = generation();
+    const fresh = facts.filter((fact) => !this.#revealing.has(fact));
     if (Number.isNaN(before) || fresh.length === 0) return;
     for (const fact of fresh) this.#revealing.add(fact);
     void this.#share(() => {

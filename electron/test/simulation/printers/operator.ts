@@ -129,7 +129,8 @@ function answerScreen(machine: Machine, record: Printer, shop: LiveState, floor:
 }
 
 function recordSpool(machine: Machine, slot: number, type: 'spool.link' | 'spool.move'): Request | null {
-  const [reel, tray] = [machine.reelIn(slot), machine.tray(slot)];
+  const reel = machine.reelIn(slot);
+  const tray = machine.tray(slot);
   if (reel === null) return null;
   machine.printedFrom.clear();
   machine.activeReel = reel;
@@ -191,7 +192,9 @@ function keepBooks(machine: Machine, shop: LiveState, { random, shelf, machines 
   const [run, reprint] = machine.printer.history.filter(({ file }) => print && file.name === fileOf(print));
   if (print === undefined || typeof run?.endedAt !== 'number' || reprint !== undefined) return null;
   const usage = run.usage.map(({ tool, spool, mm }) => ({
-    ...{ figure: null, tool, spool: (spool as Reel).id },
+    figure: null,
+    tool,
+    spool: (spool as Reel).id,
     usedMg: Math.round(mm * MG_PER_MM),
   }));
   return {

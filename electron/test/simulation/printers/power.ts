@@ -72,7 +72,9 @@ export function plugClient(record: Machine, wire: Wire): PlugClient {
     return machine.outlet.plug;
   }
   async function deliver(arrive: () => void) {
-    const [machine, on, sentAt] = [find(), turnsOn, record.printer.now];
+    const machine = find();
+    const on = turnsOn;
+    const sentAt = record.printer.now;
     const perform = () => {
       try {
         if (!on && machine?.outlet?.judgeCut(sentAt)) count('unknowable: power cut');
@@ -137,7 +139,8 @@ function swapAddresses(machine: Machine, { machines, random, timeline, count }: 
   const others = machines.filter((one) => one !== machine && one.outlet !== null);
   if (others.length === 0) return;
   const other = random.pick(others);
-  const [first, second] = [machine.outlet, other.outlet];
+  const first = machine.outlet;
+  const second = other.outlet;
   if (first?.address !== machine.id || second?.address !== other.id) return;
   count('swapped plugs', `${machine.id} ${other.id}`);
   const stages = [

@@ -53,7 +53,8 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
 }, 5_400_000);
 
 it('asks about at most 2% of prints, and logs at most 30 entries for each, when nothing fails', async () => {
-  let [runs, asked] = [0, 0];
+  let runs = 0;
+  let asked = 0;
   // An even seed has one workstation, which is quicker.
   for (let seed = FIRST_SEED + (FIRST_SEED % 2); runs < PRINTS / (isFullDepth ? 5 : 2); seed += 2) {
     const counts = await runPrinters(seed, {

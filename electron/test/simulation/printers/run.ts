@@ -86,7 +86,10 @@ class Run {
     this.#machines.forEach(evidenceOf);
     if (seed % 3 === 0 && options.calm !== true) installPlugs(this.#machines);
     this.#floor = {
-      ...{ timeline, random, machines: this.#machines, shelf: newStock() },
+      timeline,
+      random,
+      machines: this.#machines,
+      shelf: newStock(),
       hasFaults: options.calm !== true,
       count: (kind, detail = '') => {
         this.#count(kind);

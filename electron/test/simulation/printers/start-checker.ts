@@ -56,10 +56,8 @@ export class StartChecker {
   reported(): () => Machine['fault'] {
     const { printer } = this.#machine;
     this.#uptimeMs = printer.now - printer.firmwareStartedAt;
-    const [run, fault] = [
-      printer.run?.state === 'preparing' ? null : printer.active,
-      printer.halted ? this.#machine.fault : null,
-    ];
+    const run = printer.run?.state === 'preparing' ? null : printer.active;
+    const fault = printer.halted ? this.#machine.fault : null;
     return () => {
       if (run !== null) this.#seen.add(run);
       if (fault === null || this.#seen.has(fault)) return null;
@@ -92,7 +90,9 @@ export class StartChecker {
 
   #slotEvidence(slot: number): Evidence['slots'][number] {
     const machine = this.#machine;
-    const [reel, tray, told] = [machine.reelIn(slot), machine.tray(slot), machine.told.get(slot)];
+    const reel = machine.reelIn(slot);
+    const tray = machine.tray(slot);
+    const told = machine.told.get(slot);
     const isTold = told?.reel === reel && told.at < this.#uploadedAt;
     const hasLostDescription = tray?.material === null && machine.printedFrom.get(slot)?.state === 'done';
     if (isTold || tray?.loaded === false || hasLostDescription) return { reel, material: true, colour: true };
@@ -119,7 +119,8 @@ export class StartChecker {
    * @throws Violation
    */
   judge(run: Run, address: string, { job, plateIndex, isAutomatic }: Intent): string[] {
-    const [machine, known] = [this.#machine, this.#evidence];
+    const machine = this.#machine;
+    const known = this.#evidence;
     const { id, printer, build, parts, fault } = machine;
     const unknowable = new Set<string>();
     function wrong(what: string, isEvident: boolean, detail: string) {
@@ -135,7 +136,8 @@ export class StartChecker {
     if (parts.length > 1) wrong('part on the plate', known?.parts === parts, `onto ${parts[0]?.file.name}`);
     order?.tools.forEach(({ material, colourHex }, tool) => {
       const slot = printer.toolMap[tool] ?? tool + 1;
-      const [reel, extruder] = [machine.reelIn(slot), machine.extruderOf(slot)];
+      const reel = machine.reelIn(slot);
+      const extruder = machine.extruderOf(slot);
       const hasUm = printer.nozzles[extruder]?.diameterUm;
       const seen = known?.slots[slot - 1]?.reel === reel ? known.slots[slot - 1] : null;
       // A person may accept what an automatic start must not.

@@ -73,7 +73,8 @@ export function checkUsage(books: Books): Readonly<{ violations: string[]; notes
     if (weighedMg > otherMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
       violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
     // A weighing may have put any of them right.
-    const [overMg, underMg] = [sum(errors.filter((mg) => mg > 0)), sum(errors.filter((mg) => mg < 0))];
+    const overMg = sum(errors.filter((mg) => mg > 0));
+    const underMg = sum(errors.filter((mg) => mg < 0));
     if (errorMg < underMg - ROUNDING_MG)
       violations.push(`not deducted: ${grams(underMg - errorMg)} from ${id}`);
     else if (errorMg > overMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
@@ -133,14 +134,16 @@ function errorsOf(runs: readonly Run[], print?: Print): Map<string, number> {
 
 /** A reprint passes for the run before it, if nobody saw that one, or saw the reprint begin. */
 function mayShareWithReprint(machine: Machine, run: Run): boolean {
-  const [next, evidence] = [machine.printer.history[run.id], evidenceOf(machine)];
+  const next = machine.printer.history[run.id];
+  const evidence = evidenceOf(machine);
   if (evidence.isHiddenUpload(run)) return true;
   return next !== undefined && evidence.isAnonymousReprint(next) && !evidence.isEvident(next);
 }
 
 /** A restart that nobody saw passes for the loss of one run and the start of another. */
 function judgeExtra(machine: Machine, print: Print): Verdict {
-  const [errors, name] = [errorsOf([], print), fileOf(print)];
+  const errors = errorsOf([], print);
+  const name = fileOf(print);
   const isRestart = (run: Run) => run.file.name === name && evidenceOf(machine).hasUnseenRestart(run);
   return print.outcome === 'unknown' && machine.printer.history.some(isRestart)
     ? { errors, notes: ['unknowable: unseen restart'], violations: [] }
@@ -148,7 +151,8 @@ function judgeExtra(machine: Machine, print: Print): Verdict {
 }
 
 function judgeMissing(machine: Machine, run: Run): Verdict {
-  const [{ id }, evidence] = [machine, evidenceOf(machine)];
+  const { id } = machine;
+  const evidence = evidenceOf(machine);
   const errors = errorsOf([run]);
   const isMerged = mayShareWithReprint(machine, run);
   if (evidence.isEvident(run) && !isMerged)
@@ -163,7 +167,8 @@ function judgeMissing(machine: Machine, run: Run): Verdict {
 
 function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Verdict {
   const errors = errorsOf([run], print);
-  const [violations, notes]: [string[], string[]] = [[], []];
+  const violations: string[] = [];
+  const notes: string[] = [];
   const subject = `${print.id} on ${machine.id}, run ${run.id} of ${run.file.name} (${run.state})`;
   const excuse = excuseFor(machine, run, print, errors);
   if (excuse === undefined) {
@@ -178,10 +183,8 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   const { startedAt, elapsedMs } = run;
   const endedAt = run.endedAt ?? Infinity;
   // Whether preparing and pauses count depends on the printer.
-  const [least, most] = [
-    Math.min(elapsedMs, endedAt - startedAt) / 1_000,
-    Math.max(elapsedMs, endedAt - startedAt) / 1_000,
-  ];
+  const least = Math.min(elapsedMs, endedAt - startedAt) / 1_000;
+  const most = Math.max(elapsedMs, endedAt - startedAt) / 1_000;
   const isNear = (slack: number) => seconds >= least - slack && seconds <= most + slack;
   const frozen = sum(
     books.freezes.map(({ from, to }) => (from <= endedAt && to >= startedAt ? (to - from) / 1_000 : 0)),
@@ -206,10 +209,12 @@ function excuseFor(
   print: Print,
   errors: ReadonlyMap<string, number>,
 ): string | undefined {
-  const [{ usage }, evidence] = [print, evidenceOf(machine)];
+  const { usage } = print;
+  const evidence = evidenceOf(machine);
   // A person may have accepted figures that were flagged.
   const questions = usageQuestions({ ...print, reviewed: false });
-  const [fileMg, trueMg] = [totalMm(run.program.steps) * MG_PER_MM, run.filamentUsedMm * MG_PER_MM];
+  const fileMg = totalMm(run.program.steps) * MG_PER_MM;
+  const trueMg = run.filamentUsedMm * MG_PER_MM;
   const bookedMg = sum(usage.map(({ usedMg }) => usedMg));
   const allowedMg = (mg: number, leastMg: number) => Math.max(TOLERANCE * mg, leastMg);
   const areAll = (fits: (id: string, mg: number) => boolean) => [...errors].every(([id, mg]) => fits(id, mg));

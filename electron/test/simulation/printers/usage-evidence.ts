@@ -47,7 +47,8 @@ class UsageEvidence {
 
   /** Call before a slot's spool is taken out. */
   removing(slot: number): void {
-    const [reel, former] = [this.#machine.reelIn(slot), this.#former.get(slot) ?? new Map<Reel, string>()];
+    const reel = this.#machine.reelIn(slot);
+    const former = this.#former.get(slot) ?? new Map<Reel, string>();
     if (reel !== null) this.#former.set(slot, former.set(reel, descriptionIn(this.#machine, slot)));
   }
 
@@ -159,7 +160,8 @@ class UsageEvidence {
 
   #lookalikes(slot: number): Map<string, boolean> {
     const machine = this.#machine;
-    const [tray, told] = [machine.tray(slot), machine.told.get(slot)];
+    const tray = machine.tray(slot);
+    const told = machine.told.get(slot);
     const isTold = told !== undefined && told.at < (machine.printer.run?.startedAt ?? 0);
     return new Map(
       [...((isTold ? null : this.#former.get(slot)) ?? [])].map(
@@ -177,14 +179,12 @@ class UsageEvidence {
       run: fact(({ state }) => state !== 'busy'),
       running: fact(({ state }) => state === 'printing'),
       stop: fact(({ outcome, filePosition }) => outcome !== null && filePosition !== null),
-      ...{
-        changes: new Map(),
-        lookalikes: new Map(),
-        wasShown: false,
-        progress: 0,
-        restarts: 0,
-        toolMap: [...this.#machine.printer.toolMap],
-      },
+      changes: new Map(),
+      lookalikes: new Map(),
+      wasShown: false,
+      progress: 0,
+      restarts: 0,
+      toolMap: [...this.#machine.printer.toolMap],
     };
     this.#stories.set(run, story);
     return story;

@@ -45,7 +45,8 @@ function* spools(): Generator<CommandInput> {
 
 function* finished(jobs: number): Generator<CommandInput> {
   for (let n = 0; n < jobs; n++) {
-    const [id, file] = [`J${n}`, `order-${n}/bracket-v3.gcode`];
+    const id = `J${n}`;
+    const file = `order-${n}/bracket-v3.gcode`;
     const assignment = { printer: `P${n % PRINTERS}`, spool: `S${n % SPOOLS}` };
     yield { type: 'job.create', id, ...assignment, file, weightMg: 40_000 + n };
     yield { type: 'job.start', id, cleared: true, anyway: true };
@@ -56,7 +57,8 @@ function* finished(jobs: number): Generator<CommandInput> {
 function* running(): Generator<CommandInput> {
   for (let n = 0; n < PRINTERS; n++) {
     if (isFree(n)) continue;
-    const [id, file] = [`R${n}`, `running-${n}.gcode`];
+    const id = `R${n}`;
+    const file = `running-${n}.gcode`;
     const order = { printer: `P${n}`, spool: `S${n}`, weightMg: 50_000, estimateSeconds: 36_000 };
     yield { type: 'job.create', id, file, ...order };
     yield { type: 'job.start', id, cleared: true, anyway: true };

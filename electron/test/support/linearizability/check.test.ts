@@ -143,7 +143,9 @@ describe('Recorder', () => {
     let now = 0;
     const recorder = new Recorder<RegisterInput, RegisterOutput>(() => (now += 1));
     const input: RegisterInput = { kind: 'read', name: 'x' };
-    const [a, b, c] = [recorder.call(1, input), recorder.call(2, input), recorder.call(3, input)];
+    const a = recorder.call(1, input);
+    const b = recorder.call(2, input);
+    const c = recorder.call(3, input);
     b.markUnknown();
     c.failed();
     a.returns({ value: null });

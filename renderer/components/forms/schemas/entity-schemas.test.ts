@@ -227,22 +227,26 @@ describe('edit forms', () => {
     ['job', 'jobEdit', aJob, jobDefaults],
   ] as const)('round-trip a %s with either decimal separator', (kind, schema, make, defaults) => {
     const details = {
-      ...{ slots: 5, nozzlesUm: [250, 400], widthMm: 360, tags: ['a', 'b'] },
-      ...{
-        moreHexes: ['#00ff00'],
-        densityMgPerCm3: 1_240,
-        diameterUm: 2_850,
-        priceCents: 2_490,
-        nozzleC: 215,
-      },
-      ...{ emptyReelMg: 186_500, reorderBelowMg: 500_000, lot: 'L7', plate: 'PEI', copies: 5, priority: -9 },
-      ...{
-        dueAt: Date.UTC(2027, 2, 1, 8, 30),
-        openedAt: new Date(2026, 11, 24, 18, 0).getTime(),
-        estimateSeconds: 9_000,
-        nozzleUm: 600,
-        heightMm: 90,
-      },
+      slots: 5,
+      nozzlesUm: [250, 400],
+      widthMm: 360,
+      tags: ['a', 'b'],
+      moreHexes: ['#00ff00'],
+      densityMgPerCm3: 1_240,
+      diameterUm: 2_850,
+      priceCents: 2_490,
+      nozzleC: 215,
+      emptyReelMg: 186_500,
+      reorderBelowMg: 500_000,
+      lot: 'L7',
+      plate: 'PEI',
+      copies: 5,
+      priority: -9,
+      dueAt: Date.UTC(2027, 2, 1, 8, 30),
+      openedAt: new Date(2026, 11, 24, 18, 0).getTime(),
+      estimateSeconds: 9_000,
+      nozzleUm: 600,
+      heightMm: 90,
     };
     for (const fields of [{}, details]) {
       // A printer's materials are names; a job's are covered below.
@@ -292,7 +296,11 @@ describe('job form', () => {
 
 describe('spool form', () => {
   const amounts = {
-    ...{ totalMg: '1000', remainingMg: '', id: '', location: '', count: '1' },
+    totalMg: '1000',
+    remainingMg: '',
+    id: '',
+    location: '',
+    count: '1',
     ...spoolDefaults('.', null),
   };
   const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };

@@ -39,8 +39,17 @@ export function MaterialField(field: Omit<ComponentProps<typeof SuggestField>, '
 }
 
 const DETAILS = [
-  ...['netMg', 'emptyReelMg', 'priceCents', 'nozzleC', 'bedC', 'reorderBelowMg', 'diameterUm'],
-  ...['densityMgPerCm3', 'article', 'moreHexes', 'note'],
+  'netMg',
+  'emptyReelMg',
+  'priceCents',
+  'nozzleC',
+  'bedC',
+  'reorderBelowMg',
+  'diameterUm',
+  'densityMgPerCm3',
+  'article',
+  'moreHexes',
+  'note',
 ];
 
 /** Optional filament properties. */

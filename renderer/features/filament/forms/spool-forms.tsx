@@ -131,7 +131,10 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
       schema={reelMg === null ? spoolWeighReel : spoolWeigh}
       defaults={{
         remainingMg: spool.spoolman.weightUnknown ? '' : formatNumberInput(spool.remainingMg, decimal, 1_000),
-        ...{ grossMg: '', emptyReelMg: '', withReel: '', note: '' },
+        grossMg: '',
+        emptyReelMg: '',
+        withReel: '',
+        note: '',
       }}
       command={(body) => buildWeighCommand(id, body)}
     >

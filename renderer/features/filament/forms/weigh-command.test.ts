@@ -7,7 +7,10 @@ const typed = { withReel: 'yes', remainingMg: '', grossMg: '1012,5', emptyReelMg
 
 it('builds a single command if the reel weight is known', () => {
   expect(buildWeighCommand('S-1', SCHEMAS[','].spoolWeigh.parse(typed))).toEqual({
-    ...{ type: 'spool.weigh', id: 'S-1', grossMg: 1_012_500, note: 'new scales' },
+    type: 'spool.weigh',
+    id: 'S-1',
+    grossMg: 1_012_500,
+    note: 'new scales',
   });
 });
 

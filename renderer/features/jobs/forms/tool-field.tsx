@@ -128,7 +128,8 @@ function formatPlace(
   mapped: MappedMaterial,
 ): string {
   const labelOf = (slot: number | null | undefined) => slots[(slot ?? 0) - 1]?.label;
-  const [from, slot] = [labelOf(mapped.slot), labelOf(mapped.loadInto)];
+  const from = labelOf(mapped.slot);
+  const slot = labelOf(mapped.loadInto);
   if (shown.loads > 0 && needsLoad(mapped)) {
     if (slot !== undefined && shown.links.includes(mapped.spool ?? ''))
       return t('materials.linkTo', { slot });

@@ -17,7 +17,8 @@ const KINDS = ['materialCost', 'machineCost', 'energyCost', 'totalCost'] as cons
 const NOTHING: Cost = { cents: 0, complete: true };
 
 const add = (a: Cost, b: Cost): Cost => {
-  const [cents, complete] = [(a.cents ?? 0) + (b.cents ?? 0), a.complete && b.complete];
+  const cents = (a.cents ?? 0) + (b.cents ?? 0);
+  const complete = a.complete && b.complete;
   return { cents: complete || cents > 0 ? cents : null, complete };
 };
 

@@ -95,7 +95,8 @@ function useArchivedJob(id: string, isWanted: boolean): Job | null | undefined {
 function Overview({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime } = translator;
-  const [done, wanted] = [job.goodParts, partsOf(job)];
+  const done = job.goodParts;
+  const wanted = partsOf(job);
   const progress = formatJobProgress(translator, { ...job, parts: wanted });
   const time = printTimeOf(job);
   const open = isOpen(job.status);

@@ -65,7 +65,8 @@ export function SortableQueue({ queue, shown, children }: SortableQueueProps) {
   };
   const drop = (event: DragEndEvent) => {
     setHint('');
-    const [id, target] = [String(event.active.id), targetOf(event)];
+    const id = String(event.active.id);
+    const target = targetOf(event);
     dropAnnouncement.current = formatDragEnd(translator, queue, id, target);
     const move = target === null ? null : dropOn(queue, id, target);
     if (move !== null) runCommand({ type: 'job.move', ...move }, `job:${move.id}`);

@@ -129,7 +129,8 @@ function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: Timeli
   const name = job?.file ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);
-  const [from, to] = [upcoming(entry.startAt, view.startAt), upcoming(entry.endAt, view.startAt)];
+  const from = upcoming(entry.startAt, view.startAt);
+  const to = upcoming(entry.endAt, view.startAt);
   const lines = [
     name,
     job?.customer,

@@ -60,7 +60,8 @@ function SourcePicker({ onPick }: Readonly<{ onPick: (lines: readonly LineTexts[
   const values = useCallback(() => sourcesOf(shop), [shop]);
   const describe = useCallback(
     (value: string): PickerOption => {
-      const [product, plate] = [shop.products.get(value), plateOf(shop, value)];
+      const product = shop.products.get(value);
+      const plate = plateOf(shop, value);
       if (plate)
         return {
           value,
@@ -75,7 +76,8 @@ function SourcePicker({ onPick }: Readonly<{ onPick: (lines: readonly LineTexts[
     [shop, translator, money],
   );
   const pick = (value: string) => {
-    const [product, plate] = [shop.products.get(value), plateOf(shop, value)];
+    const product = shop.products.get(value);
+    const plate = plateOf(shop, value);
     if (plate) onPick(linesForFile(plate.file, plate.index));
     else onPick(product ? [lineForProduct(product, decimal)] : []);
   };

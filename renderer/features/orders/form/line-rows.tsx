@@ -155,7 +155,8 @@ function MissingDetails({ line, missing }: Readonly<{ line: string; missing: rea
 function StartsAgain({ line, order }: Readonly<{ line: string; order: Order }>) {
   const { t } = useTranslator();
   const stored = order.lines.find(({ id }) => id === storedIdOf(line));
-  const [colour, material] = [useValue(lineField(line, 'colour')), useValue(lineField(line, 'material'))];
+  const colour = useValue(lineField(line, 'colour'));
+  const material = useValue(lineField(line, 'material'));
   const hasBegun = useReplica(({ tables }) =>
     order.items.some(
       (item) =>

@@ -7,7 +7,9 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { addLines, linesForFile, removeLine, storedLineValues } from './lines.ts';
 import { orderCommand, orderSchema } from './order-schema.ts';
 
-const [box, clip, bare] = [fileId('box'), fileId('clip'), fileId('bare')];
+const box = fileId('box');
+const clip = fileId('clip');
+const bare = fileId('bare');
 
 const createShop = () =>
   new ShopFixture().do(

@@ -3,19 +3,11 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { FormProvider, useWatch } from 'react-hook-form';
 import type { ConnectionTest } from '#shared/contract/printer-control.ts';
-import {
-  formatPrinterProblem,
-  formatReportedProblems,
-} from '#shared/contract/printer-messages.ts';
+import { formatPrinterProblem, formatReportedProblems } from '#shared/contract/printer-messages.ts';
 import type { PrinterInfo } from '#shared/contract/printer-status.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
-import {
-  DEFAULT_KIND,
-  DRIVER_KINDS,
-  type DriverKind,
-  MANIFESTS,
-} from '#shared/drivers/manifests.ts';
+import { DEFAULT_KIND, DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, TextField } from '../../../components/forms/fields.tsx';

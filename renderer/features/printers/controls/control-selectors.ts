@@ -63,7 +63,14 @@ export function panelOf(live: LivePrinter): Panel | null {
     status.state === 'idle' && status.temperatures.some((one) => isPreheated(preheat, one));
   const choices = limits.speeds.length > 0 ? limits.speeds : USUAL_SPEEDS;
   return {
-    ...{ file, runId, light, speedPercent, limits, webUrl, offered, units },
+    file,
+    runId,
+    light,
+    speedPercent,
+    limits,
+    webUrl,
+    offered,
+    units,
     speeds: [...new Set([...choices, ...(speedPercent === null ? [] : [speedPercent])])].sort(
       (a, b) => a - b,
     ),
@@ -79,7 +86,8 @@ export function presetsOf({ printer }: LivePrinter, { spools, filaments }: Shop,
   const loaded = printer.loaded.flatMap((id): Preset | [] => {
     const filament = filaments.get(spools.get(id ?? '')?.filament ?? '');
     const usual = usualFor(filament?.material ?? '');
-    const [nozzleC, bedC] = [filament?.nozzleC ?? usual?.nozzleC, filament?.bedC ?? usual?.bedC];
+    const nozzleC = filament?.nozzleC ?? usual?.nozzleC;
+    const bedC = filament?.bedC ?? usual?.bedC;
     return filament && nozzleC && bedC !== undefined ? { name: filament.material, nozzleC, bedC } : [];
   });
   return [...loaded.slice(0, 1), ...MATERIALS]

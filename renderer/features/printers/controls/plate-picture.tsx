@@ -6,8 +6,10 @@ const MARGIN = 0.06;
 const FONT_SIZE = 0.05;
 
 function boundsOf(points: PlateObject['outline']) {
-  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
-  const [left, back] = [Math.min(...xs), Math.max(...ys)];
+  const xs = points.map(([x]) => x);
+  const ys = points.map(([, y]) => y);
+  const left = Math.min(...xs);
+  const back = Math.max(...ys);
   // In SVG, Y runs downwards.
   return { x: left, y: -back, width: Math.max(...xs) - left, height: back - Math.min(...ys) };
 }

@@ -7,12 +7,7 @@ import {
   formatPrinterProblem,
   formatReportedProblems,
 } from '#shared/contract/printer-messages.ts';
-import {
-  faultDetail,
-  type Nozzle,
-  type Temperature,
-  type Tray,
-} from '#shared/contract/printer-status.ts';
+import { faultDetail, type Nozzle, type Temperature, type Tray } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { runName } from '#shared/domain/prints/names.ts';
 import { unique } from '#shared/domain/text.ts';

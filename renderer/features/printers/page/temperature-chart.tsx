@@ -1,8 +1,5 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
-import {
-  TEMPERATURE_INTERVAL_MS,
-  type TemperatureSample,
-} from '#shared/contract/printer-control.ts';
+import { TEMPERATURE_INTERVAL_MS, type TemperatureSample } from '#shared/contract/printer-control.ts';
 import { TimeChart } from '../../../components/charts/time-chart.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTemperature } from '../live/format-live.ts';

@@ -1,7 +1,4 @@
-import {
-  TEMPERATURE_INTERVAL_MS,
-  type TemperatureSample,
-} from '#shared/contract/printer-control.ts';
+import { TEMPERATURE_INTERVAL_MS, type TemperatureSample } from '#shared/contract/printer-control.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Series } from '../../../components/charts/chart-canvas.tsx';
 import { formatHeater } from '../live/format-live.ts';

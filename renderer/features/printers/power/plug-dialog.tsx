@@ -1,12 +1,7 @@
 import { CircleAlert, CircleCheck } from 'lucide-react';
 import { useState } from 'react';
 import { FormProvider, useWatch } from 'react-hook-form';
-import {
-  type FoundRelay,
-  hasOwnAddress,
-  type PlugAction,
-  plugKindsFor,
-} from '#shared/contract/plugs.ts';
+import { type FoundRelay, hasOwnAddress, type PlugAction, plugKindsFor } from '#shared/contract/plugs.ts';
 import { isAutomatic } from '#shared/domain/dispatch/rules.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { plugOf } from '#shared/domain/power/rules.ts';
@@ -40,7 +35,8 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
   const run = async (action: PlugAction['action']) => {
     const plug = action === 'remove' ? null : await readPlug(form);
     if (busy !== null || (action !== 'remove' && plug === null)) return;
-    const [{ dialog }, place] = [useUiStore.getState(), placeOf(form.getValues())];
+    const { dialog } = useUiStore.getState();
+    const place = placeOf(form.getValues());
     setBusy(action);
     setFailure(null);
     let answer = await client.plug(
@@ -70,7 +66,12 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
         <FormProvider {...form}>
           <fieldset className="fields">
             <div className="connection-fields">
-              <DeviceFields {...{ form, printer, found }} isReplaced={failure?.code === 'plugChanged'} />
+              <DeviceFields
+                form={form}
+                printer={printer}
+                found={found}
+                isReplaced={failure?.code === 'plugChanged'}
+              />
               <div className="connection-actions">
                 <BusyButton busy={busy === 'test'} onClick={() => void run('test')}>
                   {t('connect.test')}

@@ -44,9 +44,15 @@ export function usePlugForm(plug: Plug | null): PlugForm {
   const { idleMinutes, belowC } = plug?.autoOff ?? DEFAULT_AUTO_OFF;
   return useForm<Values, unknown, PlugInput>({
     defaultValues: {
-      ...{ kind: plug?.kind ?? 'shelly', url: plug?.url ?? '', channel: plug?.channel ?? '' },
-      ...{ user: '', password: '', retrust: '', autoOff: plug?.autoOff ? 'yes' : '' },
-      ...{ idleMinutes: String(idleMinutes), belowC: String(belowC) },
+      kind: plug?.kind ?? 'shelly',
+      url: plug?.url ?? '',
+      channel: plug?.channel ?? '',
+      user: '',
+      password: '',
+      retrust: '',
+      autoOff: plug?.autoOff ? 'yes' : '',
+      idleMinutes: String(idleMinutes),
+      belowC: String(belowC),
     },
     resolver: createResolver(Fields),
   });

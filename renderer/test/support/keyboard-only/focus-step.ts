@@ -31,7 +31,10 @@ export function nextFocusStep(target: Element): FocusStep {
   const name = nameOf(control ?? target);
   const blocked = (reason: string): FocusStep => ({ name, is: 'barred', reason });
   const away = (steps: number, back: string, forward: string): FocusStep => ({
-    ...{ name, is: 'away', key: steps < 0 ? back : forward, times: Math.abs(steps) },
+    name,
+    is: 'away',
+    key: steps < 0 ? back : forward,
+    times: Math.abs(steps),
   });
 
   if (control === null) return blocked('it is not keyboard-operable');

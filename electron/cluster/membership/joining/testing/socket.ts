@@ -55,7 +55,8 @@ export function connect(
   const memberCertificate = Buffer.from(member.certificate, 'base64');
   const joinerSocket = new MemorySocket('10.0.0.1', joinerCertificate ?? Buffer.alloc(0), memberCertificate);
   const memberSocket = new MemorySocket(joiner.host, memberCertificate, joinerCertificate);
-  [joinerSocket.other, memberSocket.other] = [memberSocket, joinerSocket];
+  joinerSocket.other = memberSocket;
+  memberSocket.other = joinerSocket;
   memberSocket.handlers = member.open(memberSocket);
   joinerSocket.handlers = joiner.open(joinerSocket);
   return {

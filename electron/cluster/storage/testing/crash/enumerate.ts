@@ -81,7 +81,8 @@ export async function checkAllCrashPoints(
   isSyncDropped?: (sync: Sync) => boolean,
 ): Promise<CrashStats> {
   const random = new Random(seed);
-  let [states, nestedStates] = [0, 0];
+  let states = 0;
+  let nestedStates = 0;
   for (let length = from; length <= trace.ops.length; length++) {
     const expectation = expectationAt(marks, length);
     for (const state of crashStates(trace, length, random, RANDOM_STATES, isSyncDropped)) {

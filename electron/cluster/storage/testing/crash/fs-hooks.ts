@@ -63,7 +63,8 @@ const hooks = {
       target.recording.written(target.recording.opened(target.path, true), 0, real.readFileSync(to));
   },
   async rename(from: string, to: string): Promise<void> {
-    const [old, target] = [recordedAt(from), recordedAt(to)];
+    const old = recordedAt(from);
+    const target = recordedAt(to);
     target?.recording.attempt('rename', target.path);
     await promises.rename(from, to);
     if (old !== null && target !== null) target.recording.renamed(old.path, target.path);

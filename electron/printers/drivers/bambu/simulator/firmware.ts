@@ -191,7 +191,10 @@ export class Firmware {
   notice(event: PrinterEvent): void {
     const { run } = this.#printer;
     if (event === 'started' && run) jobs.set(run, this.#newJob(run, this.#starting));
-    if (event === 'rebooted') [this.#accepted, this.#sequenceId] = [null, 0];
+    if (event === 'rebooted') {
+      this.#accepted = null;
+      this.#sequenceId = 0;
+    }
     if (this.#accepted && this.#printer.now >= this.#accepted.at) {
       const { begin } = this.#accepted;
       this.#accepted = null;

@@ -52,7 +52,12 @@ export class SimulatedBoxes {
       return { id: nameOf(tool), boxId: Math.floor(index / 4) + 1, materialId: index % 4 };
     });
     const boxes = ids.map((id) => ({
-      ...{ id, state: 1, type: 0, temp: 27, humidity: 40, sn: `CFS${id}` },
+      id,
+      state: 1,
+      type: 0,
+      temp: 27,
+      humidity: 40,
+      sn: `CFS${id}`,
       materials: [0, 1, 2, 3].map((index) => this.#material((id - 1) * 4 + index + 1, index)),
     }));
     return {
@@ -72,7 +77,9 @@ export class SimulatedBoxes {
       name: spool ? `Generic ${spool.material}` : '',
       rfid: spool ? '00001' : '',
       color: spool ? `#0${spool.colourHex.slice(1)}` : '',
-      ...{ minTemp: spool ? 190 : 0, maxTemp: spool ? 240 : 0, percent: 100 },
+      minTemp: spool ? 190 : 0,
+      maxTemp: spool ? 240 : 0,
+      percent: 100,
       state: spool ? 1 : 0,
       selected: Number(this.#printer.feeding === slot),
       editStatus: spool ? 1 : 0,

@@ -16,9 +16,16 @@ export type Match = z.output<typeof Match>;
 
 const Questions = z
   .strictObject({
-    ...{ ReqPrinterPara: One, boxsInfo: One, reqHistory: One, reqGcodeFile: One, reqElapseVideoList: One },
+    ReqPrinterPara: One,
+    boxsInfo: One,
+    reqHistory: One,
+    reqGcodeFile: One,
+    reqElapseVideoList: One,
     // These get no answer here.
-    ...{ reqGcodeList: One, reqPrintObjects: One, reqMaterialBoxsInfo: One, reqMaterials: One },
+    reqGcodeList: One,
+    reqPrintObjects: One,
+    reqMaterialBoxsInfo: One,
+    reqMaterials: One,
     boxConfig: z.union([One, z.strictObject({})]),
   })
   .partial();

@@ -127,7 +127,10 @@ export async function serveCreality(
 ): Promise<CrealityServer> {
   const digits = createHash('sha1').update(options.identity).digest('hex').toUpperCase();
   const settings: Settings = {
-    ...{ mac: `FCEE28${digits.slice(0, 6)}`, closesOnStart: false, maxClients: Infinity, servesFiles: true },
+    mac: `FCEE28${digits.slice(0, 6)}`,
+    closesOnStart: false,
+    maxClients: Infinity,
+    servesFiles: true,
     stores: (content) => content,
   };
   const server = createServer((_request, response) => response.writeHead(404).end());
@@ -168,7 +171,10 @@ export async function serveCreality(
     responders: [
       { port: 5353, group: '224.0.0.251', answer: (query) => announce(query, digits.slice(0, 14)) },
     ],
-    ...{ firmware, settings, violations, send },
+    firmware,
+    settings,
+    violations,
+    send,
     close: async () => {
       unsubscribe();
       await Promise.all([main, web, camera].map((one) => one.close()));

@@ -8,8 +8,13 @@ import type { Command, Questions } from './commands.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 const CODES: Partial<Record<string, string>> = {
-  ...{ K1: 'CR-K1', 'K1 Max': 'CR-K1 Max', 'Ender-3 V3 KE': 'F005' },
-  ...{ 'K2 Plus': 'F008', 'K2 Pro': 'F012', K2: 'F021', Hi: 'F018' },
+  K1: 'CR-K1',
+  'K1 Max': 'CR-K1 Max',
+  'Ender-3 V3 KE': 'F005',
+  'K2 Plus': 'F008',
+  'K2 Pro': 'F012',
+  K2: 'F021',
+  Hi: 'F018',
 };
 const STATES = { preparing: 1, printing: 1, paused: 5, done: 2, cancelled: 4, failed: 4, interrupted: 0 };
 const ERRORS: Partial<Record<string, number>> = { temperature: 2564, firmware: 2002, filament: 2845 };
@@ -54,8 +59,13 @@ export class Firmware {
       deviceName: this.#options.name,
       ...this.#activity(),
       ...this.#job(),
-      ...{ nozzleTemp: nozzle.actual.toFixed(6), targetNozzleTemp: nozzle.target, maxNozzleTemp: 300 },
-      ...{ bedTemp0: bed.actual.toFixed(6), targetBedTemp0: bed.target, maxBedTemp: 110, boxTemp: 26 },
+      nozzleTemp: nozzle.actual.toFixed(6),
+      targetNozzleTemp: nozzle.target,
+      maxNozzleTemp: 300,
+      bedTemp0: bed.actual.toFixed(6),
+      targetBedTemp0: bed.target,
+      maxBedTemp: 110,
+      boxTemp: 26,
       ...(this.#isK2 && { targetBoxTemp: 0, maxBoxTemp: 60 }),
       curFeedratePct: Math.round(speed * 100),
       curFlowratePct: Math.round(flow * 100),
@@ -140,7 +150,9 @@ export class Firmware {
         task?.kind === 'homing' ? 7 : task?.kind === 'filament' ? 10 : Number(Boolean(active ?? task)),
       err: { errcode, key: errcode, value: errcode === 0 ? '' : fault?.text },
       materialStatus: Number(fault?.kind === 'runout' || Boolean(isEmpty)),
-      ...{ feedState: 0, upgradeStatus: 0, repoPlrStatus: 0 },
+      feedState: 0,
+      upgradeStatus: 0,
+      repoPlrStatus: 0,
     };
   }
 
@@ -171,12 +183,10 @@ export class Firmware {
     const entryOf = ({ file, state, startedAt, endedAt, commandedMm }: Run, index: number) => {
       const isRecorded = endedAt !== null && state !== 'interrupted';
       return {
-        ...{
-          id: times[index],
-          starttime: times[index],
-          filename: this.folder + file.name,
-          size: file.sizeBytes,
-        },
+        id: times[index],
+        starttime: times[index],
+        filename: this.folder + file.name,
+        size: file.sizeBytes,
         usagetime: isRecorded ? Math.max(1, Math.round((endedAt - startedAt) / 1000)) : 0,
         usagematerial: isRecorded ? commandedMm : 0,
         printfinish: Number(state === 'done'),
@@ -195,8 +205,11 @@ export class Firmware {
     }
     return {
       retGcodeFileInfo2: files.map(({ name, sizeBytes, durationMs }) => ({
-        ...{ name: name.split('/').at(-1), path: this.folder + name, file_size: sizeBytes },
-        ...{ timeCost: Math.round(durationMs / 1000), match: this.boxes.matchOf(name) },
+        name: name.split('/').at(-1),
+        path: this.folder + name,
+        file_size: sizeBytes,
+        timeCost: Math.round(durationMs / 1000),
+        match: this.boxes.matchOf(name),
       })),
     };
   }

@@ -73,7 +73,8 @@ function createBroker(
   });
 
   function publish(name: string, message: object) {
-    const [topic, payload] = [root + name, JSON.stringify(message)];
+    const topic = root + name;
+    const payload = JSON.stringify(message);
     const packet = generate({ cmd: 'publish', topic, payload, qos: 0, dup: false, retain: false });
     for (const [socket, { filters }] of subscribers)
       if (filters.some((filter) => matches(filter, topic))) socket.write(packet);

@@ -10,7 +10,8 @@ const MAX_CLIENTS = 4;
 /** A client keeps its place for this long after its last `PING`, unless it disconnects properly. */
 const REGISTRATION_MS = 65_000;
 /** After three requests within `BURST_MS`, requests are carried out but not answered for `COOLDOWN_MS`. */
-const [BURST_MS, COOLDOWN_MS] = [2000, 5000];
+const BURST_MS = 2000;
+const COOLDOWN_MS = 5000;
 const START_CODES: Record<StartResult, number> = {
   started: 0,
   ignored: 0,

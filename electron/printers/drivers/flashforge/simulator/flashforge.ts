@@ -52,7 +52,8 @@ export async function serveFlashForge(
   options: FlashForgeOptions,
 ): Promise<FlashForgeServer> {
   const firmware = new Firmware(printer, options);
-  const [violations, requests]: [string[], string[]] = [[], []];
+  const violations: string[] = [];
+  const requests: string[] = [];
   const state = { overrides: {}, isInLanMode: true, listsFiles: true };
   const camera = options.camera && (await listen(createCamera(options.camera), printer, 0));
   const cameraStreamUrl = camera ? `http://${printer.address}:${camera.port}/?action=stream` : '';

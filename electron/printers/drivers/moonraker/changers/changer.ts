@@ -1,11 +1,6 @@
 /** What filament changers have in common. Each is an add-on or a fork of Klipper, with objects and commands of its own. */
 import { z } from 'zod';
-import {
-  type BusyWith,
-  type PrinterFault,
-  type Tray,
-  unknownTray,
-} from '#shared/contract/printer-status.ts';
+import { type BusyWith, type PrinterFault, type Tray, unknownTray } from '#shared/contract/printer-status.ts';
 import type { StartRequest, TraySetting } from '../../driver.ts';
 import { orNull } from '../../fields.ts';
 import type { RawStatus } from '../messages.ts';

@@ -135,8 +135,13 @@ describe('QIDI Box', () => {
     const { trays } = await read(
       {
         ...box({
-          ...{ filament_slot0: 1, color_slot0: 2, filament_slot1: 57, color_slot1: 99 },
-          ...{ filament_slot2: 'X1', color_slot2: ['AABBCC', 'DDEEFF'], filament_slot3: 'X2' },
+          filament_slot0: 1,
+          color_slot0: 2,
+          filament_slot1: 57,
+          color_slot1: 99,
+          filament_slot2: 'X1',
+          color_slot2: ['AABBCC', 'DDEEFF'],
+          filament_slot3: 'X2',
         }),
         multi_color_controller: { box: { box0_filament_info_2_filament_type: 'ASA' } },
       },

@@ -1,11 +1,6 @@
 /** A Klipper printer's extruders, and the changer that feeds them. They change only when Klipper restarts. */
 import { z } from 'zod';
-import type {
-  PrinterFault,
-  PrinterReport,
-  Temperature,
-  Tray,
-} from '#shared/contract/printer-status.ts';
+import type { PrinterFault, PrinterReport, Temperature, Tray } from '#shared/contract/printer-status.ts';
 import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { findFittings, type Fittings, isLit, NO_FITTINGS } from '../fittings.ts';

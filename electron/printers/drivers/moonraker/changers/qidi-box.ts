@@ -35,11 +35,13 @@ export const findQidiBox: FindChanger = async (klipper) => {
       if (boxes < 1 || Flag.parse(variables.enable_box) === false) return null;
       const inNozzle = Text.parse(variables.last_load_slot);
       const trays = Array.from({ length: boxes * SLOTS_PER_BOX }, (_, index) => {
-        const [unit, position] = [Math.floor(index / SLOTS_PER_BOX), index % SLOTS_PER_BOX];
+        const unit = Math.floor(index / SLOTS_PER_BOX);
+        const position = index % SLOTS_PER_BOX;
         const isEmpty = Flag.parse(status[`${STEPPER}${index}`]?.runout_button);
         const loaded = isEmpty === null ? null : !isEmpty;
         // Newer firmware writes a string and a list of colours in place of indexes, but only as slots change.
-        const [filament, colour] = [variables[`filament_slot${index}`], variables[`color_slot${index}`]];
+        const filament = variables[`filament_slot${index}`];
+        const colour = variables[`color_slot${index}`];
         const type = box[`box${unit}_filament_info_${position}_filament_type`];
         return trayOf(index, `${unit + 1}${'ABCD'.charAt(position)}`, {
           loaded,

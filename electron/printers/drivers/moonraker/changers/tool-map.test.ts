@@ -17,7 +17,9 @@ function map({
   const reports = [{}, ...later];
   const changer = {
     trays: [trayOf(0, 'A', {}), trayOf(1, 'B', {})],
-    ...{ isBypassed: false, busyWith: null, fault: null },
+    isBypassed: false,
+    busyWith: null,
+    fault: null,
     commands: () => ['MAP'],
     slotOf: () => actual,
   };

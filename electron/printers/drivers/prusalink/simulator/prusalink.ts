@@ -158,7 +158,8 @@ class PrusaLink {
   }
 
   #get(path: string): HttpReply {
-    const [printer, isPi] = [this.#printer, this.#isPi];
+    const printer = this.#printer;
+    const isPi = this.#isPi;
     const { name: hostname, identity: serial, model = 'MK3S', camera } = this.#options;
     const nozzle_diameter = (printer.nozzles[0]?.diameterUm ?? 400) / 1000;
     const storage = isPi

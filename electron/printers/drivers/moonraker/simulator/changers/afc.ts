@@ -16,7 +16,8 @@ export function afc(machine: Machine): SimulatedChanger {
   const toolOf = (gate: number) => gates.findIndex((tool) => gateOf(machine, tool) === gate);
 
   function laneStatus(name: string, gate: number) {
-    const [loaded, spool] = [spoolIn(printer, gate) !== null, describedSpool(machine, gate)];
+    const loaded = spoolIn(printer, gate) !== null;
+    const spool = describedSpool(machine, gate);
     return {
       name,
       extruder: 'extruder',

@@ -50,7 +50,8 @@ export function qidiBox(machine: Machine, firmware: 'old' | 'new'): SimulatedCha
         if (firmware === 'old' || spool === null) continue;
         variables[`filament_slot${gate}`] = `QD_${materialIndex(spool)}`;
         variables[`color_slot${gate}`] = [spool.colourHex.toUpperCase()];
-        const [unit, position] = [Math.floor(gate / SLOTS_PER_BOX), gate % SLOTS_PER_BOX];
+        const unit = Math.floor(gate / SLOTS_PER_BOX);
+        const position = gate % SLOTS_PER_BOX;
         box[`box${unit}_filament_info_${position}_filament_type`] = spool.material;
       }
       machine.toolMap().forEach((_, tool) => (variables[`value_t${tool}`] = `slot${gateOf(machine, tool)}`));
