@@ -1,4 +1,4 @@
-// The layer rules, checked by `npm run check:layers`. See docs/development/architecture.md.
+// The layer rules, checked by `npm run lint`. See docs/development/architecture.md.
 
 const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test/';
 const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
@@ -97,11 +97,14 @@ const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 const inElectron = (paths) => paths.map((path) => `electron/${path}`);
 const folderOrFile = (path) => `^${path}(/|\\.ts$)`;
 
-/** Restricts a folder's imports of project code to itself and `allowed`. */
+/** Restricts a folder's imports of project code to itself, `allowed` and shared/lib/. */
 const layer = (folder, allowed) => ({
   name: `layer:${folder}`,
   from: { path: `^${folder}/`, pathNot: TEST_CODE },
-  to: { path: '^(electron|renderer|shared|build)/', pathNot: [folder, ...allowed].map(folderOrFile) },
+  to: {
+    path: '^(electron|renderer|shared|build)/',
+    pathNot: [folder, 'shared/lib', ...allowed].map(folderOrFile),
+  },
 });
 
 /** Matches a part of electron/, but not the parts inside it. */
@@ -163,6 +166,7 @@ const rules = [
     '^(electron/test|renderer/test|build)/',
   ]),
 
+  layer('shared/lib', []),
   layer('shared/domain', []),
   layer('shared/i18n', []),
   layer('shared/drivers', ['shared/domain', 'shared/i18n']),
@@ -171,6 +175,7 @@ const rules = [
   layer('shared/attention', ['shared/domain', 'shared/i18n', 'shared/contract', 'shared/dispatch']),
   layer('shared/reports', ['shared/domain', 'shared/i18n', 'shared/contract']),
   layer('shared/transfer', ['shared']),
+  pure('shared/lib', []),
   pure('shared/domain', ['zod']),
   pure('shared/i18n', ['i18next', '@internationalized/date']),
   pure('shared/drivers', []),

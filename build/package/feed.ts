@@ -10,9 +10,8 @@ import {
   type PackageType,
   signManifest,
 } from '#electron/desktop/updates/manifest.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { debVersion } from './deb-files.ts';
-
-const DAY_MS = 24 * 3_600_000;
 
 const TYPES: Partial<Record<string, PackageType>> = {
   exe: 'nsis',

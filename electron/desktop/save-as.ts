@@ -5,6 +5,7 @@
 import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import type { SaveResult } from '#shared/contract/import-export.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { FileToSave, Saver } from '../api/clients/files.ts';
 import { coalesceChunks } from '../api/clients/time-slices.ts';
@@ -32,7 +33,6 @@ export type SaveAsOptions = Readonly<{
 
 /** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const MAX_DIALOGS_PER_MINUTE = 10;
-const MINUTE_MS = 60_000;
 
 const failed = (message: string): SaveResult => ({ outcome: 'failed', message });
 

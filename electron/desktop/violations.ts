@@ -1,10 +1,10 @@
 /** Logs the renderer's policy violations, rate-limited so that it cannot fill the disk. */
 import type { Logger } from '../platform/logging/logger.ts';
 import type { ViolationReporter } from './security-policy.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 
 /** Further violations are only counted. */
 const MAX_LOGGED_PER_MINUTE = 20;
-const MINUTE_MS = 60_000;
 
 /** @param now monotonic time in ms */
 export function createViolationReporter(

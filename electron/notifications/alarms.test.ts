@@ -7,6 +7,7 @@ import type { PrinterFault, PrinterStatus } from '#shared/contract/printer-statu
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { CONNECTED_SETUP, connect, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
 import { job, printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { aHealth, members } from '../desktop/testing/fake-workstation.ts';
@@ -16,7 +17,6 @@ import type { NotificationPorts, NotificationService } from './service.ts';
 import { SIGNING_SECRET, startReceiver } from './testing/receiver.ts';
 import { createTestService } from './testing/service.ts';
 
-const MINUTE_MS = 60_000;
 const RUNAWAY: PrinterFault = { kind: 'temperature', code: '', text: 'Thermal runaway' };
 const RUNAWAY_TEXT = 'P1: Temperature fault\nThermal runaway';
 const OFFLINE = { state: 'offline', problem: { code: 'unreachable', detail: '' } } as const;

@@ -2,14 +2,13 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ChannelInput, viewChannel } from '#shared/contract/channels.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
 import { until } from '../test/support/until.ts';
 import { signatureHeaders } from './http-sender.ts';
 import type { NotificationPorts } from './service.ts';
 import { SIGNING_SECRET, startReceiver } from './testing/receiver.ts';
 import { createTestService } from './testing/service.ts';
-
-const HOUR_MS = 3_600_000;
 
 function setUp(ports: Partial<NotificationPorts> = {}) {
   const shop = new ShopFixture();

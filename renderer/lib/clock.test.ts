@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { createClock } from './clock.ts';
 
 const NOON = Date.parse('2026-11-28T12:00:00');
-const MINUTE_MS = 60_000;
 
 beforeEach(() => vi.useFakeTimers({ now: NOON }));
 afterEach(() => vi.useRealTimers());

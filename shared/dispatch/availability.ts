@@ -8,10 +8,11 @@ import { stateBlocker } from '../domain/preflight/availability.ts';
 import type { MachineStatus } from '../domain/printers/machine.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
-import { HOUR, nextWithin, type Period } from './hours.ts';
+import { nextWithin, type Period } from './hours.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
 /** Assumed for a job without an estimate. */
-export const DEFAULT_PRINT_MS = 2 * HOUR;
+export const DEFAULT_PRINT_MS = 2 * HOUR_MS;
 /** From the end of a print until someone has cleared its plate. */
 export const TURNAROUND_MS = 600_000;
 /** From an ejection until the next file is uploaded. */

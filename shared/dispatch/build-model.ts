@@ -14,7 +14,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { byId, type Id } from '../domain/text.ts';
 import { availabilityOf, DEFAULT_PRINT_MS, type Surroundings } from './availability.ts';
-import { DAY, periodsOf } from './hours.ts';
+import { periodsOf } from './hours.ts';
 import {
   addCopies,
   type Group,
@@ -28,6 +28,7 @@ import {
   type Requirement,
   type SpoolState,
 } from './model.ts';
+import { DAY_MS } from '../lib/time.ts';
 
 /** Covers the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
@@ -56,7 +57,7 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
   const staffed = periodsOf(
     settings.staffedHours,
     settings.timeZone,
-    now - PAST_DAYS * DAY,
+    now - PAST_DAYS * DAY_MS,
     PAST_DAYS + CALENDAR_DAYS,
   );
   const printers = groupPrinters(shop, facts, spools, { shop, statuses, now, settings, staffed });

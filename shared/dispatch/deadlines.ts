@@ -1,17 +1,18 @@
 /** How much time each job with a due date can spare. See docs/development/dispatch.md. */
 import { TURNAROUND_MS } from './availability.ts';
-import { HOUR, lastWithin, type Period, workingTime } from './hours.ts';
+import { lastWithin, type Period, workingTime } from './hours.ts';
 import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
-const NIGHT_MS = { byHand: 5 * HOUR, selfClearing: 14 * HOUR };
+const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
 /** Only one print can use the night in which jobs are due, so it counts for less. */
 const LAST_NIGHT_SHARE = 0.3;
 /** A print may take this much longer than its estimate, and then wait for someone to come by. */
 const OVERRUN = 1.1;
-const PAUSE_MS = 0.4 * HOUR;
+const PAUSE_MS = 0.4 * HOUR_MS;
 /** Nobody is counted on to start a print later than this before closing time. */
-const LAST_START_MS = 0.5 * HOUR;
+const LAST_START_MS = 0.5 * HOUR_MS;
 /** Further rounds are taken to last as long as these. */
 const MAX_ROUNDS = 20;
 

@@ -8,7 +8,7 @@ import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { isInService, runningTimes } from './availability.ts';
-import { DAY, isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
+import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
 import type { Model, Need, PlanInput, PrinterState } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
@@ -22,8 +22,9 @@ import {
   slotChoices,
 } from './supply.ts';
 import { Round } from './round.ts';
+import { DAY_MS } from '../lib/time.ts';
 
-const HORIZON_MS = 14 * DAY;
+const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;
 
 export type TimelineEntry = Readonly<{
@@ -225,7 +226,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       return { timelines, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
     const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
-    const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY / 4 : at);
+    const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY_MS / 4 : at);
     for (const state of free) {
       schedule(state, state.group.fits.size === 0 ? Infinity : retryAt);
       idle.add(state);

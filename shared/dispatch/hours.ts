@@ -3,9 +3,6 @@ import { getDayOfWeek, parseDate, parseTime, toCalendarDateTime } from '@interna
 import type { WeeklyHours } from '../domain/dispatch/schema.ts';
 import { dayOf, knownZone } from '../i18n/zoned-time.ts';
 
-export const HOUR = 3_600_000;
-export const DAY = 24 * HOUR;
-
 /** `endAt` is exclusive. */
 export type Period = Readonly<{ startAt: number; endAt: number }>;
 

@@ -4,10 +4,10 @@ import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-me
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { unique } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
-import { HOUR } from './hours.ts';
 import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './planner.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
 export const formatDecision = ({ t }: Translator, decision: Decision): string =>
   t(`dispatch.decisions.${decision}`);
@@ -80,7 +80,7 @@ export function formatLateness(
   { late, lateMs, finishAt }: Pick<Outlook, 'late' | 'lateMs' | 'finishAt'>,
 ): string {
   if (lateMs === null) return late ? t('dispatch.late.atRisk') : '';
-  const hours = Math.floor(lateMs / HOUR);
+  const hours = Math.floor(lateMs / HOUR_MS);
   const time =
     hours >= 1 && hours < 24 ? t('units.wholeHours', { hours }) : duration(Math.max(lateMs, 60_000));
   return t(finishAt === null ? 'dispatch.late.atLeast' : 'dispatch.late.by', { time });

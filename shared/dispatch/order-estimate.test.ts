@@ -7,10 +7,10 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { type Forecast, forecast } from './forecast.ts';
-import { DAY, HOUR } from './hours.ts';
 import { formatOrderObstacle } from './messages.ts';
 import { estimateOrder, type OrderChange } from './order-estimate.ts';
 import { orderOutlook } from './order-outlook.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7, 9);
 const G = 1_000;
@@ -18,7 +18,7 @@ let shop: ShopFixture;
 let now: number;
 
 /** When the last of so many one-hour plates ends on one printer. */
-const afterPlates = (count: number) => now + count * HOUR + (count - 1) * 600_000;
+const afterPlates = (count: number) => now + count * HOUR_MS + (count - 1) * 600_000;
 const input = () => ({ shop, statuses: new Map(), now });
 const hooks = (quantity: number, fields: object = {}) => ({ fileId: fileId('hook'), quantity, ...fields });
 const order = (id: string, lines: readonly object[], fields: object = {}) =>
@@ -65,17 +65,17 @@ beforeEach(() => {
 
 describe('orderOutlook', () => {
   it('ends with the last plate of any line, and says how late that is', () => {
-    shop.do(order('A', [hooks(2), { sku: 'HOOK', quantity: 1 }], { dueAt: now + 3 * HOUR }));
+    shop.do(order('A', [hooks(2), { sku: 'HOOK', quantity: 1 }], { dueAt: now + 3 * HOUR_MS }));
     expect(outlook('A')).toMatchObject({ finishAt: afterPlates(3), late: true, lateMs: 1_200_000 });
   });
 
   it('is unknown while a SKU is, and at risk close to the due date', () => {
-    shop.do(order('A', [hooks(1), { sku: 'NEW', quantity: 1 }], { dueAt: now + DAY }));
-    shop.do(order('B', [{ sku: 'NEW', quantity: 1 }], { dueAt: now + 9 * DAY }));
-    shop.do(order('C', [{ sku: 'NEW', quantity: 1 }], { dueAt: now - HOUR }));
+    shop.do(order('A', [hooks(1), { sku: 'NEW', quantity: 1 }], { dueAt: now + DAY_MS }));
+    shop.do(order('B', [{ sku: 'NEW', quantity: 1 }], { dueAt: now + 9 * DAY_MS }));
+    shop.do(order('C', [{ sku: 'NEW', quantity: 1 }], { dueAt: now - HOUR_MS }));
     expect(outlook('A')).toMatchObject({ finishAt: null, late: true, lateMs: null });
     expect(outlook('B')).toMatchObject({ finishAt: null, late: false });
-    expect(outlook('C')).toMatchObject({ late: true, lateMs: HOUR });
+    expect(outlook('C')).toMatchObject({ late: true, lateMs: HOUR_MS });
     expect(obstacle('A')).toBe('Unknown SKU NEW');
   });
 
@@ -96,10 +96,10 @@ describe('orderOutlook', () => {
   });
 
   it('keeps the time at which the order became ready, and has none once it is cancelled', () => {
-    shop.do(order('A', [hooks(1)], { dueAt: now + DAY }), order('B', [hooks(1)], { dueAt: now - DAY }));
+    shop.do(order('A', [hooks(1)], { dueAt: now + DAY_MS }), order('B', [hooks(1)], { dueAt: now - DAY_MS }));
     shop.do({ type: 'job.start', id: jobOf('A'), printer: 'P1', spool: 'S1' });
     const finishAt = shop.do({ type: 'job.finish', id: jobOf('A') }).now;
-    shop.advance(2 * DAY).do({ type: 'order.deliver', id: 'A' }, { type: 'order.cancel', id: 'B' });
+    shop.advance(2 * DAY_MS).do({ type: 'order.deliver', id: 'A' }, { type: 'order.cancel', id: 'B' });
     expect(orderOutlook(shop, saved('A'), null)).toMatchObject({ finishAt, late: false });
     expect(orderOutlook(shop, saved('B'), null)).toMatchObject({ finishAt: null, late: false });
   });
@@ -127,13 +127,15 @@ describe('estimateOrder', () => {
   });
 
   it('names the orders and other jobs that it makes late, but not those that are late anyway', () => {
-    shop.do(order('Overdue', [hooks(1)], { dueAt: now - HOUR }));
+    shop.do(order('Overdue', [hooks(1)], { dueAt: now - HOUR_MS }));
     shop.do(
-      order('Tight', [hooks(1)], { dueAt: now + 4 * HOUR }),
-      order('Easy', [hooks(1)], { dueAt: now + 9 * DAY }),
+      order('Tight', [hooks(1)], { dueAt: now + 4 * HOUR_MS }),
+      order('Easy', [hooks(1)], { dueAt: now + 9 * DAY_MS }),
     );
-    shop.do({ type: 'job.create', id: 'Loose', fileId: fileId('hook'), dueAt: now + 4.5 * HOUR });
-    const { makesLate } = estimateAndSave(order('Rush', [hooks(5)], { priority: 9, dueAt: now + 6 * HOUR }));
+    shop.do({ type: 'job.create', id: 'Loose', fileId: fileId('hook'), dueAt: now + 4.5 * HOUR_MS });
+    const { makesLate } = estimateAndSave(
+      order('Rush', [hooks(5)], { priority: 9, dueAt: now + 6 * HOUR_MS }),
+    );
     expect(makesLate.map(({ kind, id }) => `${kind} ${id}`)).toEqual(['order Tight', 'job Loose']);
     expect(makesLate[0]?.lateMs).toBe(outlook('Tight').lateMs);
   });
@@ -146,7 +148,7 @@ describe('estimateOrder', () => {
   });
 
   it('asks for the filament that it takes from another order, which is then at risk', () => {
-    shop.do(order('A', [hooks(9)], { dueAt: now + 2 * DAY }));
+    shop.do(order('A', [hooks(9)], { dueAt: now + 2 * DAY_MS }));
     expect(estimateAndSave(order('B', [hooks(3)], { priority: 9 }))).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
       toBuy: [{ shortMg: 200 * G }],
@@ -156,7 +158,7 @@ describe('estimateOrder', () => {
   });
 
   it.each(['Red', '#12ab9c'])('gives the finish once %s, which the shop has never had, is here', (colour) => {
-    shop.do(order('A', [hooks(2)], { dueAt: now + 3 * HOUR }));
+    shop.do(order('A', [hooks(2)], { dueAt: now + 3 * HOUR_MS }));
     const estimate = estimateAndSave(order('B', [hooks(4, { colour })], { priority: 9 }));
     expect(estimate).toMatchObject({ outlook: { finishAt: null }, toBuy: [{ colour, shortMg: 400 * G }] });
     shop.do(spool('S2', {}, { colour }));

@@ -8,11 +8,11 @@ import { type Blocker, isUnavailability, needsLoading } from '../domain/prefligh
 import { preflight } from '../domain/preflight/preflight.ts';
 import type { AttemptReason } from '../domain/printers/connection.ts';
 import type { Id } from '../domain/text.ts';
-import { DAY } from './hours.ts';
 import type { Model, Need, PrinterState } from './model.ts';
+import { DAY_MS } from '../lib/time.ts';
 
 /** A job that cannot print counts as late this long before it is due. */
-export const AT_RISK_MS = 3 * DAY;
+export const AT_RISK_MS = 3 * DAY_MS;
 
 /** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
 export type Obstacle = Readonly<

@@ -7,10 +7,11 @@ import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts'
 import { ENGLISH } from '../i18n/translator.ts';
 import { agenda, forecast } from './forecast.ts';
 import { formatLateness, formatObstacle, formatWait } from './messages.ts';
-import { DAY, HOUR, periodsOf } from './hours.ts';
+import { periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const WEEKDAYS = [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }];
@@ -36,7 +37,7 @@ beforeEach(() => {
   shop = automaticShop('P1');
   statuses = new Map(['P1', 'P2'].map((id) => [id, IDLE]));
   now = 0;
-  wait(MONDAY + 9 * HOUR);
+  wait(MONDAY + 9 * HOUR_MS);
 });
 
 describe('planDispatch', () => {
@@ -69,7 +70,7 @@ describe('planDispatch', () => {
   it('follows the queue, then due dates, then priority', () => {
     shop.do(fileJob('A'), fileJob('B'));
     expect(starts()).toEqual(['A P1 next']);
-    shop.do(fileJob('C', { dueAt: now + DAY }));
+    shop.do(fileJob('C', { dueAt: now + DAY_MS }));
     expect(starts()).toEqual(['C P1 due']);
     shop.do(fileJob('D', { priority: 1 }));
     expect(starts()).toEqual(['D P1 priority']);
@@ -95,7 +96,7 @@ describe('planDispatch', () => {
       fileJob('Short', hours(2)),
     );
     expect(starts()).toEqual(['Short P1 staffed']);
-    wait(8 * HOUR);
+    wait(8 * HOUR_MS);
     expect(starts()).toEqual(['Long P1 overnight']);
   });
 
@@ -138,12 +139,12 @@ describe('planDispatch', () => {
 
   it('gives every other print to a job that has waited for a week', () => {
     shop.do(fileJob('A'), fileJob('B'));
-    wait(8 * DAY);
+    wait(8 * DAY_MS);
     shop.do(fileJob('Rush', { priority: 9, copies: 5 }));
     const order = [1, 2, 3].map(() => {
       const { job: id, ...start } = plan().starts[0]!;
       endAs(shop.do({ type: 'job.dispatch', id, ...start }), 'done');
-      wait(HOUR);
+      wait(HOUR_MS);
       return id;
     });
     expect(order).toEqual(['A', 'Rush', 'B']);
@@ -168,8 +169,8 @@ describe('planDispatch', () => {
       timeZone: 'America/Chicago',
       quietHours: [{ days: [7], from: '22:00', to: '06:00' }],
     });
-    expect(plan().jobs.get('A')).toEqual({ code: 'quietHours', until: MONDAY + 12 * HOUR });
-    wait(3 * HOUR);
+    expect(plan().jobs.get('A')).toEqual({ code: 'quietHours', until: MONDAY + 12 * HOUR_MS });
+    wait(3 * HOUR_MS);
     expect(starts()).toEqual(['A P1 next']);
   });
 
@@ -226,7 +227,7 @@ describe('planDispatch', () => {
 
 describe('forecast', () => {
   it('follows the live status, waits for staff and finds late jobs', () => {
-    const dueAt = now + DAY;
+    const dueAt = now + DAY_MS;
     shop.do(
       { type: 'settings.edit', staffedHours: WEEKDAYS },
       fileJob('A', { copies: 2, printer: 'P1', dueAt, ...hours(3) }),
@@ -236,11 +237,11 @@ describe('forecast', () => {
     statuses.set('P1', { ...IDLE, state: 'printing', remainingSeconds: 10 * 3_600 });
     const { timelines, late } = drain(forecast(input()));
     expect(timelines.get('P1')).toMatchObject([
-      { print: 'P-0001', endAt: MONDAY + 19 * HOUR, late: false },
-      { print: null, startAt: MONDAY + DAY + 8 * HOUR, late: true },
+      { print: 'P-0001', endAt: MONDAY + 19 * HOUR_MS, late: false },
+      { print: null, startAt: MONDAY + DAY_MS + 8 * HOUR_MS, late: true },
     ]);
     expect(late).toMatchObject([
-      { job: 'A', dueAt, finishAt: dueAt + 2 * HOUR },
+      { job: 'A', dueAt, finishAt: dueAt + 2 * HOUR_MS },
       { job: 'Blocked', dueAt, finishAt: null },
     ]);
   });
@@ -251,29 +252,32 @@ describe('forecast', () => {
     const lateness = (id: string) => formatLateness(ENGLISH, outlook(id));
 
     it('covers a job that is started by hand', () => {
-      shop.do(job('A', { printer: 'P2', dueAt: now + HOUR, ...hours(3) }));
-      expect(outlook('A')).toMatchObject({ finishAt: now + 3 * HOUR, next: { printer: 'P2', startAt: now } });
+      shop.do(job('A', { printer: 'P2', dueAt: now + HOUR_MS, ...hours(3) }));
+      expect(outlook('A')).toMatchObject({
+        finishAt: now + 3 * HOUR_MS,
+        next: { printer: 'P2', startAt: now },
+      });
       expect(lateness('A')).toBe('2 h late');
     });
 
     it('gives no finish without a print time, and marks the job behind it as approximate', () => {
-      shop.do(job('A', { printer: 'P2', priority: 1, dueAt: now + HOUR }));
+      shop.do(job('A', { printer: 'P2', priority: 1, dueAt: now + HOUR_MS }));
       shop.do(job('B', { printer: 'P2', ...hours(1) }));
       expect(outlook('A')).toMatchObject({ finishAt: null, late: false, obstacle: null });
       expect(outlook('B')).toMatchObject({ finishAt: expect.any(Number) as number, approximate: true });
-      wait(DAY + HOUR);
+      wait(DAY_MS + HOUR_MS);
       expect(lateness('A')).toBe('≥ 1 day late');
     });
 
     it('marks the end of a paused print as approximate', () => {
       shop.do(fileJob('A')).do(dispatch(shop, 'A'));
       statuses.set('P1', { ...IDLE, state: 'paused', remainingSeconds: 3_600 });
-      expect(outlook('A')).toMatchObject({ finishAt: now + HOUR, approximate: true });
+      expect(outlook('A')).toMatchObject({ finishAt: now + HOUR_MS, approximate: true });
     });
 
     it('names what is in the way', () => {
       shop.do(
-        job('Held', { dueAt: now + DAY }),
+        job('Held', { dueAt: now + DAY_MS }),
         { type: 'job.hold', id: 'Held', held: true },
         fileJob('Short', { material: 'ASA' }),
         job('Tag', { tags: ['enclosed'] }),
@@ -295,7 +299,9 @@ describe('forecast', () => {
     });
 
     it('tells a long queue from a blocked job', () => {
-      shop.do(job('A', { printer: 'P2', copies: 20, weightMg: 1_000, dueAt: now + 7 * DAY, ...hours(24) }));
+      shop.do(
+        job('A', { printer: 'P2', copies: 20, weightMg: 1_000, dueAt: now + 7 * DAY_MS, ...hours(24) }),
+      );
       expect(outlook('A')).toMatchObject({ finishAt: null, late: true, obstacle: { code: 'beyond' } });
     });
   });
@@ -340,7 +346,7 @@ describe('spool changes and manual starts', () => {
         unknownSlots: [],
         otherColour: false,
         jobs: 2,
-        workMs: 6 * HOUR,
+        workMs: 6 * HOUR_MS,
       },
     ]);
     shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.move', id: 'PLA-GF', printer: 'P1', slot: 1 });

@@ -7,16 +7,16 @@ import { file, fileId, plate } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
 import { type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { agenda, forecast } from './forecast.ts';
-import { DAY, HOUR } from './hours.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };
 let shop: ShopFixture;
 
 /** Days count from Monday. */
-const time = (day: number, hour: number) => MONDAY + day * DAY + hour * HOUR;
+const time = (day: number, hour: number) => MONDAY + day * DAY_MS + hour * HOUR_MS;
 const input = () => ({ shop, statuses: new Map(['P1', 'P2'].map((id) => [id, IDLE])), now: shop.now });
 const plan = () => drain(planDispatch(input()));
 const starts = () => plan().starts.map(({ job, decision }) => `${job} ${decision}`);
@@ -165,7 +165,7 @@ describe('stock', () => {
 
 describe('a self-clearing printer', () => {
   const set = (fields: object) => shop.do({ type: 'printer.edit', id: 'P1', ...fields });
-  const startHours = () => timeline().map(({ startAt }) => Math.round((startAt - MONDAY) / HOUR));
+  const startHours = () => timeline().map(({ startAt }) => Math.round((startAt - MONDAY) / HOUR_MS));
   const observe = (seen: string[], ejecting: string[]) =>
     shop.do({
       type: 'printer.observe',

@@ -1,8 +1,9 @@
 /** How much a job deserves a printer. A point is worth about an hour of printing. See docs/development/dispatch.md. */
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { measureSlack } from './deadlines.ts';
-import { DAY, HOUR, isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
+import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 export const POINTS = {
   again: 200_000,
@@ -36,19 +37,19 @@ export const POINTS = {
 
 /** The slack at which points begin, and at which they are given in full. */
 const SLACK_MS = {
-  urgent: { from: 8 * HOUR, to: -10 * HOUR },
-  crowded: { from: 10 * HOUR, to: 0 },
-  dueSoon: { from: 50 * HOUR, to: 0 },
+  urgent: { from: 8 * HOUR_MS, to: -10 * HOUR_MS },
+  crowded: { from: 10 * HOUR_MS, to: 0 },
+  dueSoon: { from: 50 * HOUR_MS, to: 0 },
 } as const;
 
 /** A self-clearing printer that stands still could have printed, so its hours count more, and urgency has to match them. */
 const SELF_CLEARING_WEIGHT = 4;
-const MAX_WAIT_MS = 7 * DAY;
+const MAX_WAIT_MS = 7 * DAY_MS;
 const NEARLY_EMPTY_MG = 200_000;
 /** A print that ends later than this before closing time may not be cleared that day. */
-const CLOSING_MS = 0.75 * HOUR;
+const CLOSING_MS = 0.75 * HOUR_MS;
 /** A longer print is no better at filling a night. */
-const NIGHT_MS = 12 * HOUR;
+const NIGHT_MS = 12 * HOUR_MS;
 
 export const isNearlyEmpty = ({ leftMg }: SpoolState) => leftMg < NEARLY_EMPTY_MG;
 
@@ -63,7 +64,7 @@ export function changeCost({ group }: PrinterState, requirement: Requirement): n
     slots.some((spool) => spool && requirement.has(spool)),
   );
   const workMs = (group.demand.get(requirement)?.ms ?? 0) / (equipped.length + 1);
-  return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY);
+  return POINTS.spoolChange - POINTS.lastingChange * Math.min(1, workMs / DAY_MS);
 }
 
 const shareOf = ({ from, to }: Readonly<{ from: number; to: number }>, slackMs: number) =>
@@ -86,7 +87,7 @@ export class Scorer {
     const { job, position, waitingSince, order, isStock } = fit.work;
     if (isStock) return POINTS.stock - position * POINTS.queueOrder;
     if (job.id === printer.again) return POINTS.again;
-    if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR;
+    if (this.#hasWaited(fit, printer)) return POINTS.waited + (this.#at - waitingSince) / HOUR_MS;
     const points =
       job.priority * POINTS.priority - position * POINTS.queueOrder + this.#duePoints(fit, printer);
     // A job that a person moved stays ahead of an order that has begun.
@@ -98,13 +99,13 @@ export class Scorer {
     if (this.#closesAt === Infinity || this.#isForced(fit, printer)) return 0;
     const staffedMs = Math.min(fit.ms, this.#closesAt - this.#at);
     const cost = goesOn(printer, fit) ? this.#ejectionCost(fit) : this.#idleHours(fit.ms);
-    return -weightOf(printer) * (cost + (POINTS.longByDay * staffedMs) / HOUR);
+    return -weightOf(printer) * (cost + (POINTS.longByDay * staffedMs) / HOUR_MS);
   }
 
   /** Counts the hours that a self-clearing printer would stand still, if it stops after `ms` and the night has begun. */
   nightCost(printer: PrinterState, ms: number): number {
     const idleMs = nextWithin(this.#staffed, this.#closesAt) - CLOSING_MS - this.#at - ms;
-    return (weightOf(printer) * Math.max(0, idleMs)) / HOUR;
+    return (weightOf(printer) * Math.max(0, idleMs)) / HOUR_MS;
   }
 
   /** Whether this is the last print before which someone can change a self-clearing printer's spool. */
@@ -133,13 +134,13 @@ export class Scorer {
   /** How long a printer that stops after `ms` would wait for a person. */
   #idleHours(ms: number): number {
     const endAt = this.#at + ms + CLOSING_MS;
-    return (nextWithin(this.#staffed, endAt) - endAt) / HOUR;
+    return (nextWithin(this.#staffed, endAt) - endAt) / HOUR_MS;
   }
 
   /** Long prints are left to any printers that can do only one a night. */
   #ejectionCost({ ms, work }: Fit): number {
     const neededMs = work.fits.every(({ ejects }) => ejects) ? 0 : Math.min(ms, NIGHT_MS);
-    return (this.#closesAt > this.#at ? POINTS.ejectsByDay : 0) + (POINTS.longByDay * neededMs) / HOUR;
+    return (this.#closesAt > this.#at ? POINTS.ejectsByDay : 0) + (POINTS.longByDay * neededMs) / HOUR_MS;
   }
 
   #isForced(fit: Fit, printer: PrinterState): boolean {

@@ -1,6 +1,7 @@
 /** Locale-aware formatters for amounts, times and lists. */
 import type { TFunction } from 'i18next';
 import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
 export type Formats = Readonly<{
   /** Up to three decimal places. */
@@ -50,7 +51,6 @@ export type Formats = Readonly<{
   orList: (names: readonly string[]) => string;
 }>;
 
-const HOUR_MS = 3_600_000;
 /** Dates this close to now are shown without a year. */
 const IMPLICIT_YEAR_MS = 180 * 24 * HOUR_MS;
 

@@ -6,13 +6,13 @@ import { drain } from '../domain/steps.ts';
 import { CONNECTED_SETUP, reportsOf } from '../domain/testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { aggregate, selectRows } from './report.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
-const HOUR = 3_600_000;
 const exactly = (cents: number) => ({ cents, complete: true });
 
 function report(shop: ShopFixture, params: object = {}) {
   const query = ReportQuery.parse({ from: '1970-01-01', to: '1970-01-02', ...params });
-  return drain(selectRows(drain(aggregate(shop, query, 48 * HOUR)), query));
+  return drain(selectRows(drain(aggregate(shop, query, 48 * HOUR_MS)), query));
 }
 
 const RATES = { hourlyRateCents: 50, powerWatts: 100, electricityCentsPerMwh: 30_000 };
@@ -26,7 +26,7 @@ const newShop = () => new ShopFixture().do(printer('A'), spool('S'));
 const print = (shop: ShopFixture) =>
   shop
     .do(job('J', { printer: 'A', spool: 'S', weightMg: 500_000 }), { type: 'job.start', id: 'J' })
-    .advance(2 * HOUR)
+    .advance(2 * HOUR_MS)
     .do({ type: 'job.finish', id: 'J' });
 
 describe.each([
@@ -77,9 +77,9 @@ it('forgets a first price that is undone', () => {
 
 it('takes the estimate, as a guess, if the clock was set back during a print', () => {
   const shop = setPrices(newShop())
-    .advance(5 * HOUR)
+    .advance(5 * HOUR_MS)
     .do(job('J', { printer: 'A', spool: 'S', estimateSeconds: 3_600 }), { type: 'job.start', id: 'J' })
-    .advance(-2 * HOUR)
+    .advance(-2 * HOUR_MS)
     .do({ type: 'job.finish', id: 'J' });
   expect(report(shop).total).toMatchObject({
     printSeconds: 3_600,

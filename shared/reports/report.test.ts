@@ -7,15 +7,15 @@ import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture
 import { presetDays, resolvePeriod } from './period.ts';
 import { aggregate, selectRows } from './report.ts';
 import { OPERATOR, PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
+import { HOUR_MS } from '../lib/time.ts';
 
-const HOUR = 3_600_000;
 const UNKNOWN = { cents: null, complete: false };
 const exactly = (cents: number) => ({ cents, complete: true });
 
 /** The fixture's clock starts on 1 January 1970. */
 const newShop = () => new ShopFixture().do(printer('A'), printer('B'), spool('S'));
 
-function report(shop: ShopFixture, params: object = {}, now = 48 * HOUR) {
+function report(shop: ShopFixture, params: object = {}, now = 48 * HOUR_MS) {
   const query = ReportQuery.parse({ from: '1970-01-01', to: '1970-01-02', ...params });
   return drain(selectRows(drain(aggregate(shop, query, now)), query));
 }
@@ -24,7 +24,7 @@ const start = (shop: ShopFixture, id: string, fields: object = {}) =>
   shop.do(job(id, { printer: 'A', spool: 'S', ...fields }), { type: 'job.start', id, cleared: true });
 const print = (shop: ShopFixture, id: string, hours: number, fields: object = {}) =>
   start(shop, id, fields)
-    .advance(hours * HOUR)
+    .advance(hours * HOUR_MS)
     .do({ type: 'job.finish', id });
 
 it("prices each spool, and prefers a printer's own rates", () => {
@@ -36,7 +36,7 @@ it("prices each spool, and prefers a printer's own rates", () => {
   );
   print(shop, 'J1', 4);
   start(shop, 'J2', { printer: 'B' })
-    .advance(2 * HOUR)
+    .advance(2 * HOUR_MS)
     .do(
       { type: 'job.changeSpool', id: 'J2', spool: 'Own', usedMg: 40_000 },
       { type: 'job.finish', id: 'J2' },
@@ -82,16 +82,16 @@ it('counts failures, rejects and cancellations, but not what was undone', () => 
 });
 
 it('counts a print on the day it ends, and its utilisation when it ran', () => {
-  const shop = print(newShop().advance(18 * HOUR), 'J1', 9);
+  const shop = print(newShop().advance(18 * HOUR_MS), 'J1', 9);
   start(shop, 'Running', { printer: 'B' });
   const first = report(shop, { to: '1970-01-01' });
   expect(first.total.prints).toBe(0);
   expect(first.total.utilisation).toBeCloseTo(6 / 48);
-  const second = report(shop, { from: '1970-01-02' }, 36 * HOUR);
+  const second = report(shop, { from: '1970-01-02' }, 36 * HOUR_MS);
   expect(second.total).toMatchObject({ prints: 1, printSeconds: 9 * 3_600 });
   expect(second.rows.map((row) => row.utilisation?.toFixed(2))).toEqual(['0.25', '0.75']);
   const chicago = newShop().do({ type: 'settings.edit', timeZone: 'America/Chicago' });
-  expect(report(print(chicago.advance(18 * HOUR), 'J1', 9)).series.map(({ prints }) => prints)).toEqual([
+  expect(report(print(chicago.advance(18 * HOUR_MS), 'J1', 9)).series.map(({ prints }) => prints)).toEqual([
     1, 0,
   ]);
 });
@@ -136,7 +136,7 @@ it('includes archived jobs once, with their latest customer, and yields for each
     rows: [{ usedMg: count }, { usedMg: count - 1 }],
     rowCount: count,
   });
-  expect([...aggregate(shop, { by: 'job' }, HOUR)].length).toBeGreaterThan(count);
+  expect([...aggregate(shop, { by: 'job' }, HOUR_MS)].length).toBeGreaterThan(count);
   shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ usedMg: 500 }] });
   expect(report(shop, { by: 'customer', sort: 'name' }).rows[0]).toMatchObject({ prints: 1, usedMg: 500 });
 });
@@ -162,7 +162,7 @@ it('follows the calendar', () => {
   const resolve = (from: string, to: string) =>
     drain(resolvePeriod({ from, to, by: 'job' }, 'Europe/Berlin', 0));
   const { span } = resolve('2027-03-28', '2027-03-28');
-  expect(span.end - span.start).toBe(23 * HOUR);
+  expect(span.end - span.start).toBe(23 * HOUR_MS);
   expect(resolve('2027-01-15', '2027-04-30').steps.map(({ from }) => from.slice(5))).toEqual([
     '01-15',
     '02-01',

@@ -4,9 +4,10 @@ import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate
 import { CommandSchema } from '#shared/domain/commands.ts';
 import { indexed } from '#shared/domain/state/tables.ts';
 import { drain } from '#shared/domain/steps.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { Farm } from '../farm/farm.ts';
 import { planInput } from '../farm/planner.ts';
-import { createWorkload, DAY, OPENS } from '../farm/workload.ts';
+import { createWorkload, OPENS } from '../farm/workload.ts';
 
 /** Does what a window does. A colour that the shop lacks takes a second forecast. */
 export function estimate(): Promise<Record<string, number>> {
@@ -36,7 +37,7 @@ export function estimate(): Promise<Record<string, number>> {
     const order = CommandSchema.parse({
       type: 'order.create',
       customer: 'Ada',
-      dueAt: farm.now + 4 * DAY,
+      dueAt: farm.now + 4 * DAY_MS,
       lines,
     });
     const result = measure(name, function* () {

@@ -2,14 +2,15 @@
 import { workingTime } from '#shared/dispatch/hours.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { sumOf } from '#shared/domain/quantities.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Farm, Policy } from './farm.ts';
-import { CLOSES, DAY, END, HOUR, MONDAY, OPENS, type Order } from './workload.ts';
+import { CLOSES, END, MONDAY, OPENS, type Order } from './workload.ts';
 
-const ACCURATE_MS = 4 * HOUR;
+const ACCURATE_MS = 4 * HOUR_MS;
 /** Reaches beyond any forecast. */
 const STAFFED = Array.from({ length: 28 }, (_, day) => day)
   .filter((day) => day % 7 < 5)
-  .map((day) => ({ startAt: MONDAY + day * DAY + OPENS, endAt: MONDAY + day * DAY + CLOSES }));
+  .map((day) => ({ startAt: MONDAY + day * DAY_MS + OPENS, endAt: MONDAY + day * DAY_MS + CLOSES }));
 
 /** Every figure can be added up over weeks. */
 export type Result = Readonly<{
@@ -67,13 +68,13 @@ export class Ledger {
     const isLate = (dueAt: number | null, endedAt: number) =>
       dueAt !== null && dueAt < Math.min(END, endedAt);
     return {
-      printHours: Math.round(this.#printedMs / HOUR),
+      printHours: Math.round(this.#printedMs / HOUR_MS),
       spoolChanges: this.#farm.spoolChanges,
       lateJobs: all.filter((job) => isLate(job.dueAt, this.#endOf(job))).length,
       orderedHours: Math.round(sumOf(orders, 'hours')),
       lateOrders: orders.filter(({ dueAt, endedAt }) => isLate(dueAt, endedAt)).length,
       finishedOrders: finished.length,
-      leadHours: Math.round(sumOf(finished, 'leadMs') / HOUR),
+      leadHours: Math.round(sumOf(finished, 'leadMs') / HOUR_MS),
       forecastOrders: errors.length,
       accurateOrders: errors.filter((ms) => ms <= ACCURATE_MS).length,
     };

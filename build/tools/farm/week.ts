@@ -2,12 +2,13 @@
 import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
 import { reportsOf } from '#shared/domain/testing/connected.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import { Farm, type Policy } from './farm.ts';
 import { Ledger, type Result } from './ledger.ts';
-import { CLOSES, DAY, END, HOUR, type Line, MONDAY, OPENS, type Order, type Workload } from './workload.ts';
+import { CLOSES, END, type Line, MONDAY, OPENS, type Order, type Workload } from './workload.ts';
 
 /** In staffed hours, the operator visits every idle printer this often. */
-const ROUND_MS = HOUR / 2;
+const ROUND_MS = HOUR_MS / 2;
 /** Just within a confirmation's lease. */
 const RENEWAL_MS = 60_000;
 
@@ -38,7 +39,7 @@ class Week {
   }
 
   play(): Result {
-    for (let day = MONDAY; day < MONDAY + 5 * DAY; day += DAY) {
+    for (let day = MONDAY; day < MONDAY + 5 * DAY_MS; day += DAY_MS) {
       for (let at = day + OPENS; at < day + CLOSES; at += ROUND_MS) this.#visit(at, at === day + OPENS);
       this.#close(day + CLOSES);
     }

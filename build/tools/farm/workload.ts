@@ -4,13 +4,12 @@ import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { connect } from '#shared/domain/testing/connected.ts';
 import { file, fileId, plate } from '#shared/domain/testing/files.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 
-export const HOUR = 3_600_000;
-export const DAY = 24 * HOUR;
 export const MONDAY = Date.UTC(2030, 0, 7);
-export const END = MONDAY + 7 * DAY;
-export const OPENS = 8 * HOUR;
-export const CLOSES = 18 * HOUR;
+export const END = MONDAY + 7 * DAY_MS;
+export const OPENS = 8 * HOUR_MS;
+export const CLOSES = 18 * HOUR_MS;
 
 /** Printers per model. Orders are sliced for the models in the same proportion. */
 const FLEET = { MK4S: 8, P1S: 6, MINI: 4, XL: 2 };
@@ -115,7 +114,7 @@ type Request = ReturnType<typeof createRequest>;
 function createRequest(random: Random, id: string, { lengths = 'default', selfClearing }: Variation) {
   const { medianHours, minHours, maxHours, copies: factor } = PRINT_LENGTHS[lengths];
   const day = random.chance(BACKLOG_SHARE) ? null : random.int(5);
-  const midnight = MONDAY + (day ?? 0) * DAY;
+  const midnight = MONDAY + (day ?? 0) * DAY_MS;
   const at = day === null ? MONDAY : midnight + random.between(OPENS, CLOSES);
   // Log-normal, and by default one plate in eight takes over 10 hours.
   const normal = Math.sqrt(-2 * Math.log(1 - random.next())) * Math.cos(2 * Math.PI * random.next());
@@ -130,14 +129,14 @@ function createRequest(random: Random, id: string, { lengths = 'default', selfCl
   const wanted = { material, weightMg, ...(random.chance(0.85) && { colour }) };
   const copies = factor * Number(random.weighted<string>(COPIES));
   const priority = Number(random.chance(0.05));
-  const dueAt = random.chance(0.6) ? midnight + random.between(2, 8) * DAY + CLOSES : null;
+  const dueAt = random.chance(0.6) ? midnight + random.between(2, 8) * DAY_MS + CLOSES : null;
   const line: Line = {
     fileId: fileId(id),
     hours: copies * hours,
     run(n) {
       const luck = new Random(runSeed + n);
       const progress = luck.chance(FAILURE_RATE) ? luck.next() : 1;
-      return { ms: Math.round(hours * HOUR * (0.95 + 0.15 * luck.next()) * progress), progress };
+      return { ms: Math.round(hours * HOUR_MS * (0.95 + 0.15 * luck.next()) * progress), progress };
     },
   };
   return { id, at, upload, wanted, copies, priority, dueAt, line };

@@ -10,10 +10,10 @@ import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample, waitForPrinter } from '#renderer/test/support/connected-printers.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { SELF_CLEARING } from './scenes/ejection.ts';
 import { type RunningShop, startShop } from './shop.ts';
 
-const MINUTE_MS = 60_000;
 const PRUSAS = [1, 2, 3, 4, 5, 6, 7, 8].map((n) => `MK4S-${n}`);
 const PRODUCT = { maker: 'Prusament', material: 'PETG', colour: 'Orange', hex: '#ff6f1e' };
 const AMS_COLOURS = ['#2a2a2e', '#1f8a8a', '#f4f4f0', null];

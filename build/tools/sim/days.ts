@@ -1,21 +1,21 @@
 /** `npm run sim:days`: simulates a shop over many days and prints one table row per seed. */
 import { type DaysResult, runDays } from '#electron/cluster/membership/testing/days/run.ts';
 import { defaultRules } from '#electron/cluster/membership/policy/types.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { parseSimDays, type SimDaysOptions } from './days-options.ts';
 
-const HOUR = 3_600_000;
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
 const COLUMNS: readonly (readonly [string, (result: DaysResult) => number])[] = [
-  ['hours', ({ total }) => total / HOUR],
-  ['1+ on', ({ oneOn }) => oneOn / HOUR],
-  ['2+ on', ({ twoOn }) => twoOn / HOUR],
-  ['writable', ({ writable }) => writable / HOUR],
-  ['best', ({ best }) => best / HOUR],
-  ['missed', ({ best, writable }) => (best - writable) / HOUR],
-  ['longest', ({ longestWait }) => longestWait / HOUR],
-  ['fixed 3', ({ bestFixedThree }) => bestFixedThree / HOUR],
-  ['all vote', ({ majorityOfAll }) => majorityOfAll / HOUR],
+  ['hours', ({ total }) => total / HOUR_MS],
+  ['1+ on', ({ oneOn }) => oneOn / HOUR_MS],
+  ['2+ on', ({ twoOn }) => twoOn / HOUR_MS],
+  ['writable', ({ writable }) => writable / HOUR_MS],
+  ['best', ({ best }) => best / HOUR_MS],
+  ['missed', ({ best, writable }) => (best - writable) / HOUR_MS],
+  ['longest', ({ longestWait }) => longestWait / HOUR_MS],
+  ['fixed 3', ({ bestFixedThree }) => bestFixedThree / HOUR_MS],
+  ['all vote', ({ majorityOfAll }) => majorityOfAll / HOUR_MS],
   ['changes', ({ changes }) => changes],
   ['acked', ({ acknowledged }) => acknowledged],
   ['reads', ({ reads }) => reads],

@@ -3,6 +3,7 @@ import type { RunOptions } from '#electron/cluster/raft/testing/run-options.ts';
 import { runSeed } from '#electron/cluster/raft/testing/swarm.ts';
 import { DEFAULT_STEPS, runPrinters } from '#electron/test/simulation/printers/run.ts';
 import { runShop } from '#electron/test/simulation/run.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 
 export type LevelName = 'core' | 'shop' | 'printers';
 
@@ -16,8 +17,6 @@ export type Level = Readonly<{
   /** Rejects with the first violation. */
   run: (seed: number, options: RunOptions) => Promise<RunStats>;
 }>;
-
-const HOUR = 3_600_000;
 
 export const LEVELS: Readonly<Record<LevelName, Level>> = {
   core: {
@@ -37,7 +36,7 @@ export const LEVELS: Readonly<Record<LevelName, Level>> = {
         options,
       );
       return {
-        'simulated hours': time / HOUR,
+        'simulated hours': time / HOUR_MS,
         leaders,
         'entries committed': committed,
         configurations: configurations,

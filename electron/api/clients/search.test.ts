@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { makeRecord } from '#shared/domain/testing/records.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { SegmentedArchive } from '../../cluster/replica/state-machine/archives.ts';
 import { Digest } from '../../cluster/replica/state-machine/digest.ts';
 import { MemoryArchive } from '#shared/domain/state/archive.ts';
 import type { Archive, Job } from '#shared/domain/model.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { searchJobs } from './search.ts';
-
-const DAY = 86_400_000;
 
 function done(n: number, fields: Partial<Job> = {}): Job {
   return makeRecord('jobs', {
@@ -20,7 +19,7 @@ function done(n: number, fields: Partial<Job> = {}): Job {
     status: 'Done',
     print: null,
     createdAt: n,
-    completedAt: n * DAY,
+    completedAt: n * DAY_MS,
     ...fields,
   });
 }
@@ -81,7 +80,7 @@ describe('searchJobs', () => {
   it('filters by status and completion time', async () => {
     const jobs = [...many.slice(0, 9), done(10, { status: 'Cancelled' })];
     expect(await findIds(jobs, { status: 'Cancelled' })).toEqual(['J-10']);
-    expect(await findIds(jobs, { from: 3 * DAY, to: 5 * DAY })).toEqual(['J-4', 'J-3']);
+    expect(await findIds(jobs, { from: 3 * DAY_MS, to: 5 * DAY_MS })).toEqual(['J-4', 'J-3']);
   });
 
   it('matches only the latest version of a job archived twice', async () => {

@@ -1,13 +1,12 @@
 /** Prices and four weeks of finished orders, so that the demo has something to report. */
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Event } from './sample-history.ts';
 
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 const WEEKS = 4;
 /** The last order ends before the sample history begins. */
-const FIRST_ORDER_AGO = (WEEKS * 7 + 2.4) * DAY;
-const SETUP_AGO = FIRST_ORDER_AGO + HOUR;
+const FIRST_ORDER_AGO = (WEEKS * 7 + 2.4) * DAY_MS;
+const SETUP_AGO = FIRST_ORDER_AGO + HOUR_MS;
 const MG_PER_HOUR = 17_000;
 
 const CENTS_PER_KG: Readonly<Record<string, number>> = { PLA: 2_190, PETG: 2_690, ABS: 1_990, ASA: 3_290 };
@@ -69,7 +68,7 @@ function ordersOf({ printer, filament, hours, copies }: (typeof PRINTERS)[number
     const weightMg = Math.round(printHours * MG_PER_HOUR);
     const failedDay = n % 3 === 0 ? n % copies : null;
     const days = failedDay === null ? copies : copies + 1;
-    const orderedAgo = FIRST_ORDER_AGO - (week * 7 + ((index + week) % (8 - days))) * DAY;
+    const orderedAgo = FIRST_ORDER_AGO - (week * 7 + ((index + week) % (8 - days))) * DAY_MS;
     const file = `${pick(PARTS, n)}_v${Math.floor(n / PARTS.length) + 1}.gcode`;
     const estimateSeconds = Math.round(printHours * 3_600);
     add(orderedAgo, {
@@ -84,14 +83,14 @@ function ordersOf({ printer, filament, hours, copies }: (typeof PRINTERS)[number
       customer: pick(CUSTOMERS, n),
     });
     for (let day = 0; day < days; day++) {
-      const ago = orderedAgo - day * DAY;
+      const ago = orderedAgo - day * DAY_MS;
       add(ago, { type: 'job.start', id, cleared: true });
       if (day === failedDay)
-        add(ago - 4 * HOUR, { type: 'job.fail', id, usedMg: 4 * MG_PER_HOUR, reason: pick(REASONS, n) });
-      else add(ago - printHours * HOUR, { type: 'job.finish', id });
+        add(ago - 4 * HOUR_MS, { type: 'job.fail', id, usedMg: 4 * MG_PER_HOUR, reason: pick(REASONS, n) });
+      else add(ago - printHours * HOUR_MS, { type: 'job.finish', id });
     }
   }
-  add(FIRST_ORDER_AGO - WEEKS * 7 * DAY, { type: 'spool.retire', id: spool });
+  add(FIRST_ORDER_AGO - WEEKS * 7 * DAY_MS, { type: 'spool.retire', id: spool });
   return events;
 }
 

@@ -1,6 +1,7 @@
 /** The sample shop's commands with realistic timestamps over three days. */
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 
 export type Event = Readonly<{
   /** Milliseconds before the history ends. */
@@ -9,8 +10,6 @@ export type Event = Readonly<{
   command: CommandInput;
 }>;
 
-const HOUR = 3_600_000;
-const MINUTE = 60_000;
 /** The history ends at 14:36 on the third day. Other times are hours since the first midnight. */
 export const CAPTURE_MINUTE = 14 * 60 + 36;
 const CAPTURE_HOUR = 48 + CAPTURE_MINUTE / 60;
@@ -95,7 +94,7 @@ export function sampleHistory(): readonly Event[] {
   return [...timed, cleared, ...maintenance()]
     .sort((one, other) => one.hour - other.hour)
     .map(({ hour, command }, n) => ({
-      ago: Math.max(MINUTE, Math.round((CAPTURE_HOUR - hour) * HOUR)),
+      ago: Math.max(MINUTE_MS, Math.round((CAPTURE_HOUR - hour) * HOUR_MS)),
       operator: OPERATORS[Math.floor(n / 4) % OPERATORS.length] ?? OPERATORS[0],
       command,
     }));

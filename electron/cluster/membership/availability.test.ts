@@ -1,8 +1,7 @@
 /** Simulates whole working days in a few seconds. `npm run sim:days` runs thirty days with more seeds. */
 import { beforeAll, describe, expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { type DaysResult, runDays } from './testing/days/run.ts';
-
-const HOUR = 3_600_000;
 
 describe.each([
   [3, 0],
@@ -22,7 +21,7 @@ describe.each([
   it('reach 96 percent of the best possible write availability', () => {
     expect(result.writable).toBeGreaterThan(0.96 * result.best);
     expect(result.writable).toBeLessThanOrEqual(result.best);
-    expect(result.longestWait).toBeLessThan(HOUR);
+    expect(result.longestWait).toBeLessThan(HOUR_MS);
   });
 
   it('are more available than with ten voters or any fixed three', () => {

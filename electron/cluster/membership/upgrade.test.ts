@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { addSample } from './roster/presence.ts';
 import { EMPTY_ROSTER, type Roster } from './roster/types.ts';
 import { planUpgrade } from './upgrade.ts';
 
-const DAY = 86_400_000;
 const ids = ['a', 'b', 'c', 'd'];
 const member = (id: string): Roster['members'][number] => ({
   id,
@@ -19,7 +19,7 @@ const member = (id: string): Roster['members'][number] => ({
 const seen = (...online: string[]) => addSample(EMPTY_ROSTER.presence, { hour: 5, online, members: ids });
 const shop = (presence = seen(...ids)): Roster => ({ ...EMPTY_ROSTER, members: ids.map(member), presence });
 
-const upgrade = (known: Record<string, number>, roster = shop(), age = 15 * DAY) =>
+const upgrade = (known: Record<string, number>, roster = shop(), age = 15 * DAY_MS) =>
   planUpgrade({
     self: 'a',
     own: 3,
@@ -48,7 +48,7 @@ describe('planUpgrade', () => {
 
   it('waits for unseen voters and recently admitted members', () => {
     expect(upgrade({ b: 3, d: 3 }, shop(seen('a', 'b', 'd'))).missing).toEqual(['Desk c']);
-    expect(upgrade({ b: 3, c: 3 }, shop(seen('a', 'b', 'c')), 13 * DAY).missing).toEqual(['Desk d']);
+    expect(upgrade({ b: 3, c: 3 }, shop(seen('a', 'b', 'c')), 13 * DAY_MS).missing).toEqual(['Desk d']);
   });
 
   it('upgrades a single-member shop immediately', () => {

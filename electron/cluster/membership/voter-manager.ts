@@ -3,6 +3,7 @@
  * other nodes it only observes, so that a new leader already knows each member's uptime.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import type { CoreView, Index, NodeId, Term } from '../raft/types.ts';
 import { PeerReach } from './peer-reach.ts';
 import { nextChange } from './policy/next-change.ts';
@@ -21,7 +22,6 @@ import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { planUpgrade } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 
-const HOUR = 3_600_000;
 /** Interval between policy evaluations while the cluster is idle and nothing is pending. */
 const IDLE_INTERVAL_MS = 5_000;
 /** A joiner that has never started and stays offline for this long has given up. */
@@ -256,7 +256,7 @@ export class VoterManager {
   /** Samples presence after the grace period and then hourly. */
   #sample(leading: { since: number; sampledAt: number | null }, now: number): void {
     const { since, sampledAt } = leading;
-    if (now - since < this.#rules.grace || (sampledAt !== null && now - sampledAt < HOUR)) return;
+    if (now - since < this.#rules.grace || (sampledAt !== null && now - sampledAt < HOUR_MS)) return;
     leading.sampledAt = now;
     const online = [...this.#stability].filter(([, known]) => known.online);
     this.#ports.sample(online.map(([id]) => id));

@@ -1,6 +1,7 @@
 /** Handles renderer requests for desktop settings, start at login, updates, logs and diagnostics. */
 import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { LoginItem } from '../login-item/login-item.ts';
 import type { Settings } from '../settings/settings.ts';
@@ -30,7 +31,6 @@ export type DesktopHandlerOptions = Readonly<{
 
 /** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const MAX_ACTIONS_PER_MINUTE = 30;
-const MINUTE_MS = 60_000;
 
 type ActionKind = 'kept' | 'login' | 'copy' | 'open';
 

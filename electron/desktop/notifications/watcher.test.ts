@@ -1,11 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Tables } from '#shared/domain/state/tables.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { aHealth, FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
 import type { NoticeKind } from '#shared/contract/desktop.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './watcher.ts';
 
-const HOUR = 3_600_000;
 const readOnly = aHealth({ mode: 'readOnly' });
 
 function setup(workstation: FakeWorkstation) {
@@ -34,9 +34,9 @@ describe('watchNotifications', () => {
     vi.advanceTimersByTime(1_000);
     expect(titles).toEqual(['Print finished', 'Spool running low']);
     workstation.setHealth(readOnly);
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     workstation.setHealth(aHealth());
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles.slice(2)).toEqual(['Read-only', 'Changes can be saved again']);
   });
 
@@ -47,7 +47,7 @@ describe('watchNotifications', () => {
     const tables = new Tables();
     tables.commit([jobChange('J-2', 'Done'), spoolChange('S-2', 1)]);
     workstation.replace(tables);
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual([]);
   });
 
@@ -57,12 +57,12 @@ describe('watchNotifications', () => {
     window.isWatched = true;
     workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
     workstation.setHealth(readOnly);
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     window.isWatched = false;
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual([]);
     workstation.setHealth(aHealth());
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual(['Changes can be saved again']);
   });
 
@@ -71,7 +71,7 @@ describe('watchNotifications', () => {
     const { titles, window } = setup(workstation);
     workstation.setHealth(readOnly);
     window.words = createTranslator({ language: 'de', locale: 'de' });
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual(['Nur Lesen']);
   });
 
@@ -82,12 +82,12 @@ describe('watchNotifications', () => {
     workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
     workstation.commit(spoolChange('S-1', 500_000), spoolChange('S-1', 1));
     workstation.setHealth(readOnly);
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual(['Spool running low']);
     window.unwanted.clear();
     workstation.setHealth(aHealth());
     workstation.commit(jobChange('J-2', 'Running'), jobChange('J-2', 'Done'));
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles.slice(1).sort()).toEqual(['Changes can be saved again', 'Print finished']);
   });
 
@@ -98,7 +98,7 @@ describe('watchNotifications', () => {
       for (const n of [1, 2, 3, 4])
         workstation.commit(jobChange(`J-${n}`, 'Running'), jobChange(`J-${n}`, 'Done'));
       workstation.commit(spoolChange('S-1', 500_000), spoolChange('S-1', 1));
-      vi.advanceTimersByTime(HOUR);
+      vi.advanceTimersByTime(HOUR_MS);
     };
     window.unwanted.add('finished');
     burst();
@@ -114,7 +114,7 @@ describe('watchNotifications', () => {
     const { titles, stop } = setup(workstation);
     workstation.commit(jobChange('J-1', 'Running'), jobChange('J-1', 'Done'));
     stop();
-    vi.advanceTimersByTime(HOUR);
+    vi.advanceTimersByTime(HOUR_MS);
     expect(titles).toEqual([]);
     expect(workstation.listenerCount).toBe(0);
   });

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { onTestFinished } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { formatPublicKey, MANIFEST_FILE, type PackageType, signManifest } from '../updates/manifest.ts';
 
-const HOUR_MS = 3_600_000;
 const newKey = () => generateKeyPairSync('ed25519').privateKey;
 const PUBLISHER = newKey();
 /** The public key of every test feed. */

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { folderItems } from '#shared/attention/folder.ts';
 import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
 import { job } from '#shared/domain/testing/shop-fixture.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { createSolo } from '../../test/support/solo.ts';
@@ -20,7 +21,6 @@ const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
 const NO_MATERIAL = Buffer.from(
   SIGN.toString().replace(/^; (?:default_)?filament_(?:type|settings_id|profile) =.*\n/gm, ''),
 );
-const MINUTE_MS = 60_000;
 const isWindows = process.platform === 'win32';
 
 async function watching() {

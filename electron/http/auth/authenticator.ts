@@ -5,6 +5,7 @@ import { OWNER, type Principal, principalId, scopeOf } from '#shared/domain/acce
 import { findUser, type Integration, isIntegration } from '#shared/domain/access/schema.ts';
 import type { TableName } from '#shared/domain/model.ts';
 import { lowerCase } from '#shared/domain/letter-case.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { AttemptLimiter } from './attempts.ts';
 import { digest, PasswordHasher, randomSecret, type ScryptCost } from './hashing.ts';
@@ -39,7 +40,6 @@ export type AuthenticatorOptions = Readonly<{
   cost?: ScryptCost;
 }>;
 
-const DAY_MS = 24 * 60 * 60_000;
 export const SESSION_MS = 30 * DAY_MS;
 /** A paired tablet stays signed in for as long as browsers allow (RFC 6265bis §5.5). */
 const PAIRED_SESSION_MS = 400 * DAY_MS;

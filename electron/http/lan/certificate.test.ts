@@ -3,6 +3,7 @@ import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { CertificateError, fingerprintOf, createSelfSignedSource } from './certificate.ts';
 import { machineNames } from './addresses.ts';
 import { isPosix } from '#shared/testing/platform.ts';
@@ -15,7 +16,6 @@ beforeEach(async () => {
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
 });
 
-const DAY = 24 * 60 * 60 * 1000;
 const NAMES = { addresses: ['192.168.1.5', '2001:db8::5'], names: ['cnc-pc', 'cnc-pc.local'] };
 const publicKeyOf = (cert: string) =>
   new X509Certificate(cert).publicKey.export({ format: 'der', type: 'spki' });
@@ -59,7 +59,7 @@ describe('self-signed certificate', () => {
     expect(parsed.ca).toBe(false);
     expect(parsed.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);
     expect(parsed.publicKey.asymmetricKeyDetails?.namedCurve).toBe('prime256v1');
-    expect(Date.parse(parsed.validTo) - Date.parse(parsed.validFrom)).toBeLessThanOrEqual(397 * DAY);
+    expect(Date.parse(parsed.validTo) - Date.parse(parsed.validFrom)).toBeLessThanOrEqual(397 * DAY_MS);
   });
 
   it('is reused across restarts and readable only by its owner', async () => {
@@ -75,8 +75,8 @@ describe('self-signed certificate', () => {
 
   it.each([
     ['the machine has another address', { ...NAMES, addresses: ['10.0.0.7'] }, 0],
-    ['it expires within a month', NAMES, 370 * DAY],
-    ['it is not yet valid', NAMES, -10 * DAY],
+    ['it expires within a month', NAMES, 370 * DAY_MS],
+    ['it is not yet valid', NAMES, -10 * DAY_MS],
   ])('is renewed with the same key when %s', async (_label, names, offsetMs) => {
     const first = await createSelfSignedSource(directory)(NAMES);
     const second = await createSelfSignedSource(directory, () => Date.now() + offsetMs)(names);

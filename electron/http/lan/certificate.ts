@@ -8,6 +8,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
 import { loadX509 } from '../../platform/x509.ts';
 import type { MachineNames } from './addresses.ts';
@@ -28,7 +29,6 @@ const CertificateFile = z.strictObject({ format: z.literal(FORMAT), key: z.strin
 
 /** ECDSA P-256 is supported by all browsers and by Electron's BoringSSL. */
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-const DAY_MS = 24 * 60 * 60 * 1000;
 /** The longest lifetime that Apple platforms accept (support.apple.com/102028). */
 const LIFETIME_MS = 397 * DAY_MS;
 const RENEW_BEFORE_MS = 30 * DAY_MS;

@@ -4,9 +4,9 @@ import { EstimateResponse } from '#shared/contract/orders.ts';
 import { Order } from '#shared/contract/v2.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { call, serveSolo, type TestServer, write } from '../../test/support/http.ts';
 
-const HOUR = 3_600_000;
 let served: TestServer;
 beforeEach(async () => {
   served = await serveSolo();
@@ -25,7 +25,7 @@ it('estimates an order without saving it, and reads the same figures right after
   const { expectedAt, ...estimated } = EstimateResponse.parse(
     (await estimate('/orders', { lines: hooks(1) })).body,
   );
-  expect(expectedAt).toBeGreaterThanOrEqual(before + HOUR);
+  expect(expectedAt).toBeGreaterThanOrEqual(before + HOUR_MS);
   expect(await get('/orders')).toMatchObject({ items: [] });
 
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
@@ -39,7 +39,7 @@ it('estimates an order without saving it, and reads the same figures right after
   const order = Order.strict().parse(await get('/orders/O-0001'));
   expect([estimated, order]).toMatchObject([figures, { ...figures, state: 'open' }]);
   expect(order.expectedAt).toBeGreaterThanOrEqual(expectedAt ?? Infinity);
-  expect(order.expectedAt).toBeLessThanOrEqual(Date.now() + HOUR);
+  expect(order.expectedAt).toBeLessThanOrEqual(Date.now() + HOUR_MS);
   expect(await get('/orders?state=open')).toMatchObject({
     items: [{ ...figures, expectedAt: expect.any(Number) as number }],
   });

@@ -2,13 +2,12 @@ import { createHash } from 'node:crypto';
 import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { AutomaticBackups } from './automatic.ts';
 import type { BackupSource } from './capture.ts';
 import { verifyBackup } from './restore.ts';
-
-const HOUR_MS = 3_600_000;
 
 async function setUp() {
   const directory = await createTempDir();

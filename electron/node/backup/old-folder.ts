@@ -4,14 +4,13 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { BackupFile, OldData } from '#shared/contract/backups.ts';
 import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { ARCHIVE_NAME, shopFolderName } from './folder.ts';
 import { readManifest } from './restore.ts';
 
 const OldShop = z.object({ bootstrap: z.object({ shop: z.string(), clusterId: z.string() }) });
 const OldSettings = z.object({ settings: z.object({ folder: z.string().nullable() }) });
-
-const HOUR_MS = 3_600_000;
 
 /** Never rejects: whatever cannot be read, such as an unplugged drive, is passed over. */
 export async function inspectOldFolder(folder: string): Promise<OldData> {

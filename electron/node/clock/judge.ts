@@ -1,7 +1,6 @@
 /** Decides which workstations' clocks can be believed. Pure. See docs/development/clocks.md. Times are epoch ms. */
 import type { ClockProblem } from '#shared/contract/health.ts';
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from '#shared/lib/time.ts';
 
 /** No build of PrintRaft is older. */
 export const EARLIEST = Date.UTC(2026, 0, 1);

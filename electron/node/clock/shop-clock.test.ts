@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { ShopClock } from './shop-clock.ts';
 
 const NOW = Date.UTC(2027, 5, 1);
-const MINUTE = 60_000;
-const HOUR = 3_600_000;
 
 /** A workstation whose clock is `offset` ms off, and whose log ends at the true time. */
 function setUp(offset: number) {
@@ -29,40 +28,40 @@ function setUp(offset: number) {
 
 it('counts on from the log, past every lease, until it hears the time from the others', () => {
   const { world, clock, writeAfter } = setUp(-NOW);
-  expect([writeAfter(0), writeAfter(HOUR)]).toEqual([NOW + 61_000, NOW + 61_000 + HOUR]);
+  expect([writeAfter(0), writeAfter(HOUR_MS)]).toEqual([NOW + 61_000, NOW + 61_000 + HOUR_MS]);
   world.peers = ['b'];
-  expect([writeAfter(MINUTE), clock.isPlausible]).toEqual([NOW + HOUR + MINUTE, false]);
+  expect([writeAfter(MINUTE_MS), clock.isPlausible]).toEqual([NOW + HOUR_MS + MINUTE_MS, false]);
 });
 
 it('keeps a far future out of the log, and recovers once the clock is corrected', () => {
-  const { world, clock, writeAfter } = setUp(50_000 * HOUR);
+  const { world, clock, writeAfter } = setUp(50_000 * HOUR_MS);
   expect([writeAfter(0), clock.isPlausible]).toEqual([NOW + 61_000, false]);
   world.offset = 0;
   expect([clock.isPlausible, clock.now()]).toEqual([true, NOW]);
 });
 
 it('believes a clock that has caught up with the log, although guesses were logged meanwhile', () => {
-  const { clock, boot, writeAfter } = setUp(-HOUR);
+  const { clock, boot, writeAfter } = setUp(-HOUR_MS);
   writeAfter(0);
-  writeAfter(50 * MINUTE);
+  writeAfter(50 * MINUTE_MS);
   expect(clock.isPlausible).toBe(false);
-  expect([writeAfter(10 * MINUTE), clock.isPlausible, boot().isPlausible]).toEqual([NOW, true, true]);
+  expect([writeAfter(10 * MINUTE_MS), clock.isPlausible, boot().isPlausible]).toEqual([NOW, true, true]);
 });
 
 it('believes a person, also after a restart, until the clock is changed again', () => {
-  const { world, clock, boot, writeAfter } = setUp(-100 * HOUR);
+  const { world, clock, boot, writeAfter } = setUp(-100 * HOUR_MS);
   clock.confirm();
-  expect([writeAfter(0), clock.isPlausible, boot().isPlausible]).toEqual([NOW - 100 * HOUR, true, true]);
-  world.offset -= HOUR;
+  expect([writeAfter(0), clock.isPlausible, boot().isPlausible]).toEqual([NOW - 100 * HOUR_MS, true, true]);
+  world.offset -= HOUR_MS;
   expect(clock.isPlausible).toBe(false);
 });
 
 it('warns at once, but gives up the lead only if the difference lasts', () => {
-  const { world, clock } = setUp(HOUR);
+  const { world, clock } = setUp(HOUR_MS);
   world.peers = ['b', 'c'];
   clock.periodicTick();
   expect(clock.warnings('a', (id) => id.toUpperCase())).toEqual([
-    { code: 'clockImplausible', name: 'A', problem: 'outvoted', leader: true, aheadMs: HOUR },
+    { code: 'clockImplausible', name: 'A', problem: 'outvoted', leader: true, aheadMs: HOUR_MS },
   ]);
   expect(clock.isWrong('a')).toBe(false);
   world.elapsed += 2_000;

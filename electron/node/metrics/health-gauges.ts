@@ -2,8 +2,7 @@
 import { Counter, Gauge, type Registry } from 'prom-client';
 import { warningsByWorkstation } from '#shared/contract/health-messages.ts';
 import { type Health, Mode } from '#shared/contract/health.ts';
-
-const MS_PER_SECOND = 1_000;
+import { SECOND_MS } from '#shared/lib/time.ts';
 
 /**
  * Drop reasons worth alerting on. They are initialised to zero because a series that starts at 1 has no
@@ -82,7 +81,7 @@ export function registerHealthGauges(registry: Registry): (health: Health) => vo
     for (const { workstation, code } of warnings) warning.set({ workstation, code }, 1);
     for (const item of Mode.options) mode.set({ mode: item }, toBit(item === currentMode));
     mayFail.set(spare);
-    stale.set(staleMs / MS_PER_SECOND);
+    stale.set(staleMs / SECOND_MS);
     isLeader.set(toBit(details.role === 'leader'));
     term.set(details.term);
     commit.set(details.commitIndex);

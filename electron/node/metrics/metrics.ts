@@ -4,6 +4,7 @@
  */
 import { Counter, Histogram, Registry } from 'prom-client';
 import type { Health } from '#shared/contract/health.ts';
+import { SECOND_MS } from '#shared/lib/time.ts';
 import { type ReplicaMetrics, WRITE_FAILURES, type WriteFailure } from '../../cluster/replica/metrics.ts';
 import { registerHealthGauges } from './health-gauges.ts';
 import { registerProcessGauges } from './process-gauges.ts';
@@ -11,7 +12,6 @@ import { LatencyWindow } from './latency-window.ts';
 
 /** In seconds, from a write on a fast disk up to the write timeout. */
 const BUCKETS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5];
-const MS_PER_SECOND = 1_000;
 
 /** Latencies over the last minute. */
 export type RecentLatencies = Health['details']['latency'];
@@ -65,7 +65,7 @@ export class Metrics implements ReplicaMetrics {
 
   recordWrite(ms: number): void {
     this.#writes.add(ms);
-    this.#write.observe(ms / MS_PER_SECOND);
+    this.#write.observe(ms / SECOND_MS);
   }
 
   recordWriteFailure(outcome: WriteFailure): void {
@@ -74,7 +74,7 @@ export class Metrics implements ReplicaMetrics {
 
   recordFsync(ms: number): void {
     this.#disk.add(ms);
-    this.#fsync.observe(ms / MS_PER_SECOND);
+    this.#fsync.observe(ms / SECOND_MS);
   }
 
   recordLeaderChange(): void {
@@ -84,7 +84,7 @@ export class Metrics implements ReplicaMetrics {
   /** Called from the Raft tick timer. A dedicated timer would add a sixth to idle CPU usage. */
   recordEventLoopDelay(ms: number): void {
     this.#delays.add(ms);
-    this.#delay.observe(ms / MS_PER_SECOND);
+    this.#delay.observe(ms / SECOND_MS);
   }
 
   recentLatencies(): RecentLatencies {

@@ -3,13 +3,13 @@ import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
 import type { Stretch, Track } from '#shared/domain/prints/track.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { HistoryEntry } from '../drivers/driver.ts';
 import { endingOf } from './meter.ts';
 import { follow } from './track.ts';
 
 /** A printer dates its history roughly, so an entry from around the connection counts as one from before it. */
 const CONNECTING_MS = 10_000;
-const DAY_MS = 86_400_000;
 
 /** The most that a printer is asked for. */
 export const MAX_ENTRIES = 1_000;

@@ -3,13 +3,13 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { connect, reportsOf } from '#shared/domain/testing/connected.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { newSpool } from '../simulator/printer.ts';
 import { FILE_MM, IMITATED_KINDS, reportOf, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
 
-const HOUR = 3_600_000;
 const WHOLE = [100, 0, 0, 0];
 /** 90 g of black, then 10 g of white. */
 const SIGN = (layer: number) => Number(layer >= 90);
@@ -53,7 +53,7 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
   it.each(kinds)('asks nothing after an outage in which it finished on %s', async (kind) => {
     const farm = await begin(new UsageFixture(kind), origin);
     await farm.wait(20);
-    await farm.outage(() => farm.wait(85).then(() => farm.shop.advance(62 * HOUR)));
+    await farm.outage(() => farm.wait(85).then(() => farm.shop.advance(62 * HOUR_MS)));
     expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
     expect(farm.shop.printer('P').printedSeconds).toBeCloseTo(100, -1);
   });
@@ -211,7 +211,7 @@ describe("a job's print", () => {
     it.each([30, 70])('gives way to a weighing that finds %i g used', async (grams) => {
       const farm = await cutPower();
       await farm.wait(5);
-      farm.shop.advance(HOUR).do({ type: 'spool.weigh', id: 'S', remainingMg: 1_000 * (1_000 - grams) });
+      farm.shop.advance(HOUR_MS).do({ type: 'spool.weigh', id: 'S', remainingMg: 1_000 * (1_000 - grams) });
       farm.shop.do({ type: 'job.fail', id: 'J' });
       expect(farm.grams[0]).toBe(grams);
     });
@@ -316,7 +316,7 @@ describe('outside prints', () => {
       const link = { isUp: false };
       farm.boot('c', {
         shop: () => (link.isUp ? farm.shop : shop),
-        shopTime: () => farm.shop.now + HOUR,
+        shopTime: () => farm.shop.now + HOUR_MS,
         barrier: () => (link.isUp ? Promise.resolve() : Promise.reject(new Error('no majority'))),
       });
       await farm.start();
@@ -477,8 +477,8 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     await farm.wait(3);
     await farm.outage(async () => {
       await print(farm, 'a.gcode');
-      farm.shop.advance(-HOUR).do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
-      farm.shop.advance(HOUR);
+      farm.shop.advance(-HOUR_MS).do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+      farm.shop.advance(HOUR_MS);
     });
     expect(farm.questions).toEqual(['amount']);
   });
@@ -498,8 +498,8 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
       farm.machine.slots = [];
       for (let n = 0; n < 30; n++) {
         farm.startAtPanel(`${n}.gcode`);
-        farm.machine.advance(HOUR);
-        farm.machine.advance(23 * HOUR);
+        farm.machine.advance(HOUR_MS);
+        farm.machine.advance(23 * HOUR_MS);
       }
       farm.shop.do({ type: 'printer.disconnect', id: 'P' }, connect('P', { kind, url: '127.0.0.1' }));
       farm.assign('a');

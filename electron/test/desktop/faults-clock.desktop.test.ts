@@ -3,6 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { printerOf } from '#renderer/test/support/pages.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { addPrinterWithRetry } from '../support/add-printer.ts';
 import { startShop } from '../support/shop-processes.ts';
 import type { ShopProcesses } from '../support/shop-processes.ts';
@@ -14,7 +15,6 @@ import { showPrinters } from '../../desktop/testing/solo-app.ts';
 const APP = 1;
 /** Longer than every election, transport and client timeout. */
 const ASLEEP_MS = 15_000;
-const DAY_MS = 86_400_000;
 const CLOCK = fileURLToPath(new URL('../../desktop/testing/shifted-clock.cjs', import.meta.url));
 
 let shop: ShopProcesses;

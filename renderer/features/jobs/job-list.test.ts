@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { agenda, forecast } from '#shared/dispatch/forecast.ts';
-import { HOUR } from '#shared/dispatch/hours.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { waitingFor } from './job-status.ts';
 import { customersOf } from '../orders/customers.ts';
 import { type JobCriteria, type JobOrder, matchingJobs, NO_CRITERIA, sortJobs } from './list-selectors.ts';
@@ -18,7 +18,7 @@ const shop = new ShopFixture().do(
   spool('Teal', {}, { material: 'PETG', colour: 'Teal' }),
   { type: 'spool.move', id: 'White', printer: 'A' },
   job('Next', { printer: 'A', priority: 2, customer: 'Zed Ltd', ...hours(5) }),
-  job('Late', { printer: 'A', priority: 1, dueAt: HOUR, customer: 'zed ltd.', ...hours(1) }),
+  job('Late', { printer: 'A', priority: 1, dueAt: HOUR_MS, customer: 'zed ltd.', ...hours(1) }),
   job('Load', { material: null, spool: 'Teal', printer: 'B', customer: 'Ada', ...hours(2) }),
   job('Short', { material: 'ASA' }),
   job('Held'),

@@ -7,8 +7,8 @@ import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { CATALOGUE } from '#shared/i18n/catalogue.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 
-const HOUR_MS = 3_600_000;
 const g = (grams: number) => Math.round(grams * 1_000);
 
 type Note = keyof typeof CATALOGUE.en.shop.samples.notes;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { aMember } from '../../test/support/records.ts';
 import {
   formatMembershipChanges,
@@ -9,21 +10,20 @@ import {
   formatMemberStatus,
 } from './format-membership.ts';
 
-const HOUR = 3_600_000;
 const GERMAN = createTranslator({ language: 'de', locale: 'de' });
 
 it.each([
   [-5, 'less than a minute'],
   [59_000, 'less than a minute'],
   [60_000, '1 minute'],
-  [2 * HOUR - 1, '119 minutes'],
-  [2 * HOUR, '2 hours'],
-  [48 * HOUR, '2 days'],
-  [183 * 24 * HOUR, '183 days'],
+  [2 * HOUR_MS - 1, '119 minutes'],
+  [2 * HOUR_MS, '2 hours'],
+  [48 * HOUR_MS, '2 days'],
+  [183 * 24 * HOUR_MS, '183 days'],
 ])('formats %i ms as %s', (ms, expected) => expect(formatTimeLeft(ENGLISH, ms)).toBe(expected));
 
 it('shows the remaining uses and lifetime of an invitation', () => {
-  const open = { leftMs: 5 * HOUR };
+  const open = { leftMs: 5 * HOUR_MS };
   expect(formatInvitation(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
   expect(formatInvitation(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
   expect(formatInvitation(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { sharedLocks } from '../../test/support/fake-locks.ts';
 import { memoryStorage } from '../../test/support/memory-storage.ts';
 import { createWindowLocks } from '../../lib/window-locks.ts';
@@ -8,7 +9,6 @@ import { setNotice, useUiStore } from '../ui-store.ts';
 import { reportOrphanedCommands } from './report-orphaned.ts';
 import { createUnconfirmedStorage } from './unconfirmed-commands.ts';
 
-const HOUR_MS = 3_600_000;
 const finish: CommandInput = { type: 'job.finish', id: 'J-1' };
 
 /** Simulates a browser whose windows share storage and locks. */

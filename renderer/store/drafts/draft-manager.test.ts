@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createStore } from 'zustand';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { sharedLocks } from '../../test/support/fake-locks.ts';
 import { memoryStorage } from '../../test/support/memory-storage.ts';
 import { createWindowLocks } from '../../lib/window-locks.ts';
@@ -8,7 +9,6 @@ import type { UiState, OpenDialog } from '../ui-store.ts';
 import { createDraftStorage } from './draft-storage.ts';
 import { persistDrafts } from './draft-manager.ts';
 
-const DAY_MS = 86_400_000;
 const edit: OpenDialog = { form: 'spool.edit', id: 'S-1' };
 const schema = z.object({ form: z.literal('spool.edit'), id: z.string() });
 const closed = { dialog: null, draft: null, draftId: null };

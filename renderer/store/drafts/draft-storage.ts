@@ -3,6 +3,7 @@
  * other's.
  */
 import { z } from 'zod';
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { UnconfirmedCommand } from '../ui-store.ts';
 import {
   listStoredIds,
@@ -44,7 +45,6 @@ export type DraftStorage = Readonly<{
 }>;
 
 const PREFIX = 'printraft.draft.';
-const DAY_MS = 86_400_000;
 const MAX_AGE_MS = 7 * DAY_MS;
 const MAX_DRAFTS = 24;
 /** Fields that hold credentials are never persisted. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { freeSince, lastPrintOn, printersInOrder, slotsOf, getPrinterState } from './printer-selectors.ts';
 
@@ -46,7 +47,6 @@ it('finds the last print that has ended', () => {
 });
 
 it('finds the last print by id, even if the clock was set back', () => {
-  const HOUR_MS = 3_600_000;
   const before = aPrint({ id: 'PR-0009', startedAt: 3 * HOUR_MS, endedAt: 4 * HOUR_MS, outcome: 'done' });
   const after = aPrint({
     id: 'PR-0010',

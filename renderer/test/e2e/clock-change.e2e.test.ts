@@ -1,6 +1,7 @@
 /** Setting the system clock back an hour must not corrupt the display or lose input. */
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -14,8 +15,6 @@ import {
   submit,
   toastsOf,
 } from '../support/pages.ts';
-
-const HOUR_MS = 3_600_000;
 
 const fixture = setupE2e(
   [

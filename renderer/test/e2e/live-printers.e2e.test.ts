@@ -2,6 +2,7 @@
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { connectPrinter, uploadSample } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -18,7 +19,6 @@ import {
 } from '../support/pages.ts';
 import { RENDER_TRACKER_SCRIPT, takeRenders } from '../support/render-tracker.ts';
 
-const MINUTE_MS = 60_000;
 const fixture = setupE2e();
 
 /** Connects a new printer with a spool and the queued job `J-<id>`. */

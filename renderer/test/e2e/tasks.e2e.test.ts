@@ -4,6 +4,7 @@ import { expect, inject, it, onTestFinished } from 'vitest';
 import { newSpool } from '#electron/printers/simulator/printer.ts';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { connectPrinter, uploadSample, waitForPrinter } from '../support/connected-printers.ts';
 import { countInteractions } from '../support/count-interactions.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
@@ -19,7 +20,6 @@ import {
 
 const fixture = setupE2e([], { workstations: 1 });
 const WAIT = { timeout: 15_000 };
-const HOUR = 3_600_000;
 
 const read = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
@@ -38,7 +38,7 @@ const spool = (id: string, colour: string, material = 'PETG') =>
 /** A printer that is half-way through a plate of four parts, with a spare spool, and Today on screen. */
 async function printing(id: string, autoDispatch = false) {
   const url = fixture().shop.url(1);
-  const server = await startSimulatedPrinter('moonraker', { tickMs: 0, printMs: HOUR });
+  const server = await startSimulatedPrinter('moonraker', { tickMs: 0, printMs: HOUR_MS });
   onTestFinished(() => server.close());
   const fileId = await uploadSample(url, 'corner-bracket.gcode');
   await seedAsOwner(url, [
@@ -60,7 +60,7 @@ async function printing(id: string, autoDispatch = false) {
   await connectPrinter(url, id, 'moonraker', server);
   await seedAsOwner(url, [{ type: 'job.start', id: `J-${id}`, cleared: true }]);
   await waitForPrinter(url, id, 'printing');
-  server.printer.advance(HOUR / 2);
+  server.printer.advance(HOUR_MS / 2);
   const page = await fixture().ui.open(1);
   await page.evaluate(() => (location.hash = '#/today'));
   const rows = page.getByRole('listitem', { name: new RegExp(`^${id} `) });
@@ -103,7 +103,7 @@ it('finishes a run-out in two clicks, and does not repeat it if the printer will
   await expectRecord('printers/B', { loaded: ['B-new'] });
 
   await seedAsOwner(fixture().shop.url(1), [spool('B-abs', 'Orange', 'ABS')]);
-  printer.advance(HOUR / 4);
+  printer.advance(HOUR_MS / 4);
   printer.runOut();
   const dialog = await openByButton(rows, 'Change spool', 'Spool for B');
   await fill(dialog, { 'New spool': 'B-abs' });

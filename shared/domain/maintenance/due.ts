@@ -2,8 +2,7 @@
 import type { Printer, Shop } from '../model.ts';
 import { byId } from '../text.ts';
 import type { Task } from './schema.ts';
-
-const DAY_MS = 86_400_000;
+import { DAY_MS } from '../../lib/time.ts';
 
 /** The printer's print time in the task's current interval. Undoing a print can take its total below the start. */
 export const usedSecondsOf = (task: Task, printer: Pick<Printer, 'printedSeconds'> | undefined): number =>

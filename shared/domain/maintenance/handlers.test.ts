@@ -3,8 +3,8 @@ import { CONNECTED_SETUP } from '../testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { dueTasks } from './due.ts';
 import { MAX_LOG_ENTRIES } from './schema.ts';
+import { HOUR_MS } from '../../lib/time.ts';
 
-const HOUR = 3_600_000;
 const TASK = { type: 'task.create', printer: 'P1', name: 'Oil' } as const;
 let shop: ShopFixture;
 beforeEach(() => {
@@ -12,13 +12,13 @@ beforeEach(() => {
 });
 
 const dueAfter = (days: number) =>
-  dueTasks(shop, (shop.tasks.get('M')?.sinceAt ?? 0) + days * 24 * HOUR).map(({ id }) => id);
+  dueTasks(shop, (shop.tasks.get('M')?.sinceAt ?? 0) + days * 24 * HOUR_MS).map(({ id }) => id);
 const hours = () => Math.round(shop.printer('P1').printedSeconds / 3_600);
 const undo = () => shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
 const print = (id: string, duration: number, fields = {}) =>
   shop
     .do(job(id, fields), { type: 'job.start', id, printer: 'P1', spool: 'S', cleared: true })
-    .advance(duration * HOUR)
+    .advance(duration * HOUR_MS)
     .do({ type: 'job.finish', id });
 
 it('is due after its days, and never without an interval', () => {
@@ -49,7 +49,7 @@ it('counts a print that was started at the printer once', () => {
   const reading = { usage: [], duration: { seconds: 10_800, source: 'measured' }, skippedParts: 0 } as const;
   shop
     .do({ ...run, active: true })
-    .advance(62 * HOUR)
+    .advance(62 * HOUR_MS)
     .do({ ...run, reading }, { ...run, reading });
   expect(hours()).toBe(3);
 });

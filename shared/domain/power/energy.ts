@@ -7,6 +7,7 @@ import { printingSince } from '../prints/duration.ts';
 import { Id } from '../text.ts';
 import { AtPlug, plugAt } from './handlers.ts';
 import type { Meter } from './schema.ts';
+import { HOUR_MS } from '../../lib/time.ts';
 
 /** A reading that is this long after a print's start or end would leave out or add too much. */
 const MAX_DELAY_MS = 120_000;
@@ -14,7 +15,6 @@ const MAX_DELAY_MS = 120_000;
 const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
 /** Less than any printer's electronics draw, and more than a 16 A plug carries. */
 const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };
-const HOUR_MS = 3_600_000;
 
 /** The print whose energy is being used now, or null. An upload is not printing. */
 export function meteredPrint(printer: Printer, find: (id: Id) => Print | undefined): Print | null {

@@ -7,8 +7,8 @@ import type { Id } from '../text.ts';
 import { charge } from './charge.ts';
 import type { Figure, SpoolReport, UnclaimedReport } from './figures.ts';
 import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
+import { MINUTE_MS } from '../../lib/time.ts';
 
-const MINUTE_MS = 60_000;
 /** A report trails the extrusion by a few seconds. */
 export const REPORT_DELAY_MS = MINUTE_MS;
 /** How long before its recorded start an outside print may have begun, and a print that a person records. */

@@ -3,11 +3,11 @@ import type { Job, Print } from '../model.ts';
 import { durationByClock, printingSince } from './duration.ts';
 import { centsPerKgFor, type Prices, rateFor } from './first-prices.ts';
 import { MG_PER_KG } from './prices.ts';
+import { HOUR_MS } from '../../lib/time.ts';
 
 /** Epoch milliseconds. */
 type Span = Readonly<{ start: number; end: number }>;
 
-const HOUR_MS = 3_600_000;
 const WATTS_PER_MEGAWATT = 1e6;
 
 /** When the machine was working. A duration from the printer or a person can be longer than the shop has watched. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { MAX_SPOOL_CHANGES } from './change-spool.ts';
 import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
 import { spoolChange, spoolChanges, STARTED } from '../testing/spool-changes.ts';
+import { HOUR_MS } from '../../lib/time.ts';
 
 const G = 1_000;
 const shop = (more: object = {}) =>
@@ -315,7 +316,6 @@ describe('undo', () => {
 
 describe('weighing during a print', () => {
   const weigh = (grams: number, id = 'S1') => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
-  const HOUR_MS = 3_600_000;
   /** A 100 g, ten-hour job, six hours in. */
   const printing = () =>
     new ShopFixture()

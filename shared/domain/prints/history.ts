@@ -8,10 +8,10 @@ import { Count } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, unique } from '../text.ts';
+import { DAY_MS } from '../../lib/time.ts';
 
 /** Several, because a printer may forget a run when its file is deleted or printed again. */
 export const HISTORY_KEYS = 5;
-const DAY_MS = 86_400_000;
 
 function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['history']>): void {
   const history = draft.get('printers', printer)?.connection?.history;

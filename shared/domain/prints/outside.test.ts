@@ -4,12 +4,12 @@ import { usedSecondsOf } from '../maintenance/due.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { ShopFixture } from '../testing/shop-fixture.ts';
 import { RECENT_OUTSIDE_PRINTS } from './outside.ts';
+import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 
 const G = 1_000;
-const HOUR = 3_600_000;
 const id = 'P-0001';
 
-const newShop = () => new ShopFixture().advance(100 * HOUR).do(...CONNECTED_SETUP);
+const newShop = () => new ShopFixture().advance(100 * HOUR_MS).do(...CONNECTED_SETUP);
 const left = (shop: ShopFixture) => shop.spool('S1').remainingMg / G;
 const lastActivity = (shop: ShopFixture) => String(shop.archive.activity.length);
 const readingOf = (grams: number, spool: string | null = 'S1') => ({
@@ -27,13 +27,13 @@ const entry = (historyKey: string, endedAt: number, more: object = {}): Internal
   historyKey,
   seen: 'end',
   outcome: 'done',
-  startedAt: endedAt - HOUR,
+  startedAt: endedAt - HOUR_MS,
   endedAt,
   reading: readingOf(100),
   ...more,
 });
 const imported = (shop: ShopFixture) =>
-  entry('old', shop.now - 50 * HOUR, { imported: true, reading: readingOf(100, null) });
+  entry('old', shop.now - 50 * HOUR_MS, { imported: true, reading: readingOf(100, null) });
 const report = (grams: number) =>
   ({ type: 'spoolman.use', id: 'S1', mg: grams * G, isLength: true }) as const;
 
@@ -97,10 +97,10 @@ it('deducts a late report for a print that a person has accepted without a spool
 });
 
 it('books a run once although its printer was out of reach for longer than prints stay unarchived', () => {
-  const shop = begin(newShop()).advance(HOUR);
+  const shop = begin(newShop()).advance(HOUR_MS);
   const endedAt = shop.now;
   for (let n = 0; n < RECENT_OUTSIDE_PRINTS; n++)
-    shop.advance(2 * HOUR).do(entry(`${n}`, shop.now, { printer: 'P2', reading: readingOf(1, 'S2') }));
+    shop.advance(2 * HOUR_MS).do(entry(`${n}`, shop.now, { printer: 'P2', reading: readingOf(1, 'S2') }));
   end(shop, { endedAt }).do(entry('new', endedAt));
   expect([left(shop), shop.printer('P1').printedSeconds]).toEqual([900, 3_600]);
 });
@@ -119,47 +119,46 @@ it('asks about a run that a new owner saw with a spool that had been replaced', 
 });
 
 describe('with a clock that is set in between', () => {
-  const DAY = 24 * HOUR;
   const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * G }) as const;
   const correct = (grams: number) => ({ type: 'print.correct' as const, id, usage: [{ usedMg: grams * G }] });
 
   it('a run and its entry in the history are one print', () => {
-    const shop = end(begin(newShop()).advance(HOUR)).advance(DAY);
+    const shop = end(begin(newShop()).advance(HOUR_MS)).advance(DAY_MS);
     expect(left(shop.do(entry('a', shop.now)))).toBe(900);
-    expect(left(shop.advance(DAY).do(entry('b', shop.now)))).toBe(800);
+    expect(left(shop.advance(DAY_MS).do(entry('b', shop.now)))).toBe(800);
   });
 
   it('a run is one print although a workstation dates it during the print before', () => {
-    const shop = end(begin(newShop()).advance(DAY));
+    const shop = end(begin(newShop()).advance(DAY_MS));
     const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null, run: '\nnext.gcode' };
-    shop.advance(2 * HOUR).do(entry('', shop.now, run), entry('', shop.now - DAY, run));
+    shop.advance(2 * HOUR_MS).do(entry('', shop.now, run), entry('', shop.now - DAY_MS, run));
     expect(left(shop)).toBe(800);
   });
 
   it('a run that was lost from sight is one print with an entry that a fast clock has dated', () => {
-    const shop = end(begin(newShop()).advance(HOUR), { outcome: null, reading: readingOf(80) });
+    const shop = end(begin(newShop()).advance(HOUR_MS), { outcome: null, reading: readingOf(80) });
     shop.do(entry('a', shop.now + 240_000));
     expect([...shop.prints.keys()]).toEqual([id]);
   });
 
   it('an upload that a person has settled is one print with its entry, and a reprint is another', () => {
     const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR);
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR_MS);
     shop.do(reportsOf(shop, 'P1').advance('unknown', { reason: { code: 'endUnseen', detail: '' } }));
-    shop.do({ type: 'job.finish', id: 'J' }).advance(DAY);
+    shop.do({ type: 'job.finish', id: 'J' }).advance(DAY_MS);
     const file = shop.print(id).attempt?.fileName;
     expect(shop.do(entry('a', shop.now, { file, runId: '1' })).prints.size).toBe(1);
-    expect(shop.advance(DAY).do(entry('b', shop.now, { file, runId: '2' })).prints.size).toBe(2);
+    expect(shop.advance(DAY_MS).do(entry('b', shop.now, { file, runId: '2' })).prints.size).toBe(2);
   });
 
   it('a weighing still covers a print that was dated too late', () => {
-    const shop = end(begin(newShop()).advance(DAY)).advance(-DAY + HOUR);
+    const shop = end(begin(newShop()).advance(DAY_MS)).advance(-DAY_MS + HOUR_MS);
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
   });
 
   it('a weighing that was dated too late covers earlier prints, and no later one', () => {
-    const shop = end(begin(newShop()).advance(HOUR)).advance(DAY).do(weigh(880));
-    shop.advance(-DAY + 2 * HOUR).do(entry('a', shop.now - 2 * HOUR), entry('b', shop.now));
+    const shop = end(begin(newShop()).advance(HOUR_MS)).advance(DAY_MS).do(weigh(880));
+    shop.advance(-DAY_MS + 2 * HOUR_MS).do(entry('a', shop.now - 2 * HOUR_MS), entry('b', shop.now));
     expect(left(shop.do(correct(120)))).toBe(780);
   });
 });
@@ -185,7 +184,7 @@ describe('Spoolman reports', () => {
 
   it('are not given back once a weighing has replaced them', () => {
     const shop = newShop().do(report(100), { type: 'spool.weigh', id: 'S1', remainingMg: 900 * G });
-    expect(left(end(begin(shop.advance(1_000)).advance(HOUR)))).toBe(800);
+    expect(left(end(begin(shop.advance(1_000)).advance(HOUR_MS)))).toBe(800);
   });
 
   it('do not move what has fed since a recorded spool change', () => {
@@ -224,12 +223,12 @@ it('books a result once that another workstation has dated differently', () => {
 
 it('charges a run that a clock dates before the previous one, and so before a weighing', () => {
   const shop = newShop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 1_000 * G });
-  shop.advance(3 * HOUR).do(entry('first', shop.now - HOUR));
-  shop.do(entry('second', shop.now - 4 * HOUR, { file: 'next.gcode' }));
+  shop.advance(3 * HOUR_MS).do(entry('first', shop.now - HOUR_MS));
+  shop.do(entry('second', shop.now - 4 * HOUR_MS, { file: 'next.gcode' }));
   expect(left(shop)).toBe(800);
 });
 
 it('occupies the plate with a run from the history although an upload has begun since', () => {
   const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-  expect(shop.do(entry('a', shop.now - HOUR)).printer('P1').state).toBe('plate');
+  expect(shop.do(entry('a', shop.now - HOUR_MS)).printer('P1').state).toBe('plate');
 });

@@ -7,10 +7,9 @@ import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../testing/connected.
 import { token } from '../testing/people.ts';
 import { recount } from '../testing/recount.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { HOUR_MS, MINUTE_MS } from '../../lib/time.ts';
 
 const G = 1_000;
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
 const START = { type: 'job.start', id: 'J1', printer: 'P1' } as const;
 const FINISH = { type: 'job.finish', id: 'J1' } as const;
 
@@ -110,12 +109,12 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
     begin();
     report('S1', 60);
     report('S1', 100);
-    end(figure(100)).advance(HOUR);
+    end(figure(100)).advance(HOUR_MS);
     find(figure(10));
     report('S1', 10);
     report('S1', 10);
     expect(used()).toEqual([110, 0]);
-    shop.advance(HOUR);
+    shop.advance(HOUR_MS);
     report('S1', 10);
     expect(used()).toEqual([120, 0]);
   });
@@ -145,7 +144,7 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
 
   it('does not give a report to an earlier print that ended before its spool was loaded', () => {
     const { shop, find, begin, end, report, used } = connected(isNamed);
-    find(figure(40, 'measured', { spool: null })).advance(MINUTE);
+    find(figure(40, 'measured', { spool: null })).advance(MINUTE_MS);
     shop.do({ type: 'spool.move', id: 'S3', printer: 'P1', slot: 1, replace: true });
     begin();
     report('S3', 40);
@@ -172,7 +171,7 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
 
   it('does not charge a purge to the next job', () => {
     const { startJob, endJob, report, used } = connected(isNamed);
-    report('S1', 2).advance(MINUTE);
+    report('S1', 2).advance(MINUTE_MS);
     startJob();
     endJob(figure(100));
     expect(used()).toEqual([102, 0]);
@@ -181,7 +180,7 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
   it('expects no more for a print once the client has caught up', () => {
     const { find, report, used } = connected(isNamed);
     find(figure(100));
-    report('S1', 30).advance(HOUR);
+    report('S1', 30).advance(HOUR_MS);
     report('S1', 5);
     expect(used()).toEqual([105, 0]);
   });
@@ -189,7 +188,7 @@ describe.each([true, false])('a connected printer, named by the token: %s', (isN
   it('leaves a weighed spool as it was found', () => {
     const { find, report, used, last } = connected(isNamed);
     find(figure(100, 'estimated'))
-      .advance(HOUR)
+      .advance(HOUR_MS)
       .do({ type: 'spool.weigh', id: 'S3', remainingMg: 890 * G });
     report('S3', 105);
     expect([used(), last().usedMg]).toEqual([[0, 110], 105 * G]);
@@ -301,10 +300,10 @@ describe('a connected printer', () => {
   it('gives the rest of a backlog to a print whose reports seemed lost', () => {
     const { begin, end, find, report, used, shop } = connected();
     begin();
-    shop.advance(HOUR);
+    shop.advance(HOUR_MS);
     report('S1', 30);
     end(figure(100));
-    shop.advance(HOUR);
+    shop.advance(HOUR_MS);
     find(figure(100));
     report('S1', 170);
     expect(used()).toEqual([200, 0]);
@@ -416,7 +415,7 @@ describe('an unconnected printer', () => {
     const { shop, report } = byHand();
     const before = shop.archive.activity.length;
     for (let i = 0; i < 200; i++) report('S1', 1).advance(5_000);
-    shop.advance(HOUR);
+    shop.advance(HOUR_MS);
     report('S1', 1);
     expect(shop.archive.activity.length - before).toBe(2);
   });
@@ -460,7 +459,7 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
         // Where the printer can only estimate, the reports are the only witness and are sound.
         const own = isMeasured ? figure(grams) : figure(grams * (1 + print.error / 100), 'estimated');
         trueGrams += grams;
-        shop.advance(HOUR);
+        shop.advance(HOUR_MS);
         if (isOff) {
           unsent += grams;
           missed.push(
@@ -472,7 +471,7 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
         } else {
           (isJob ? startJob : begin)();
           for (const [part, fate] of deliveries.entries()) {
-            shop.advance(MINUTE);
+            shop.advance(MINUTE_MS);
             unsent += grams / 10;
             const isFaulty = isMeasured && part > 0 && part < 8;
             if (fate === 'forgotten' && isFaulty) unsent = 0;
@@ -483,7 +482,7 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
           (isJob ? endJob : end)(own);
         }
         flush();
-        shop.advance(20 * MINUTE);
+        shop.advance(20 * MINUTE_MS);
         if (purgeGrams > 0) report(active, purgeGrams);
         purgedGrams += purgeGrams;
       }

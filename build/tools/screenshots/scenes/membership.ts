@@ -2,6 +2,7 @@
 import { renderSVG } from 'uqr';
 import type { UnjoinedState, Membership, NewInvitation } from '#shared/contract/membership.ts';
 import { membershipMessage } from '#shared/contract/membership-messages.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { overrideHealth } from './intercept.ts';
 import { fakeDesktop } from './in-app.ts';
 import type { Scene } from './scene.ts';
@@ -10,7 +11,6 @@ const TEXT = 'PR1-7KQ4M-XW3TD-9HVNE-2PRAZ-J6YB8-CG5FS-UQ4MX-W3TD9-HVNE2-PRAZJ-6Y
 export const INVITATION: NewInvitation = { id: 'i-1', text: TEXT, qr: renderSVG(TEXT) };
 
 const SHOP = 'Northside Prints';
-const HOUR_MS = 3_600_000;
 
 const withOnboarding = (overrides: Partial<UnjoinedState>) =>
   overrideHealth((health) => ({

@@ -1,14 +1,13 @@
 /** Orders in every state, with their form, page and packing slip. */
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { SampleFiles } from '../library-shop.ts';
 import { press, type Scene } from './scene.ts';
-
-const DAY = 86_400_000;
 
 /** Follows the library's records. */
 export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): CommandInput[] {
   const type = 'order.create';
-  const inDays = (days: number) => Date.now() + days * DAY;
+  const inDays = (days: number) => Date.now() + days * DAY_MS;
   const kit = (id: string, customer: string): CommandInput => ({
     type,
     id,

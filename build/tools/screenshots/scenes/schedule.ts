@@ -5,13 +5,13 @@ import {
 } from '#electron/printers/simulator/simulated-printers.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter, uploadSample, waitForPrinter } from '#renderer/test/support/connected-printers.ts';
-import { HOUR } from '#shared/dispatch/hours.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { press, type Scene } from './scene.ts';
 
 const stage = 'automatic';
 const days = [1, 2, 3, 4, 5, 6, 7];
 /** Relative to now, so that it is never quiet when the scenes run. */
-const inHours = (hours: number) => `${new Date(Date.now() + hours * HOUR).toISOString().slice(11, 13)}:00`;
+const inHours = (hours: number) => `${new Date(Date.now() + hours * HOUR_MS).toISOString().slice(11, 13)}:00`;
 
 /** Of three automatic printers, one prints, one has finished and one is held. */
 export async function setUpDispatch(url: string, servers: Set<RunningPrinter>): Promise<void> {
@@ -32,10 +32,10 @@ export async function setUpDispatch(url: string, servers: Set<RunningPrinter>): 
     { type: 'spool.create', filament: { product }, totalMg: 1e6, remainingMg: 1e6, location: 'Shelf B' },
     { type: 'job.create', fileId: bracket, copies: 14, estimateSeconds: 13_200 },
     { type: 'job.create', fileId: bracket, copies: 6, estimateSeconds: 40_000 },
-    { type: 'job.create', fileId: clips, copies: 3, estimateSeconds: 9_000, dueAt: Date.now() + 8 * HOUR },
+    { type: 'job.create', fileId: clips, copies: 3, estimateSeconds: 9_000, dueAt: Date.now() + 8 * HOUR_MS },
   ]);
   const print = async (id: string) => {
-    const server = await startSimulatedPrinter('moonraker', { printMs: 3 * HOUR, tickMs: 1_000 });
+    const server = await startSimulatedPrinter('moonraker', { printMs: 3 * HOUR_MS, tickMs: 1_000 });
     servers.add(server);
     await connectPrinter(url, id, 'moonraker', server);
     await seedAsOwner(url, [
@@ -43,7 +43,7 @@ export async function setUpDispatch(url: string, servers: Set<RunningPrinter>): 
       { type: 'printer.clear', id },
     ]);
     await waitForPrinter(url, id, 'printing');
-    server.printer.advance(HOUR);
+    server.printer.advance(HOUR_MS);
     return server.printer;
   };
   const [, finished, failed] = await Promise.all([print('MK4S-1'), print('MK4S-2'), print('MK4S-3')]);

@@ -1,16 +1,14 @@
 /** The farm's two products, and an order in each state that the list usually shows. */
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import { cycle, type Slice, SLICES } from './catalogue.ts';
-
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 
 /** The number of jobs that `farmOrders` queues. */
 export const ORDER_JOBS = 6;
 
 export function farmOrders(fileId: (slice: Slice) => string, now: number): SingleInput[] {
   const file = (n: number) => ({ fileId: fileId(cycle(SLICES, n)) });
-  const inDays = (days: number) => Math.ceil(now / HOUR) * HOUR + days * DAY;
+  const inDays = (days: number) => Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS;
   const type = 'order.create';
   return [
     {

@@ -1,11 +1,10 @@
 /** The farm's records: 40 printers, 150 spools, 500 open jobs and twelve days of history. Batches keep loading quick. */
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Event } from '../sample-history.ts';
 import { cycle, FILAMENTS, numbered, PRINTERS, type Slice, SLICES } from './catalogue.ts';
 import { farmOrders, ORDER_JOBS } from './orders.ts';
 
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 const SPOOLS = 150;
 const OPEN_JOBS = 500;
 /** This many new jobs fit in one WebSocket message. */
@@ -131,7 +130,7 @@ function openJobs(fileId: FileIds, now: number): SingleInput[] {
       fileId: fileId(slice),
       copies: cycle([1, 2, 1, 1, 3, 1, 1, 2, 1, 1, 1, 1, 6], n),
       customer: cycle(CUSTOMERS, n * 3),
-      dueAt: n % 5 === 4 ? null : Math.ceil(now / HOUR) * HOUR + days * DAY,
+      dueAt: n % 5 === 4 ? null : Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS,
       priority: n % 61 === 50 ? 1 : 0,
     };
     if (n % 120 !== 70) return [create];
@@ -146,19 +145,19 @@ function openJobs(fileId: FileIds, now: number): SingleInput[] {
 export function farmEvents(fileId: FileIds, now: number): readonly Event[] {
   const days = Array.from({ length: HISTORY_DAYS }, (_, day) =>
     pastDay(day, fileId).map((commands, wave) => ({
-      ago: (HISTORY_DAYS - day) * DAY - (WAVES[wave - 1] ?? 0) * HOUR,
+      ago: (HISTORY_DAYS - day) * DAY_MS - (WAVES[wave - 1] ?? 0) * HOUR_MS,
       commands,
     })),
   );
   const jobs = openJobs(fileId, now);
   return [
-    { ago: (HISTORY_DAYS + 1) * DAY, commands: equipment() },
+    { ago: (HISTORY_DAYS + 1) * DAY_MS, commands: equipment() },
     ...days.flat(),
     ...Array.from({ length: Math.ceil(jobs.length / BATCH) }, (_, n) => ({
-      ago: (12 - n) * HOUR,
+      ago: (12 - n) * HOUR_MS,
       commands: jobs.slice(n * BATCH, (n + 1) * BATCH),
     })),
-    { ago: 2 * HOUR, commands: farmOrders(fileId, now) },
+    { ago: 2 * HOUR_MS, commands: farmOrders(fileId, now) },
   ].map(({ ago, commands }, n) => ({
     ago,
     operator: cycle(OPERATORS, n),

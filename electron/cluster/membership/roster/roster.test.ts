@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { presenceOf } from './presence.ts';
 import { applyRoster, applyConfiguration, findMember, needsCaRotation } from './roster.ts';
 import { EMPTY_ROSTER, MAX_MEMBERS, Roster, RosterCommand } from './types.ts';
@@ -6,8 +7,6 @@ import { toMembershipMessage } from '#shared/contract/membership-messages.ts';
 
 const KEY = (id: string) => `key-of-${id}-0123456789`;
 const approval = { kind: 'approval', by: 'a' } as const;
-
-const HOUR = 3_600_000;
 
 /** Applies schema-validated commands to a roster. */
 class Shop {
@@ -265,7 +264,7 @@ describe('roster.recordPresence', () => {
     const shop = new Shop();
     shop.admit('b');
     for (const online of [['a'], ['a', 'b'], ['a']]) {
-      shop.age += HOUR;
+      shop.age += HOUR_MS;
       expect(shop.apply({ type: 'roster.recordPresence', online })).toBe('ok');
     }
     const { presence } = shop.roster;

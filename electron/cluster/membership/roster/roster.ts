@@ -3,6 +3,7 @@
  * uses log age rather than wall clocks, which may be far off.
  */
 import { sameText } from '#shared/domain/text.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { addSample } from './presence.ts';
 import {
   type Consent,
@@ -15,8 +16,6 @@ import {
   type RosterCommand,
   type RosterRefusal,
 } from './types.ts';
-
-const HOUR = 3_600_000;
 
 export type RosterResult = Readonly<{ roster: Roster; answer: RosterAnswer }>;
 
@@ -224,7 +223,7 @@ function unlockRestart(roster: Roster, { id }: CommandOf<'roster.unlockRestart'>
 
 /** The sample counts for the hour of log age in which it was appended. */
 function sample(roster: Roster, { online }: CommandOf<'roster.recordPresence'>, age: number): RosterResult {
-  const hour = Math.floor(age / HOUR);
+  const hour = Math.floor(age / HOUR_MS);
   const members = roster.members.map(({ id }) => id);
   return accept({ ...roster, presence: addSample(roster.presence, { hour, online, members }) }, String(hour));
 }

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { ClockJumpDetector } from './clock-jump-detector.ts';
 import { openShop } from '../testing/cluster.ts';
-
-const HOUR = 3_600_000;
 
 describe('ClockJumpDetector', () => {
   it('detects jumps in both directions but ignores drift', () => {
@@ -13,7 +12,7 @@ describe('ClockJumpDetector', () => {
       time.wall += 500 + offset;
       return detector.hasJumped();
     };
-    expect([0, HOUR, 0, -HOUR, 0].map(after)).toEqual([false, true, false, true, false]);
+    expect([0, HOUR_MS, 0, -HOUR_MS, 0].map(after)).toEqual([false, true, false, true, false]);
     expect(Array.from({ length: 1_000 }, () => after(5))).not.toContain(true);
   });
 });
@@ -43,9 +42,9 @@ describe('a clock change in an idle shop', () => {
     await shop.run(2_000);
     const ahead = (of: string, at: string) => shop.node(at).running.peers.get(of)?.clockAheadMs;
     expect(ahead('b', 'a')).toBeCloseTo(0, -2);
-    shop.clocksAhead.set('a', HOUR);
+    shop.clocksAhead.set('a', HOUR_MS);
     await shop.run(1_000);
-    expect(ahead('a', 'b')).toBeCloseTo(HOUR, -2);
-    expect(ahead('b', 'a')).toBeCloseTo(-HOUR, -2);
+    expect(ahead('a', 'b')).toBeCloseTo(HOUR_MS, -2);
+    expect(ahead('b', 'a')).toBeCloseTo(-HOUR_MS, -2);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { Terminal } from './terminal.ts';
 
-const HOUR = 3_600_000;
 const BUSY = 'Recv: echo:busy: processing';
 const prompt = (text: string, button: string) =>
   [`begin ${text}`, `button ${button}`, 'show'].map((action) => `Recv: //action:prompt_${action}`);
@@ -17,8 +17,8 @@ it.each<[string, (string | number)[], string | null]>([
   ['homing from the panel', ['Send: M105', 3000, BUSY], 'other processing'],
   ['the end of that', [BUSY, 6000], null],
   ['a wait whose command has scrolled away', ['Recv:  T:90 /200 B:60 /60 W:?', BUSY], 'heating '],
-  ['a very long wait', ['Send: M190 S110', HOUR, 'Recv:  T:21 /0 B:99 /110 W:?'], 'heating '],
-  ['a lost ok', ['Send: G28', HOUR], null],
+  ['a very long wait', ['Send: M190 S110', HOUR_MS, 'Recv:  T:21 /0 B:99 /110 W:?'], 'heating '],
+  ['a lost ok', ['Send: G28', HOUR_MS], null],
   ['a lost ok and idle firmware', ['Send: G28', 3000, 'Recv: wait'], null],
   ['a wait that crossed the command', ['Send: M190 S60', 'Recv: wait', 9000], 'heating M190 S60'],
   ['a reset', ['Send: M109 S200', 'Recv: start'], null],
@@ -27,7 +27,7 @@ it.each<[string, (string | number)[], string | null]>([
   ['a prompt', [...prompt('Nozzle parked', 'Continue'), 'Recv: ok', 60_000], 'question Nozzle parked'],
   ['an answered prompt', [...prompt('Purge?', 'Yes'), 'Send: M876 S0', 'Recv: ok'], null],
   ['a withdrawn prompt', [...prompt('Purge?', 'Yes'), 'Recv: //action:prompt_end'], null],
-  ['a forgotten prompt', [...prompt('Purge?', 'Yes'), HOUR], null],
+  ['a forgotten prompt', [...prompt('Purge?', 'Yes'), HOUR_MS], null],
   ['a notice', prompt('Print aborted', 'Dismiss'), null],
 ])('reads %s', (_, steps, expected) => {
   let now = 0;

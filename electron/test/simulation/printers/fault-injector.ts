@@ -5,6 +5,7 @@ import { disturb, type Floor, LONG_OUTAGE_MS } from './disturbances.ts';
 import { type Computer, STEPS } from './host.ts';
 import { type Machine, STEP_MS, TIME_SCALE } from './machine.ts';
 import { BEFORE_OFF } from './power.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 
 const FAULTS = ['crash', 'freeze', 'partition'] as const;
 type Fault = (typeof FAULTS)[number];
@@ -13,7 +14,6 @@ type Fault = (typeof FAULTS)[number];
 export const FAULT_POINTS = FAULTS.flatMap((fault) => STEPS.map((step) => `${fault} ${step}`));
 
 const BLACKOUT_EVERY_STEPS = 300;
-export const DAY_MS = 86_400_000;
 /** None is as long as an outage, which it would hide. */
 const CLOCK_ERRORS_MS = [
   -50 * 365 * DAY_MS,

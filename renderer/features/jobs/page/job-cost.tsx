@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
 import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
-import { DAY } from '#shared/dispatch/hours.ts';
 import { estimateCost } from '#shared/domain/jobs/cost.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
@@ -35,7 +35,7 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
   const query = useMemo((): ReportQuery | undefined => {
     // A print from before the job was created may have been assigned to it.
     const since = Math.min(job.createdAt, ...ended.map(({ startedAt }) => startedAt));
-    const from = dayOf(Math.max(0, since - DAY), timeZone);
+    const from = dayOf(Math.max(0, since - DAY_MS), timeZone);
     return hasPrinted ? { job: job.id, from, by: 'job', sort: 'name', order: 'asc', limit: 1 } : undefined;
   }, [job.id, job.createdAt, ended, hasPrinted, timeZone]);
   const { report, failed } = useReport(query);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DAY } from '#shared/dispatch/hours.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { gapsIn, placeIn, ticksIn } from './time-scale.ts';
 
 const period = (startAt: number, endAt: number) => ({ startAt, endAt });
@@ -20,7 +20,7 @@ it('finds the time between periods', () => {
 it('puts ticks on round hours', () => {
   const now = new Date(2031, 0, 6, 13, 20).getTime();
   const hours = (days: number) =>
-    ticksIn(period(now, now + days * DAY)).map(({ startAt }) => new Date(startAt).getHours());
+    ticksIn(period(now, now + days * DAY_MS)).map(({ startAt }) => new Date(startAt).getHours());
   expect(hours(0.25)).toEqual([14, 15, 16, 17, 18, 19]);
   expect(hours(1)).toEqual([16, 20, 0, 4, 8, 12]);
   expect(hours(3)).toEqual([0, 0, 0]);

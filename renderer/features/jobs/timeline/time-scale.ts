@@ -1,5 +1,6 @@
 /** Maps times, in epoch milliseconds, to positions on the timeline. */
-import { DAY, type Period } from '#shared/dispatch/hours.ts';
+import { type Period } from '#shared/dispatch/hours.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 
 /** A period's CSS position, cut off at the edges of the view. Null if it is out of view. */
 export function placeIn(view: Period, { startAt, endAt }: Period) {
@@ -18,7 +19,7 @@ export function gapsIn(view: Period, periods: readonly Period[]): Period[] {
 
 /** Up to seven intervals that begin at round local times. */
 export function ticksIn({ startAt, endAt }: Period): Period[] {
-  const days = (endAt - startAt) / DAY;
+  const days = (endAt - startAt) / DAY_MS;
   const hours = days <= 1 ? 4 * days : 24 * Math.ceil(days / 7);
   const at = (n: number) => new Date(startAt).setHours(n * hours, 0, 0, 0);
   const ticks = [];

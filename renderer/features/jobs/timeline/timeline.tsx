@@ -1,8 +1,9 @@
 import { RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
 import type { Forecast, TimelineEntry } from '#shared/dispatch/forecast.ts';
-import { DAY, type Period, periodsOf } from '#shared/dispatch/hours.ts';
+import { type Period, periodsOf } from '#shared/dispatch/hours.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { type RowPosition, VirtualList } from '../../../components/virtual-list.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -35,7 +36,7 @@ function Chart({ timelines, now }: Pick<Forecast, 'timelines'> & Readonly<{ now:
     printersInOrder(tables.printers).flatMap(({ id, retired }) => (retired ? [] : [id])),
   );
   const scale = useMemo((): Scale => {
-    const view = { startAt: now, endAt: now + days * DAY };
+    const view = { startAt: now, endAt: now + days * DAY_MS };
     const unstaffed =
       staffedHours.length === 0 ? [] : gapsIn(view, periodsOf(staffedHours, timeZone, now, Math.ceil(days)));
     return {

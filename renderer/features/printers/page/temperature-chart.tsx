@@ -1,12 +1,11 @@
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { TEMPERATURE_INTERVAL_MS, type TemperatureSample } from '#shared/contract/printer-control.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { TimeChart } from '../../../components/charts/time-chart.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTemperature } from '../live/format-live.ts';
 import { temperatureSeries } from './temperature-series.ts';
 import { useClients } from '../../../store/clients.ts';
-
-const MINUTE_MS = 60_000;
 
 /** A connected printer's recent temperatures. */
 export function TemperatureChart({ printer }: Readonly<{ printer: string }>) {

@@ -4,7 +4,8 @@ import { defaultRules, type PolicyRules } from '../../policy/types.ts';
 import { Workload } from './workload.ts';
 import { Shop } from './shop.ts';
 import { type AvailabilityStats, AvailabilityTracker } from './availability-tracker.ts';
-import { DAY, generateSchedule, type MachineEvent, type ScheduleOptions } from './schedule.ts';
+import { generateSchedule, type MachineEvent, type ScheduleOptions } from './schedule.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 
 /**
  * Virtual ms per Raft tick. Once the shop has been idle for longer than the policy's voter timeouts, ticks
@@ -42,7 +43,7 @@ export function runDays({ seed, rules = defaultRules, trace, ...options }: DaysO
   const tracker = new AvailabilityTracker(shop, alwaysOn > 0);
   const schedule = [...generateSchedule(options, new Random(seed))].reverse();
   const log = (message: string) => trace?.(`${formatTime(shop.now)} ${message}`);
-  const end = days * DAY;
+  const end = days * DAY_MS;
   const { configurations } = shop.cluster.checker;
   let seenConfigurations = 0;
   let busyUntil = 0;
@@ -112,6 +113,6 @@ function restoreAll(shop: Shop): void {
 }
 
 function formatTime(ms: number): string {
-  const day = Math.floor(ms / DAY);
-  return `day ${day + 1} ${new Date(ms % DAY).toISOString().slice(11, 19)}`;
+  const day = Math.floor(ms / DAY_MS);
+  return `day ${day + 1} ${new Date(ms % DAY_MS).toISOString().slice(11, 19)}`;
 }

@@ -9,10 +9,10 @@ import {
 import { ensure } from '../../../raft/testing/violation.ts';
 import type { ShopMachine } from './machine.ts';
 import type { Shop } from './shop.ts';
-import { MINUTE } from './schedule.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 
 /** Mean interval between operations on a machine. */
-const OPERATION_INTERVAL_MS = 5 * MINUTE;
+const OPERATION_INTERVAL_MS = 5 * MINUTE_MS;
 const REGISTERS_IN_USE = 40;
 
 type Call = ReturnType<Recorder<RegisterInput, RegisterOutput>['call']>;
