@@ -16,7 +16,7 @@ export type PicturePorts = DialerPorts &
   Readonly<{
     self: string;
     photos: PhotoPorts['store'];
-    /** Also searches the archive. */
+    /** Finds a print by id, in the archive too. */
     findPrint: (id: string) => Print | undefined;
     clock: Readonly<{ now: () => number }>;
     log: Logger;

@@ -37,7 +37,7 @@ import { type PrintFilePorts, PrintFiles } from './usage/print-files.ts';
 const WAKE_MS = 1_000;
 /** The time between ticks in a shop without connected printers. It must not look like a freeze to `ControlRouter`. */
 const IDLE_TICK_MS = 5_000;
-/** How long the last workstation stays to end preheats. */
+/** How long the last workstation delays stopping or sleeping in order to end preheats. */
 const COOLING_MS = 2_000;
 
 export type ServicePorts = Omit<
@@ -78,19 +78,21 @@ export class PrinterService implements Printers {
   readonly #finder: AddressFinder;
   readonly #observer: Observer;
   readonly #dispatcher: Dispatcher;
-  /** The stored connections of all the shop's printers. */
+  /** The stored connections of all the shop's printers, by printer id. */
   readonly #records = new Map<string, Connection>();
+  /** This workstation's connections, by printer id. */
   readonly #connections = new Map<string, PrinterConnection>();
-  /** How long each printer has needed a monitor. */
+  /** For each printer, how long this workstation has waited to connect as its monitor. */
   readonly #unattendedMs = new Map<string, number>();
   /** The printers whose upload waits for another to the same host. */
   readonly #waitingForHost = new Set<string>();
   readonly #stopping = new AbortController();
   #timer: NodeJS.Timeout | undefined;
   #tickMs = TICK_MS;
-  /** The sum of all ticks so far. */
+  /** The total duration of all ticks so far. */
   #tickedMs = 0;
   #isRunning = false;
+  /** Set by `sleep` and cleared by `start`, so that waking up cancels a suspension that has not happened yet. */
   #isFallingAsleep = false;
 
   constructor(ports: ServicePorts) {
@@ -144,7 +146,7 @@ export class PrinterService implements Printers {
       records: this.#records,
       problemOf: (id) => {
         const [, reading] = this.#holders.bestReading(id) ?? [];
-        // There is nothing to find while its plug is off.
+        // A printer whose plug is off is not missing, so it is not searched for.
         return reading?.connected === false && reading.plug?.on !== false
           ? (reading.report.problem?.code ?? null)
           : null;
@@ -158,7 +160,7 @@ export class PrinterService implements Printers {
       ...ports,
       statuses: this.#store.statuses,
       now: () => ports.clock.now(),
-      // Unlike `performance.now()`, it goes on during sleep and outlasts the process.
+      // Unlike `performance.now()`, the system's uptime counts sleep and survives a restart of the process.
       uptime: () => uptime() * 1_000,
     });
     this.#dispatcher = new Dispatcher({
@@ -203,7 +205,7 @@ export class PrinterService implements Printers {
     if (this.#isFallingAsleep) this.suspend();
   }
 
-  /** Nobody would end them later if this is the last workstation. Null if there is nothing to wait for. */
+  /** Ends all preheats if this is the last workstation, since no other could. Null if there is nothing to wait for. */
   #endLastPreheats(): Promise<unknown> | null {
     if (this.#telemetry.available().some((node) => node !== this.#ports.self)) return null;
     const ending = [...this.#connections].flatMap(([id, { controller, session }]) =>
@@ -396,7 +398,7 @@ export class PrinterService implements Printers {
     this.#monitor(available, leader() !== null);
   }
 
-  /** Stands in for owners that are gone and have not been replaced. */
+  /** Connects as a monitor to printers whose owner is gone and has not been replaced. */
   #monitor(available: readonly string[], hasLeader: boolean): void {
     const { self } = this.#ports;
     for (const [id, connection] of this.#records) {

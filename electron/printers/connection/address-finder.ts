@@ -5,16 +5,16 @@ import { type Connection, isSameEndpoint } from '#shared/domain/printers/connect
 import { hostOf, withHost } from '#shared/drivers/address.ts';
 import { canProve } from './dialer.ts';
 
-/** Anyone can announce any number of printers. */
+/** Limits the addresses tried in one search, because any device can announce any number of printers. */
 const MAX_PROBES_PER_PRINTER = 8;
 
 export type FinderPorts = Readonly<{
-  /** The connections of all the shop's printers. */
+  /** The stored connections of all the shop's printers, by printer id. */
   records: ReadonlyMap<string, Connection>;
-  /** Why a printer cannot be connected to, or null if it can or that is not known. */
+  /** Returns the problem code of a printer's failed connection, or null if it is connected or nothing is known. */
   problemOf: (id: string) => string | null;
   discover: () => Promise<readonly DiscoveredPrinter[]>;
-  /** Whether the printer proves that it is at `url`. */
+  /** Connects to `url`, and resolves with whether printer `id` proves its identity there. */
   proves: (id: string, url: string) => Promise<boolean>;
   onResult: (id: string, address: NewAddress | null) => void;
 }>;
@@ -26,9 +26,9 @@ function isSearchDue(seconds: number): boolean {
 
 export class AddressFinder {
   readonly #ports: FinderPorts;
-  /** The printers to look for, and the address at which each has proved itself. */
+  /** For each missing printer, the new address at which it has proved its identity, or null if there is none yet. */
   #missing = new Map<string, string | null>();
-  /** Since a printer last went missing. */
+  /** Seconds since the search schedule last restarted, which it does when a printer goes missing. */
   #seconds = 0;
   #isSearching = false;
 
@@ -55,7 +55,7 @@ export class AddressFinder {
     const isFree = (url: string) => !taken.some((other) => isSameEndpoint(other, url));
     for (const id of missing) {
       const connection = records.get(id);
-      // Of two printers that cannot be told apart, there is no saying which was found.
+      // If a printer has lookalikes, a search cannot tell which of them it found.
       if (!connection?.identified || connection.lookalikes.length > 0) continue;
       const candidates = announced.filter(({ url }) => isFree(url));
       const address = canProve(connection)
@@ -87,7 +87,7 @@ export class AddressFinder {
     );
     const known = this.#missing.get(id);
     if (known && candidates.includes(known)) return { url: known, needsKey: false };
-    // Starting somewhere else each time gets through a list that is too long for one search.
+    // A list that is too long for one search is rotated, so that every address is tried eventually.
     const rest = candidates.splice(MAX_PROBES_PER_PRINTER / 2);
     const from = rest.length > MAX_PROBES_PER_PRINTER / 2 ? this.#seconds % rest.length : 0;
     for (const url of [...candidates, ...rest.slice(from), ...rest].slice(0, MAX_PROBES_PER_PRINTER)) {
@@ -99,7 +99,7 @@ export class AddressFinder {
     return null;
   }
 
-  /** Goes by the announcements alone, and only if this printer and one of them fit each other best. */
+  /** Picks an address without connecting to it, if the printer and one announcement are each other's best match. */
   #guess(id: string, connection: Connection, announced: readonly DiscoveredPrinter[]): NewAddress | null {
     const { records, problemOf } = this.#ports;
     const best = Math.max(0, ...announced.map((printer) => likeness(connection, printer)));
@@ -113,7 +113,7 @@ export class AddressFinder {
   }
 }
 
-/** How well an announcement fits a printer: negative if it is of another, and 0 if it does not say. */
+/** Scores how well an announcement matches a printer: negative if it is another printer's, 0 if it has no clue. */
 function likeness({ kind, identity, marks }: Connection, announced: DiscoveredPrinter): number {
   if (announced.kind !== kind) return -1;
   const plain = (text: string) => text.toLowerCase().replaceAll('-', '');

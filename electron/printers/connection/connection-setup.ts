@@ -26,6 +26,7 @@ export type SetupPorts = DialerPorts &
 export class ConnectionSetup {
   readonly #ports: SetupPorts;
   readonly #stopping: AbortSignal;
+  /** The number of connection tests in progress. */
   #tests = 0;
 
   constructor(ports: SetupPorts, stopping: AbortSignal) {
@@ -41,7 +42,7 @@ export class ConnectionSetup {
     const hasFields = typeof (cameraUser ?? cameraPassword) === 'string';
     const cameraLogin = hasFields ? `${cameraUser ?? ''}:${cameraPassword ?? ''}` : typed?.login;
     const settings = { ...rest, cameraLogin: cameraLogin === ':' ? '' : cameraLogin };
-    // The rules cannot check this: refused commands are logged too, and a bad address may contain a password.
+    // Addresses are checked here, not in `apply`: refused commands are logged too, and may contain a password.
     if (url === null || (input.cameraUrl && cameraUrl === null))
       return refuse({ code: 'badAddress', params: { field: url === null ? 'url' : 'cameraUrl' } });
     const stored = this.#ports.shop().printers.get(id)?.connection;
@@ -57,7 +58,7 @@ export class ConnectionSetup {
     return this.#ports.saveConnection({ ...settings, id, url, cameraUrl }, author);
   }
 
-  /** Whether the printer that was pinned answers at another address. */
+  /** Whether the printer that answers at `url` has the pinned identity of printer `id`. */
   async proves(id: string, url: string, secret?: string): Promise<boolean> {
     const signal = withTimeLimit(this.#stopping, PROOF_MS);
     return (await tryConnection(dialMoved(this.#ports, id, url, secret), signal)).ok;

@@ -24,7 +24,7 @@ type Target = Pins &
   Pick<Connection, 'kind' | 'url'> &
   Readonly<{
     secret: string;
-    /** Null until the printer has described itself. */
+    /** What tells the printer from others that lack a unique id. Null until the printer has described itself. */
     marks: Marks | null;
   }>;
 
@@ -32,8 +32,8 @@ const pinnedMarks = ({ identified, identity, marks }: Connection) =>
   identified || identity !== null ? marks : null;
 
 /**
- * Connects as the printer's record says.
- * @param seen what the printer has reported, for as long as that is not recorded
+ * Connects with the printer's stored settings.
+ * @param seen the identity and fingerprint that the printer has reported, used until they are recorded
  */
 export function dialPrinter(ports: DialerPorts, id: string, seen = UNPINNED): Dial {
   return async (options) => {
@@ -51,7 +51,10 @@ export function dialPrinter(ports: DialerPorts, id: string, seen = UNPINNED): Di
   };
 }
 
-/** Connects as a person has typed. The key and pins of printer `id` apply at its stored address, and as in `dialMoved`. */
+/**
+ * Connects with settings that a person has typed. The stored key and pins of printer `id` are used at its stored
+ * address, and at a new address on the conditions of `dialMoved`.
+ */
 export function dialInput(ports: DialerPorts, input: ConnectionInput, id?: string): Dial {
   return async (options) => {
     const { kind, url, serial, secret: typed } = applyManifest(ports, input);
@@ -84,7 +87,7 @@ const isRecognisable = ({ identity, lookalikes }: Connection) => identity !== nu
 
 type Entered = Pick<ConnectionInput, 'kind' | 'url' | 'serial' | 'secret' | 'retrust' | 'samePrinter'>;
 
-/** Whether the input gives a printer a new address, at which it is to be asked who it is. `url` must be normalised. */
+/** Whether the input moves a printer to a new address, where it must prove its identity. `url` must be normalised. */
 export function mustProve(stored: Connection, input: Entered): boolean {
   const { kind, url, serial, secret, retrust, samePrinter } = input;
   if (kind !== stored.kind || url === stored.url || retrust) return false;
@@ -93,7 +96,10 @@ export function mustProve(stored: Connection, input: Entered): boolean {
   return samePrinter === true && isRecognisable(stored);
 }
 
-/** Connects to printer `id` at another address, and refuses any other printer. The stored key needs `canProve`. */
+/**
+ * Connects to printer `id` at another address, and refuses any other printer. The stored key is sent only if `canProve`
+ * holds.
+ */
 export function dialMoved(ports: DialerPorts, id: string, url: string, typed?: string): Dial {
   return async (options) => {
     const stored = ports.shop().printers.get(id)?.connection;
@@ -105,7 +111,10 @@ export function dialMoved(ports: DialerPorts, id: string, url: string, typed?: s
   };
 }
 
-/** Adds this workstation's traits, drops the fields that the driver lacks, and normalises `url`, to null if it is invalid. */
+/**
+ * Applies the driver's manifest to the input: adds its traits, drops the fields that the driver lacks, and normalises
+ * `url` (to null if it is invalid).
+ */
 export function applyManifest(ports: DialerPorts, input: ConnectionInput) {
   const { address, fields, traits } = requireDriver(ports, input.kind).manifest;
   return {

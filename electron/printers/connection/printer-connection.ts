@@ -30,26 +30,32 @@ const DISCONNECTED: Reading = {
   report: OFFLINE_REPORT,
 };
 
-/** Two missed signs of life. It is counted in ticks, so that a frozen process does not blame its printers. */
+/**
+ * A printer counts as silent after missing two signs of life. The time is counted in ticks, so that a frozen process
+ * does not blame its printers.
+ */
 const SILENT_TICKS = 4_250 / TICK_MS;
 
-/** Connects at once. Each revision of the connection's settings needs a new instance. */
+/** Connects as soon as it is constructed. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
   readonly recorder = new Recorder();
   readonly controller: Controller;
   readonly power: PowerLoop;
   readonly #id: string;
   readonly #ports: ConnectionPorts;
-  /** Undefined if this workstation lacks the driver. Every attempt to connect then fails. */
+  /** The driver's manifest. Undefined if this workstation lacks the driver; every attempt to connect then fails. */
   readonly #manifest: Manifest | undefined;
   readonly #publish: (reading: Reading | null) => void;
   readonly #supervisor: Supervisor;
   readonly #loop: PrintLoop;
+  /** The open connection, or null while the printer is disconnected. */
   #session: Session | null = null;
   #reading: Reading;
+  /** The identity and fingerprint that the printer has reported. They pin reconnects until they are in the log. */
   #seen = UNPINNED;
+  /** Ticks since the connected printer was last heard from. */
   #silentTicks = 0;
-  /** The generation and number of slots at which the current session's identity was submitted. */
+  /** The generation and slot count for which this session last submitted `printer.identify`. Null if it has not. */
   #identifiedAt: string | null = null;
 
   constructor(id: string, ports: ConnectionPorts, publish: (reading: Reading | null) => void) {
@@ -117,14 +123,14 @@ export class PrinterConnection {
     if (facts.cameraObstacle !== this.#reading.cameraObstacle) this.#update(facts);
   }
 
-  /** Shows where the printer was found, until it connects. */
+  /** Publishes the new address at which the printer was found, until the printer connects. */
   offer(newAddress: NewAddress | null): void {
     if (this.#session !== null) return;
     this.#reading = { ...this.#reading, newAddress };
     this.#publish(this.#reading);
   }
 
-  /** Skips the backoff. */
+  /** Reconnects now instead of waiting for the backoff. */
   retry(): void {
     this.#supervisor.retry();
   }
@@ -194,7 +200,7 @@ export class PrinterConnection {
     this.#loop.disconnected(problem);
   }
 
-  /** A camera with an address of its own works without the printer. */
+  /** Whether there is a usable camera, or why not. A camera with its own address works without the printer. */
   #cameraFacts(): Pick<Reading, 'camera' | 'cameraObstacle'> {
     if (this.#record()?.cameraUrl) return { camera: true, cameraObstacle: null };
     const driver = this.#session?.driver;

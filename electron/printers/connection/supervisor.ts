@@ -31,7 +31,7 @@ export type SupervisorEvents = Readonly<{
   disconnected: (cause: unknown) => void;
 }>;
 
-/** The text of an unexpected error is left out, because it might contain the key. */
+/** Converts an error to a problem. An unexpected error's text is left out, because it might contain the key. */
 export function toProblem(cause: unknown): PrinterProblem {
   if (!(cause instanceof DriverError)) return { code: 'badResponse', detail: '' };
   return PrinterProblem.parse({ code: cause.code, detail: cause.detail.slice(0, MAX_STATUS_TEXT) });
@@ -46,8 +46,10 @@ export function checkReport(value: PrinterReport): PrinterReport | undefined {
 export class Supervisor {
   readonly #dial: Dial;
   readonly #events: SupervisorEvents;
+  /** Controls the current connection or attempt to connect. It is aborted during the backoff, and after `stop`. */
   #attempt = new AbortController();
   #timer: NodeJS.Timeout | undefined;
+  /** The delay after the next failure, before jitter. */
   #backoffMs = MIN_BACKOFF_MS;
 
   constructor(dial: Dial, events: SupervisorEvents) {
@@ -56,7 +58,7 @@ export class Supervisor {
     void this.#connect();
   }
 
-  /** Skips the backoff. Do not call it after `stop`. */
+  /** Reconnects now instead of waiting for the backoff. Do not call it after `stop`. */
   retry(): void {
     if (!this.#attempt.signal.aborted) return;
     clearTimeout(this.#timer);

@@ -1,4 +1,4 @@
-/** Runs on the leader. It submits the planner's starts. */
+/** Runs the planner on the leader, and submits the starts and wake-ups that it proposes. */
 import type { PlanInput } from '#shared/dispatch/model.ts';
 import { canWake, planStarts, printerWait, shopWait } from '#shared/dispatch/planner.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
@@ -16,7 +16,7 @@ export type DispatcherPorts = ShopAccess &
 
 export class Dispatcher {
   readonly #ports: DispatcherPorts;
-  /** The printers that were ready for the last plan. Null if the records have changed since. */
+  /** The ids, as JSON, of the printers that were ready for the last plan. Null if the records have changed since. */
   #plannedFor: string | null = null;
   #isDispatching = false;
 

@@ -7,7 +7,10 @@ import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 
-/** Returns null if the status adds nothing to the records, which may lag here, and so are left to `apply`. */
+/**
+ * Returns the refusal, or null if the live status adds no blocker to those of the records. The records may lag on this
+ * workstation, so their blockers are left to `apply`.
+ */
 export function checkLiveStart(
   shop: Shop,
   statuses: ReadonlyMap<string, PrinterStatus>,

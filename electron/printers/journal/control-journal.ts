@@ -1,4 +1,4 @@
-/** Keeps the commands that people sent to printers until they are in the activity, which takes a majority. */
+/** Stores the controls that people sent to printers until the activity log has them, which needs a majority. */
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import type { InternalCommand } from '#shared/domain/commands.ts';
@@ -15,8 +15,9 @@ const mayHaveArrived = (cause: unknown) =>
   cause instanceof DriverError && (cause.code === 'timeout' || cause.code === 'noEffect');
 
 export class ControlJournal {
+  /** The controls that are not committed yet, oldest first. */
   readonly #entries: Set<ControlEntry>;
-  /** Those whose printer has yet to answer. */
+  /** The entries whose printer has not answered yet. `flush` skips them. */
   readonly #sending = new Set<ControlEntry>();
   readonly #write: (entries: readonly ControlEntry[]) => Promise<void>;
   #saved = Promise.resolve();
@@ -44,7 +45,7 @@ export class ControlJournal {
     }
   }
 
-  /** Commits the entries in order. Never rejects: what fails stays for the next call. */
+  /** Commits the entries in order. Never rejects: an entry that fails stays for the next call. */
   async flush(submit: Submit): Promise<void> {
     if (this.#isFlushing) return;
     this.#isFlushing = true;

@@ -1,4 +1,4 @@
-/** The files of the journals. Failures are only logged, so that they cannot stop a workstation. */
+/** Reads and writes the journals' files. Failures are only logged, so that they cannot stop a workstation. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -20,7 +20,7 @@ export async function openControlJournal(directory: string, log: Log): Promise<C
   return new ControlJournal(...(await openList(path, 'controls', ControlEntry, log)));
 }
 
-/** Returns the entries under `field`, and the function that replaces them. */
+/** Returns the entries stored under `field` in the file, and a function that overwrites them. */
 async function openList<T>(path: string, field: string, Entry: z.ZodType<T>, log: Log) {
   const File = z.looseObject({ version: z.literal(1) });
   const stored = await readTextFile(path)

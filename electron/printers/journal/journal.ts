@@ -43,7 +43,7 @@ const Ending = z.object({
 });
 type Ending = Readonly<z.output<typeof Ending>>;
 
-/** The end of a run that is no attempt's. */
+/** The ending of an outside run: one that does not belong to an attempt. */
 const RunEnding = Sighting.extend({ printer: z.string(), run: z.string() });
 type RunEnding = Readonly<z.output<typeof RunEnding>>;
 
@@ -53,10 +53,13 @@ export type JournalEntry = Readonly<z.output<typeof JournalEntry>>;
 const keyOf = (entry: JournalEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
 
 export class Journal {
+  /** The entries that are not committed yet, by `keyOf`. */
   readonly #entries: Map<string, JournalEntry>;
+  /** The commits in flight, by entry key, so that overlapping flushes submit each entry once. */
   readonly #commits = new Map<string, Promise<void>>();
   readonly #write: (entries: readonly JournalEntry[]) => Promise<void>;
   #saved = Promise.resolve();
+  /** Whether a write is waiting to begin. It will include any further changes. */
   #isSaveQueued = false;
 
   /** @param write replaces the stored entries, and must not reject */
@@ -97,7 +100,7 @@ export class Journal {
     this.#save();
   }
 
-  /** Tries to commit every entry. Never rejects: what fails stays for the next call. */
+  /** Tries to commit every entry. Never rejects: an entry that fails stays for the next call. */
   async flush(access: ShopAccess): Promise<void> {
     await Promise.allSettled(
       [...this.#entries].map(([name, entry]) => {
@@ -137,13 +140,19 @@ function commandFor(entry: JournalEntry, shop: LiveState): InternalCommand | nul
   return 'source' in entry ? faultCommand(entry, shop) : { type: 'printer.pastRun', ...entry };
 }
 
-/** Returns null if it would change nothing, so that a fault that comes and goes does not flood the log. */
+/**
+ * Returns the command that records a fault, or null if it would change nothing. This keeps an intermittent fault from
+ * flooding the log.
+ */
 function faultCommand(sighting: FaultSighting, { printers }: LiveState): InternalCommand | null {
   const printer = printers.get(sighting.printer);
   return isConnected(printer) && isNews(printer, sighting) ? { type: 'printer.fault', ...sighting } : null;
 }
 
-/** If another workstation has ended the attempt, this one may still have seen more of it. */
+/**
+ * Returns the command that ends the attempt. If the attempt has already ended, returns a command that improves its
+ * usage figures if this workstation saw more of the run, and otherwise null.
+ */
 function endCommand(
   { fileName, ...ending }: Ending,
   { prints, printers }: LiveState,
@@ -153,7 +162,7 @@ function endCommand(
   if (!connection || print.attempt?.fileName !== fileName) return null;
   if (!hasLiveAttempt(print)) {
     const { reading } = ending;
-    // One that was cut off may have missed a change of spool.
+    // A workstation that was cut off from the shop may have missed a change of spool.
     const isInStep = reading.usage.every(({ spool }) => print.usage.some((one) => one.spool === spool));
     const knowsMore =
       isInStep && print.reading?.track?.hasGap && !reading.track?.hasGap && print.outcome === ending.outcome;

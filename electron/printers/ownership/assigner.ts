@@ -6,9 +6,15 @@ import { assignOwners } from './ownership.ts';
 
 const MIN_PROBE_MS = 500;
 const MAX_PROBE_MS = 15_000;
-/** A workstation whose packets are dropped would take 10 s to say so. After this long, the search goes on without it. */
+/**
+ * How long the search waits for a probe before it asks the next workstation. One whose packets are dropped would take
+ * 10 s to report that.
+ */
 const PATIENCE_MS = 1_000;
-/** Each move doubles the wait before the next, so that an unreliable printer does not fill the log. */
+/**
+ * The longest hold after a printer has moved to a new owner. Each move doubles the hold, so that an unreliable printer
+ * does not fill the log.
+ */
 const MAX_HOLD_MS = 30 * 60_000;
 
 export type AssignerPorts = Readonly<{
@@ -22,16 +28,21 @@ export type AssignerPorts = Readonly<{
 /** The search for a better owner during one generation. Times are monotonic milliseconds. */
 type Search = {
   generation: number;
+  /** The number of probes begun. It selects the next workstation to ask, and sets the backoff. */
   probes: number;
+  /** When the next probe is due. Infinity while the owner repeats a probe that succeeded elsewhere. */
   nextAt: number;
   /** The workstations whose answer is outstanding. */
   asked: Set<string>;
+  /** The workstation that reached the printer in the last probe while the owner could not, if any. */
   reachedBy: string[];
 };
 
 export class Assigner {
   readonly #ports: AssignerPorts;
+  /** The search for each printer that its owner cannot reach, by printer id. */
   #searches = new Map<string, Search>();
+  /** For each printer, when a better owner was last found (monotonic ms), and how long the next search must wait. */
   readonly #lastMoves = new Map<string, Readonly<{ at: number; holdMs: number }>>();
   #isSubmitting = false;
 

@@ -16,9 +16,9 @@ export const FAILOVER_MS = 5_000;
 type Held = Session & Readonly<{ connection: PrinterConnection }>;
 
 export class Holders {
-  /** The stored connections of all the shop's printers. */
+  /** The stored connections of all the shop's printers, by printer id. */
   readonly records: ReadonlyMap<string, Connection>;
-  /** This workstation's connections. */
+  /** This workstation's connections, by printer id. */
   readonly connections: ReadonlyMap<string, PrinterConnection>;
   readonly telemetry: Pick<Telemetry, 'readingsOf' | 'available'>;
   readonly #channel: Channel;
@@ -49,7 +49,7 @@ export class Holders {
     return async (id, params) => ask(await this.#find(id), id, params);
   }
 
-  /** Like `define`, but it runs on the printer's owner, even if that is not connected to it. */
+  /** Like `define`, but the request runs on the printer's owner, even if the owner is not connected to the printer. */
   defineForOwner<P>(
     name: string,
     Params: z.ZodType<P>,
@@ -84,7 +84,7 @@ export class Holders {
     throw new DriverError('unreachable');
   }
 
-  /** Prefers a workstation that hears the printer, then one that is connected, and then the owner. */
+  /** Picks the reading to trust for a printer. A live reading comes first, then a connected one, then the owner's. */
   bestReading(id: string): readonly [node: string, reading: Reading] | undefined {
     const owner = this.records.get(id)?.owner;
     const rank = ([node, reading]: [string, Reading]) =>

@@ -1,7 +1,7 @@
 /**
- * Times how long each printer has gone unobserved. On the leader, it renews the confirmations of those that are seen and
- * reports the gaps. `apply` judges a gap by the clock, which may be wrong or be set, so this also measures it by the
- * computer's uptime.
+ * Measures how long each printer has gone unobserved. On the leader, it also renews the plate confirmations of observed
+ * printers, and commits gaps in observation. `apply` judges a gap by the wall clock, which may be wrong or be changed,
+ * so this class also measures gaps by the computer's uptime.
  */
 import type { LiveStatus } from '#shared/dispatch/model.ts';
 import { isObserved } from '#shared/dispatch/planner.ts';
@@ -12,9 +12,12 @@ import { willEject } from '#shared/domain/ejection/rules.ts';
 import type { ShopAccess } from '../journal/journal.ts';
 
 const RENEW_MS = 10_000;
-/** A leader has committed the gaps that it knows of by then, or has been replaced. */
+/** Within this time, the first leader has either committed the gaps that it knows of or been replaced. */
 const COMMITTED_MS = 30_000;
-/** A clock that stood still while its computer was off hides the outage until the computer has run for a whole lease. */
+/**
+ * Below this uptime, the clock is not trusted to date a lease. A clock that stood still while the computer was off
+ * hides the outage until the computer has run for a whole lease.
+ */
 const JUST_BOOTED_MS = 2 * MAX_UNOBSERVED_MS;
 
 export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
@@ -24,29 +27,33 @@ export type ObserverPorts = Pick<ShopAccess, 'shop' | 'submit'> &
     statuses: ReadonlyMap<string, LiveStatus & Readonly<{ file?: string | null }>>;
     /** Epoch ms. */
     now: () => number;
-    /** If not, `now` only goes on from the log, and shows nothing of the time that this process was down. */
+    /** While this is false, `now` only counts on from the log's last time, and omits this process's downtime. */
     isClockPlausible: () => boolean;
     /** Ms since the computer started, including any time asleep. */
     uptime: () => number;
   }>;
 
-/** Times are uptimes. */
+/** What this process has observed of one printer. Times are the computer's uptime in ms. */
 type Contact = {
+  /** When the printer was last observed, or when this process first learnt of it. */
   seenAt: number;
-  /** The `seenAt` of the last gap that this process committed. It cannot know whether an earlier leader got to that. */
+  /**
+   * The `seenAt` of the last gap that this process committed, or null. It cannot know whether an earlier leader
+   * committed a gap.
+   */
   reportedGap: number | null;
-  /** The confirmation's latest renewal, and when it happened. */
+  /** The confirmation's latest renewal: its `observedAt` in the log, and the uptime `at` which it happened. */
   renewal: Readonly<{ observedAt: number; at: number }> | null;
 };
 
 export class Observer {
   readonly #ports: ObserverPorts;
   readonly #contacts = new Map<string, Contact>();
-  /** The gaps that this leader has yet to commit. */
+  /** The ids of the printers with a gap in observation that has yet to be committed. */
   readonly #lost = new Set<string>();
-  /** The printers that the shop had when this process began, until it learns of a leader. */
+  /** The ids of the printers that the shop had at the first tick. Null before it, and empty once a leader is known. */
   #inherited: readonly string[] | null = null;
-  /** When this process first learnt of a leader. */
+  /** The uptime at which this process first learnt of a leader, or null. */
   #firstLeaderAt: number | null = null;
   #isSubmitting = false;
 
@@ -54,7 +61,7 @@ export class Observer {
     this.#ports = ports;
   }
 
-  /** How long ago a printer's confirmation was renewed or, without one, the printer was seen. Infinity if unknown. */
+  /** Ms since a printer's confirmation was renewed or, if it has none, since it was seen. Infinity if unknown. */
   unobservedMs(id: string): number {
     const uptime = this.#ports.uptime();
     return uptime - this.#observedAt(id, uptime);
@@ -86,7 +93,8 @@ export class Observer {
     }
     this.#inherited ??= ids;
     if (leader === null) return;
-    // If the first leader is this one, the shop may have been down. Only a confirmation shows that it was not for long.
+    // If this workstation is the first leader, the whole shop may have been down. Only a recent confirmation shows that
+    // the outage was short.
     const showsShortGap = (id: string) => {
       const lease = lapsed.includes(id) ? null : this.#leaseOf(id);
       return lease !== null && (lease.observedBy?.workstation === self || this.#canDate(lease));
@@ -95,7 +103,8 @@ export class Observer {
       for (const id of this.#inherited) this.#lost.add(id);
     this.#inherited = [];
     this.#firstLeaderAt ??= uptime;
-    // A follower may have missed what the leader saw. But the first leader may fail before it has committed the outage.
+    // A follower's gaps may be false, because the leader may have seen the printer. It keeps them for a while in case
+    // the first leader fails before it has committed the outage.
     if (leader !== self) {
       if (uptime - this.#firstLeaderAt >= COMMITTED_MS) this.#lost.clear();
       return;
@@ -131,7 +140,7 @@ export class Observer {
     return (printer !== undefined && isSeenOff(printer, status)) || isObserved(status);
   }
 
-  /** The confirmation on which a start may yet rest. */
+  /** Returns the printer's plate confirmation if a start may still rely on it, and otherwise null. */
   #leaseOf(id: string): Confirmation | null {
     const { printers, prints } = this.#ports.shop();
     const printer = printers.get(id);
@@ -142,7 +151,7 @@ export class Observer {
     return usedBy === null || print?.attempt?.state === 'uploading' || willEject(print) ? confirmation : null;
   }
 
-  /** The print that is to eject its part, if a gap has voided its confirmation and it is seen running again. */
+  /** Returns the id of a self-ejecting print that is seen running again after a gap voided its confirmation, if any. */
   #resumedEjection(id: string): string[] {
     const { printers, prints } = this.#ports.shop();
     const { voided, usedBy } = printers.get(id)?.connection?.confirmation ?? {};
@@ -155,8 +164,8 @@ export class Observer {
   }
 
   /**
-   * Whether the clock tells the age of a lease from before this process. It may have been set back by too little to be
-   * implausible, and a lease that no leader got to renew may be the last thing before an outage.
+   * Whether the wall clock can be trusted for the age of a lease from before this process. The clock may have been set
+   * back too little to look implausible, and a lease that no leader renewed may directly precede an outage.
    */
   #canDate({ observedAt, observedBy }: Confirmation): boolean {
     const { isClockPlausible, now } = this.#ports;

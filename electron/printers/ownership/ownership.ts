@@ -10,8 +10,8 @@ export type Ownership = Readonly<{
 export type Assignment = Readonly<{ id: string; owner: string }>;
 
 /**
- * Returns the printers that need a new owner, each with the suitable workstation that has the fewest. A printer is
- * never moved just for balance, or because nobody can reach it.
+ * Returns the printers that need a new owner, each with the suitable workstation that owns the fewest printers. A
+ * printer is never moved just for balance, or because nobody can reach it.
  * @param available the workstations that are running and not about to stop
  */
 export function assignOwners(printers: readonly Ownership[], available: readonly string[]): Assignment[] {
@@ -35,7 +35,7 @@ export function assignOwners(printers: readonly Ownership[], available: readonly
   });
 }
 
-/** Long enough for a leader, if there can be one, to assign a new owner. */
+/** How long a monitor waits before it connects: long enough for a leader, if there is one, to assign a new owner. */
 const MONITOR_DELAY_MS = 1_500;
 const MONITOR_STAGGER_MS = 1_000;
 

@@ -8,7 +8,7 @@ import { toProblem } from '../connection/supervisor.ts';
 
 /** A driver's own time limit normally expires first. */
 const TIMEOUT_MS = 60_000;
-/** Per printer and kind of request, so that a slow probe cannot hold up a cancel. */
+/** The limit on concurrent requests, per printer and kind of request, so that slow probes cannot hold up a cancel. */
 const MAX_RUNNING = 64;
 const PROBLEM_CODES = { busy: 'busy', failed: 'badResponse', unanswered: 'timeout' } as const;
 

@@ -1,4 +1,4 @@
-/** Keeps a client for one printer's plug, and tells what the plug says. */
+/** Keeps a client for one printer's plug, and publishes the plug's readings. */
 import { isDeepStrictEqual } from 'node:util';
 import type { PlugReading } from '#shared/contract/printer-status.ts';
 import type { Plug } from '#shared/domain/power/schema.ts';
@@ -7,30 +7,32 @@ import { DriverError } from '../drivers/driver.ts';
 import { toProblem } from '../connection/supervisor.ts';
 import type { PlugClient, Relay } from './plugs/plug.ts';
 
-/** A plug on Wi-Fi misses a request now and then. */
+/** The unanswered reads in a row that are tolerated, because a plug on Wi-Fi misses a request now and then. */
 const MAX_MISSED = 2;
 
 export type ReaderPorts = Readonly<{
   openPlug: (connection: Connection, plug: Plug, signal: AbortSignal) => Promise<PlugClient>;
-  /** Called with each change. */
+  /** Called whenever the reading changes, and with null when the client is closed. */
   onPlug: (reading: PlugReading | null) => void;
 }>;
 
-/** A relay whose plug has just proved its identity. Only this can be switched. */
+/** A relay whose plug has just proved its identity. There is no other way to switch a relay. */
 export type CheckedRelay = Relay &
   Readonly<{ on: boolean; set: (on: boolean, maySend: () => boolean) => Promise<void> }>;
 
 export class PlugReader {
   readonly #ports: ReaderPorts;
+  /** The client for one revision of the plug's settings. `client` is null until it has been opened. */
   #session: { revision: number; closing: AbortController; client: PlugClient | null } | null = null;
   #reading: PlugReading | null = null;
+  /** The reads that the plug has not answered since its last answer. */
   #missed = 0;
 
   constructor(ports: ReaderPorts) {
     this.#ports = ports;
   }
 
-  /** Returns the problem instead of throwing it. Calls must not overlap. */
+  /** Reads the relay. Returns a DriverError instead of throwing it. Calls must not overlap. */
   async read(connection: Connection, plug: Plug): Promise<CheckedRelay | DriverError> {
     const { revision, channel } = plug;
     if (this.#session?.revision !== revision) this.close();

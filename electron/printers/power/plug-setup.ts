@@ -72,7 +72,7 @@ export class PlugSetup {
     const old = target.identity === null ? undefined : connection.plug;
     let { identity } = target;
     let channel = input.channel ?? old?.channel;
-    // Switching off can be turned off while the plug is away.
+    // The plug is read only if necessary, so that automatic switch-off can be disabled while it is unreachable.
     if (identity === null || channel === undefined || channel !== old?.channel || login !== undefined) {
       const state = await this.#read(connection, target);
       const [only, second] = state.relays;

@@ -52,16 +52,25 @@ const COMMANDING: readonly PowerAction[] = ['switchOn', 'reconnect', 'noEffect']
 export class PowerLoop {
   readonly #ports: PowerPorts;
   readonly #reader: PlugReader;
-  /** Uptimes. Each is null while the condition does not hold. */
+  /**
+   * The uptime since which the printer has been unused, the printer has been up, and the relay has been off. Each is
+   * null while its condition does not hold.
+   */
   readonly #since: Record<'unused' | 'up' | 'off', number | null> = { unused: null, up: null, off: null };
+  /** What this owner remembers of the current shutdown step, which `key` identifies. */
   #memory: (ShutdownMemory & { key: string | null }) | null = null;
-  /** The last reading of the counter that needed no entry, or got one. */
+  /** The last reading of the energy counter that was either committed or needed no log entry. `at` is an uptime. */
   #counter: Readonly<{ wh: number; at: number; revision: number }> | null = null;
   /** The uptime when the plug last fed something besides the idle printer. */
   #loadedAt = -Infinity;
-  /** How often it was switched off for being idle since its last print, or since its plug was saved. */
+  /**
+   * How often the printer was switched off for being idle. `since` identifies the plug's revision and the last print,
+   * and the count restarts when either changes.
+   */
   #idleShutdowns = { since: '', count: 0 };
+  /** The uptime of the last poll, and a key of the records that it saw. A different key causes a poll at once. */
   #polled = { at: -Infinity, key: '' };
+  /** Settles when the last queued poll or switch is over. They run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
   #isPolling = false;
   #isStopped = false;
@@ -92,7 +101,7 @@ export class PowerLoop {
       });
   }
 
-  /** Switches for a person. Rejects with DriverError. */
+  /** Switches the plug at a person's request. Rejects with DriverError. */
   setPower(on: boolean): Promise<void> {
     return this.#inTurn(async () => {
       await this.#catchUp();
@@ -162,7 +171,7 @@ export class PowerLoop {
     if (action === 'reconnect') {
       memory.reconnects += 1;
       const driver = this.#ports.driver();
-      // It may have come up meanwhile.
+      // The printer may have come up meanwhile.
       if (driver && !isUp(await driver.status())) await driver.controls['restart-firmware']?.();
       return;
     }
@@ -170,7 +179,7 @@ export class PowerLoop {
       const report = await this.#ports.settledReport();
       if (report === null || !isUp(report)) return;
     }
-    // Whatever the relay really feeds gets its power back.
+    // After `noEffect`, the relay is switched on too, so that the device that it really feeds has power again.
     if (action === 'switchOn' || action === 'noEffect') await this.#switchOn(view, relay);
     if (action === 'switchOn') memory.onAt = this.#ports.uptime();
     else await this.#record(view, action === 'stayedOn' ? 'up' : action);
@@ -187,7 +196,10 @@ export class PowerLoop {
     );
   }
 
-  /** The only place that cuts a printer's power. The right to send lives in this call, so no later call or process has it. */
+  /**
+   * The only place that cuts a printer's power. Only the call that committed `switchingOff` may send the request, so no
+   * later call or process can send it again.
+   */
   async #switchOff(before: View, event: 'idle' | 'askedOff'): Promise<void> {
     const { shop, shopTime, uptime, report } = this.#ports;
     const belowC = (before.plug.autoOff ?? DEFAULT_AUTO_OFF).belowC;
@@ -229,7 +241,10 @@ export class PowerLoop {
     await this.#record(view, 'off');
   }
 
-  /** @param print the print that was running when the plug was asked */
+  /**
+   * Commits the energy counter when the metered print changes or the counter is reset.
+   * @param print the id of the print that was running when the plug was read
+   */
   async #meter(view: View, print: string | null, { counterWh }: CheckedRelay): Promise<void> {
     if (counterWh === null) return;
     const { meter, revision } = view.plug;
@@ -259,7 +274,7 @@ export class PowerLoop {
     return relay;
   }
 
-  /** Returns the records after the event. */
+  /** Commits a power event, and returns the updated records. Rejects with DriverError. */
   async #record(view: View, event: PowerEvent): Promise<View> {
     const after = view.plug.shutdown?.step ?? null;
     const command = { type: 'printer.power', ...subjectOf(view), after, event } as const;
@@ -275,7 +290,7 @@ export class PowerLoop {
     return this.#ports.barrier().catch(noMajority);
   }
 
-  /** Null unless the printer has a plug and this workstation is its owner. */
+  /** Returns the current records, or null unless the printer has a plug and this workstation is its owner. */
   #view(): View | null {
     const printer = this.#ports.shop().printers.get(this.#ports.printer);
     if (this.#isStopped || !isConnected(printer)) return null;

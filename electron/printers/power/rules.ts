@@ -1,4 +1,4 @@
-/** When a printer's power is switched. Pure. See docs/development/power.md. */
+/** Decides when a printer's power is switched. Pure. See docs/development/power.md. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { shopWait } from '#shared/dispatch/planner.ts';
 import { jobBlock, printerBlock } from '#shared/domain/dispatch/rules.ts';
@@ -12,22 +12,22 @@ import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { isRunning } from '../print-loop/runs.ts';
 
-/** In ms. */
+/** The intervals and time limits of power control, in ms. */
 export const POWER_TIMING = {
-  /** Between readings of a plug, and while something is due. */
+  /** The interval between readings of a plug. `busyPoll` replaces it while the printer is being switched on. */
   poll: 5_000,
   busyPoll: 1_000,
-  /** From proposing `switchingOff` to sending the request. */
+  /** The time allowed between proposing `switchingOff` and sending the request. */
   send: 10_000,
   /** How long a request that was not confirmed may still reach the plug. Nothing starts meanwhile. */
   lateOff: 120_000,
-  /** A power supply has to drain before it is switched on again. */
+  /** How long a plug stays off at least, so that the printer's power supply can drain. */
   minOff: 10_000,
   /** A printer that answers this long after its plug went off is not fed by it. */
   noEffect: 30_000,
   /** How long a printer must be up before it gets a job, since it reports its slots bit by bit. */
   settle: 5_000,
-  /** Before and between attempts to make a host that stayed on find its printer again. */
+  /** The wait before each firmware restart, which makes a host that stayed on find its printer again. */
   reconnect: 20_000,
   /** How long a printer may take to come up. */
   boot: 300_000,
@@ -35,12 +35,15 @@ export const POWER_TIMING = {
   counter: 120_000,
   /** A printer stays on for a job that may start this soon. */
   soon: 900_000,
-  /** How long a load counts, since a bed's heater draws nothing between its pulses. */
+  /** How long another load on the plug prevents switching off, since a bed's heater draws nothing between pulses. */
   load: 60_000,
 } as const;
 
 const MAX_RECONNECTS = 3;
-/** Between two prints. More would only fight a person, or a timer in the plug, that wants the printer on. */
+/**
+ * The limit on idle shutdowns between two prints. More would only fight a person, or a timer in the plug, that wants
+ * the printer on.
+ */
 export const MAX_IDLE_SHUTDOWNS = 3;
 /** More than a printer's electronics, lights and host draw, and less than a heated bed. */
 const MAX_IDLE_WATTS = 60;
@@ -48,7 +51,7 @@ const MAX_IDLE_WATTS = 60;
 const isHeating = ({ temperatures, units }: PrinterReport) =>
   temperatures.some(({ target }) => (target ?? 0) > 0) || units.some((unit) => (unit.dryingSeconds ?? 0) > 0);
 
-/** Whether a plug delivers more than its printer accounts for. Plugs get mixed up, so that may be another's print. */
+/** Whether a plug delivers more power than its idle printer can draw. It may be feeding another printer by mistake. */
 export const hasOtherLoad = (report: PrinterReport, watts: number | null): boolean =>
   report.state === 'idle' && !isHeating(report) && (watts ?? 0) > MAX_IDLE_WATTS;
 
@@ -72,8 +75,8 @@ export function whyNotOff(
 }
 
 /**
- * Whether the idle delay is running. It includes cooling down. A printer with lookalikes is left on, because it could
- * not be recognised after a restart.
+ * Whether the printer's idle time counts towards switching it off, which includes cooling down. A printer with
+ * lookalikes is left on, because it could not be recognised after a restart.
  */
 export const isUnused = (printer: Printer, report: PrinterReport): boolean =>
   report.state === 'idle' &&
@@ -85,8 +88,8 @@ export const isUnused = (printer: Printer, report: PrinterReport): boolean =>
 const mayWake = ({ state, fault }: Printer) => state !== 'maintenance' && fault === null;
 
 /**
- * Whether the records would have the printer switched on again soon. Only they count, so a printer whose live status
- * keeps a job from starting is not switched off and on for ever.
+ * Whether a job would have the printer switched on again soon. Only the records count, so that a printer whose live
+ * status blocks a job is not switched off and on for ever.
  * @param now epoch ms
  */
 export function hasJobSoon(shop: Shop, printer: Printer, now: number): boolean {
@@ -104,17 +107,20 @@ export function hasJobSoon(shop: Shop, printer: Printer, now: number): boolean {
 
 export const isUp = (report: PrinterReport): boolean => report.state === 'idle' || isRunning(report);
 
-/** What one owner remembers of one step of a shutdown. Times are uptimes. */
+/**
+ * What the owner remembers of one step of a shutdown: when it first saw the step, when the relay came on (null if it
+ * has not), and how many firmware restarts it has tried. Times are uptimes in ms.
+ */
 export type ShutdownMemory = { readonly seenAt: number; onAt: number | null; reconnects: number };
 
 export type ShutdownFacts = Readonly<{
   now: number;
   printer: Printer;
   shutdown: Shutdown;
-  /** Null if the plug did not answer, or is another device. */
+  /** Whether the relay is on. Null if the plug did not answer, or is another device. */
   on: boolean | null;
   report: PrinterReport;
-  /** How long the printer has been up, and how long its plug has been seen off. 0 if it is not. */
+  /** How long the printer has been up (`upMs`), and its relay has been seen off (`offMs`). Each is 0 otherwise. */
   upMs: number;
   offMs: number;
   memory: Readonly<ShutdownMemory>;
@@ -156,7 +162,7 @@ function nextInBoot({
 }: ShutdownFacts): PowerAction | null {
   if (on === false) {
     if (shutdown.by === 'plug') return 'leftOff';
-    // It is switched on only once, whether a person or an overload has switched it off again.
+    // The relay is switched on only once, whether a person or an overload has switched it off again.
     if (memory.onAt !== null) return now - memory.onAt >= POWER_TIMING.minOff ? 'notUp' : null;
     if (shutdown.by === 'auto' && !mayWake(printer)) return 'off';
     return offMs >= POWER_TIMING.minOff ? 'switchOn' : null;

@@ -32,7 +32,7 @@ export function revocationOf(
   if (lapse !== null && lapse !== 'missing') return lapse;
   if (print.decision !== null && printer.fault === null)
     return printerBlock(printer, settings, observedAt, print.id) && 'dispatchStopped';
-  // In any other state, preflight says what is in the way.
+  // If the printer is not `ready`, preflight reports what is in the way.
   return lapse !== null && printer.state === 'ready' ? 'plateOccupied' : null;
 }
 

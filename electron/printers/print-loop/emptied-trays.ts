@@ -1,6 +1,6 @@
 /**
- * Remembers the trays that have been empty until the log says so. Without a majority, a spool may run out and be replaced
- * by one that looks the same, and nothing else would show it.
+ * Remembers that a tray was empty until that is committed. Without a majority, a spool may run out and be replaced by
+ * one that looks the same, and nothing else would show it.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
@@ -11,7 +11,10 @@ export type EmptiedTray = Readonly<{ tray: TrayFacts; spool: string | null }>;
 
 const isSameTray = (a: TrayFacts) => (b: TrayFacts) => a.slot === b.slot && a.label === b.label;
 
-/** @param settled the facts that have settled, if they differ from the committed ones */
+/**
+ * Returns the trays that have been empty and are not committed as such yet.
+ * @param settled the facts that have settled, or null if they equal the committed ones
+ */
 export function trackEmptied(
   last: readonly EmptiedTray[],
   settled: Machine | null,
@@ -20,7 +23,7 @@ export function trackEmptied(
 ): readonly EmptiedTray[] {
   const spoolIn = ({ slot }: TrayFacts) => loaded[slot - 1] ?? null;
   const added = (settled?.trays ?? [])
-    // A holder's sensor may sit behind the extruder.
+    // An external holder may read empty with a spool on it, because its sensor may sit behind the extruder.
     .filter((tray) => tray.loaded === false && !tray.external)
     .filter((tray) => !last.some((one) => isSameTray(tray)(one.tray)))
     .map((tray) => ({ tray, spool: spoolIn(tray) }));
@@ -32,7 +35,7 @@ export function trackEmptied(
   });
 }
 
-/** The facts to commit next, or null. A tray is committed as empty before what has been put into it since. */
+/** Returns the machine facts to commit next, or null. A tray is committed as empty before its new content is. */
 export function withEmptied(
   settled: Machine | null,
   committed: Machine,

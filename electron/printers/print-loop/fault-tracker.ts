@@ -1,4 +1,4 @@
-/** Journals a printer's faults, and tells which known ones are over. See docs/development/dispatch.md. */
+/** Journals a printer's faults, and detects which known faults have ended. See docs/development/dispatch.md. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isDueToShutdown } from '#shared/domain/power/rules.ts';
 import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
@@ -11,6 +11,7 @@ export class FaultTracker {
   readonly #journal: Journal;
   /** The keys of the faults in the last report. Null until the printer has answered. */
   #reported: readonly string[] | null = null;
+  /** Whether ended faults have already been forgotten during the printer's current fault hold. */
   #forgotWhileHeld = false;
 
   constructor(journal: Journal) {
@@ -22,7 +23,7 @@ export class FaultTracker {
     if (lastShutdown) this.#note(printer, { fault: lastShutdown.fault, run: lastShutdown.runId, source });
   }
 
-  /** Must see every report. */
+  /** Journals the report's new faults. Call it with every report. */
   observe(printer: ConnectedPrinter, report: PrinterReport): void {
     if (printer.fault === null) this.#forgotWhileHeld = false;
     const faults = latchingFaults(report).filter((fault) => !isDueToShutdown(printer, fault));
@@ -35,8 +36,8 @@ export class FaultTracker {
   }
 
   /**
-   * The keys to forget, so that any workstation takes a fault that returns as new. Once for each hold is enough, in case
-   * it comes and goes.
+   * Returns the keys of the known faults that have ended. Once they are forgotten, any workstation treats such a fault
+   * as new if it returns. This happens at most once per hold, in case a fault is intermittent.
    */
   ended({ connection }: ConnectedPrinter, report: PrinterReport): readonly string[] {
     return this.#forgotWhileHeld ? [] : endedFaults(connection, report);

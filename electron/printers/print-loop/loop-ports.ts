@@ -14,17 +14,17 @@ export type LoopPorts = ShopAccess &
     journal: Journal;
     /** What the previous connection last reported, on whichever workstation. */
     lastReport?: PrinterReport | undefined;
-    /** Whether another printer's upload to the same host goes first. */
+    /** Whether the upload must wait for another printer's upload to the same host. */
     mustWaitForHost?: () => boolean;
     /** See `Observer.unobservedMs`. */
     unobservedMs?: () => number;
-    /** Whether the shop goes on elsewhere, and may be using this printer. */
+    /** Whether a recovered shop has replaced this one, and may be using this printer. */
     isSuperseded?: () => boolean;
     /** Monotonic ms. */
     now: () => number;
     /** Epoch ms, by the clock that dates commands. */
     shopTime: () => number;
-    /** From 0 to 1, then null when the upload is over. */
+    /** Receives the upload's progress from 0 to 1, and then null when the upload is over. */
     onUpload: (fraction: number | null) => void;
     /** Receives unexpected errors. The loop carries on. */
     onError: (cause: unknown) => void;

@@ -41,25 +41,32 @@ const BACKOFF_MS = 500;
 
 export class PrintLoop {
   readonly #ports: LoopPorts;
+  /** The open connection's driver, or null while the printer is disconnected. */
   #driver: Driver | null = null;
   #report = OFFLINE_REPORT;
+  /** The reported nozzles and trays, and how long each has been stable. Null before the first report. */
   #machine: TrackedMachine | null = null;
+  /** The trays that have been empty and are not committed as such yet. */
   #emptied: readonly EmptiedTray[] = [];
   readonly #restarts = new RestartDetector();
+  /** How many of the restarts in `#restarts.count` are committed. */
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
   readonly #usage: UsageRecorder;
   readonly #runs: RunTracker;
   readonly #trays: TraySetter;
-  /** A connection to the printer has failed, here or at the previous owner. A change of owner alone is no failure. */
+  /** Whether a connection to the printer has failed, here or at the previous owner. A handover alone is no failure. */
   #wasCutOff: boolean;
   #memory: AttemptMemory;
+  /** The records at the last `#observe`, by which a change of attempt, state or generation is noticed. */
   #previous: Pick<Facts, 'attempt' | 'connection'> | null = null;
   readonly #uploader: Uploader;
   #failedRemoval: Facts['failedRemoval'] = null;
   #canDelete: boolean;
+  /** Whether an action is in flight. */
   #isBusy = false;
   #isStopped = false;
+  /** When the backoff after a failed action ends, in monotonic ms. */
   #resumeAt = -Infinity;
 
   constructor(ports: LoopPorts) {
@@ -146,7 +153,10 @@ export class PrintLoop {
       });
   }
 
-  /** Reads the printer now. Null unless this is its owner, and all that it shows is recorded. Rejects with DriverError. */
+  /**
+   * Fetches a fresh report. Resolves with null unless this workstation is the owner and the loop has nothing left to
+   * record or do. Rejects with DriverError.
+   */
   async settledReport(): Promise<PrinterReport | null> {
     await this.#refresh();
     const context = this.#observe();
@@ -159,7 +169,10 @@ export class PrintLoop {
     this.#uploader.abort();
   }
 
-  /** Brings memory and the journal up to date. Returns null unless this workstation is the owner. */
+  /**
+   * Updates the attempt's memory and the journal, and returns the facts for `reconcile`. Returns null unless this
+   * workstation is the owner.
+   */
   #observe(): Context | null {
     if (this.#isStopped) return null;
     const { self, journal, manifest } = this.#ports;
@@ -320,7 +333,10 @@ export class PrintLoop {
     }
   }
 
-  /** The only place that starts a print. The right to send lives in this call, so no later call or process has it. */
+  /**
+   * The only place that starts a print. Only the call that committed `starting` may send the start command, so no later
+   * call or process can send it again.
+   */
   async #start(print: AttemptedPrint, { connection, memory }: Context): Promise<void> {
     const { shop, submit, now, shopTime } = this.#ports;
     const driver = this.#requireDriver();
@@ -435,7 +451,7 @@ export class PrintLoop {
   async #refresh(): Promise<void> {
     const previous = this.#report;
     const report = await this.#requireDriver().status();
-    // Drivers report every change, so one that came meanwhile is at least as new.
+    // Drivers report every change, so a report that arrived meanwhile is at least as new as this one.
     if (this.#report === previous) this.report(report);
   }
 

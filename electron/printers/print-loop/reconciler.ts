@@ -23,13 +23,16 @@ import {
 } from './runs.ts';
 import type { DueTray } from './tray-settings.ts';
 
-/** In ms. */
+/** The intervals and time limits of an attempt, in ms. */
 export const TIMING = {
   /** How long an attempt waits for an offline or busy printer before anything is started. */
   ready: 30_000,
-  /** From proposing `starting` to sending the start. A process that took longer may have been replaced. */
+  /** The time allowed between proposing `starting` and sending the start. A slower process may have been replaced. */
   send: 10_000,
-  /** The same until the driver writes the command, which may follow a tool map. Far less than `start`. */
+  /**
+   * The time allowed between proposing `starting` and the driver writing the start command, which may follow a tool
+   * map. It must be far less than `start`.
+   */
   write: 30_000,
   /** How long a printer may take to report a print after the start command, unless its manifest says otherwise. */
   start: 60_000,
@@ -39,7 +42,7 @@ export const TIMING = {
   settle: 3_000,
   /** How long a printer may be offline in mid-print before a person is asked. */
   offline: 600_000,
-  /** Between history lookups, cancel commands and failed deletions. */
+  /** The interval between history lookups, between cancel commands, and after a failed deletion. */
   retry: 10_000,
 } as const;
 
@@ -63,7 +66,7 @@ export type AttemptMemory = {
   changedAt: number;
   /** When the attempt entered its state, or an upload ended. Never before this memory began, so timeouts restart. */
   enteredAt: number;
-  /** The uploads begun. At most `MAX_UPLOADS`. */
+  /** The number of uploads begun, at most `MAX_UPLOADS`. */
   uploads: number;
   /** The printer confirmed an upload by this process. Only then is a start proposed. */
   uploaded: boolean;
@@ -71,7 +74,10 @@ export type AttemptMemory = {
   uploadProblem: AttemptReason | null;
   /** Why the print definitely did not and will not start. Never set if a start was sent and not refused. */
   failure: AttemptReason | null;
-  /** This process proposed `starting` and did not send the start, so nobody has. Cleared just before it is sent. */
+  /**
+   * Whether this process proposed `starting` without sending the start, in which case nobody has sent it. Cleared just
+   * before the start is sent.
+   */
   unsent: boolean;
   /** The attempt's run, once the printer has reported it. Its `number` never changes: a later run is a reprint. */
   run: Run | null;
@@ -82,13 +88,18 @@ export type AttemptMemory = {
    * asked under another, so a print may have run in between.
    */
   question: Readonly<{ at: number; runId: string | null; isRepeated: boolean }> | null;
-  /** What the printer's history says about the file. Never null again, because deleting the file may erase it. */
+  /**
+   * What the printer's history says about the file. Once set it is kept, because deleting the file may erase the entry.
+   */
   history: PastRun | 'interrupted' | 'declined' | null;
   /** When the last history lookup began, whether or not it succeeded. */
   lookedUpAt: number;
-  /** The file was deleted if it can be, and the status and history were read afterwards. A release needs that. */
+  /**
+   * Whether the file was deleted (if the printer can delete), and the status and history were read afterwards. An
+   * attempt in `starting` is released only then.
+   */
   withdrawn: boolean;
-  /** The withdrawals begun. None begins once `withdrawn` is true. */
+  /** The number of withdrawals begun. None begins once `withdrawn` is true. */
   withdrawals: number;
   /** When the last withdrawal began. They are at least `TIMING.retry` apart. */
   withdrawalAt: number;
@@ -117,7 +128,7 @@ export const newAttemptMemory = (now: number): AttemptMemory => ({
 
 export type Facts = Readonly<{
   now: number;
-  /** Undefined if this workstation lacks the driver. */
+  /** The driver's manifest. Undefined if this workstation lacks the driver. */
   manifest: Pick<Manifest, 'quirks' | 'lacks' | 'startTimeoutMs'> | undefined;
   /** Whether the printer can delete files, as its driver last said. If not, nothing stops a delayed start. */
   canDelete: boolean;
@@ -125,11 +136,14 @@ export type Facts = Readonly<{
   /** The attempt that holds the printer. */
   attempt: Attempt | null;
   printerControl: boolean;
-  /** Another shop may be using the printer, and the files that both know. Nothing is started or cleaned up. */
+  /**
+   * Whether a recovered shop has replaced this one and may be using the printer and its files. If so, nothing is
+   * started or cleaned up.
+   */
   isSuperseded: boolean;
   /** Why the attempt is no longer permitted to start. */
   revocation: AttemptReason['code'] | null;
-  /** By this workstation's own measure, the attempt's lease is over. The leader will void or renew it. */
+  /** Whether the plate confirmation has lapsed by this workstation's own measure. The leader will void or renew it. */
   isOverdue: boolean;
   /** Ms since the attempt entered `starting`, by the shop's clock. Null before that. */
   sentAgo: number | null;
@@ -141,7 +155,7 @@ export type Facts = Readonly<{
   hasFault: boolean;
   /** The keys of released faults that the printer has stopped reporting. */
   endedFaults: readonly string[];
-  /** `offline` until the first complete report. */
+  /** The printer's latest report. It is `offline` until the first complete one arrives. */
   report: PrinterReport;
   latestRun: Run | null;
   /** Whether replicated state is known to account for `latestRun`. */
@@ -150,10 +164,11 @@ export type Facts = Readonly<{
   wasWatched: boolean;
   /** Whether the journal holds the attempt's ending. */
   hasEnding: boolean;
+  /** The last file that could not be deleted on this connection, and when, in monotonic ms. */
   failedRemoval: Readonly<{ name: string; at: number }> | null;
-  /** The printer's slow facts, if they have settled and differ from the committed ones. */
+  /** The printer's nozzles and trays, if they have settled and differ from the committed ones. Otherwise null. */
   machine: Machine | null;
-  /** A tray that the printer can be told about. */
+  /** A tray setting that is due to be sent to the printer, or null. */
   tray: DueTray | null;
   memory: Readonly<AttemptMemory>;
 }>;
@@ -212,7 +227,7 @@ const STATE_PROBLEMS = {
   notReady: 'notReady',
 } as const;
 
-/** Gives preflight's verdict on the printer's state in the printer's own words. Null if it can take a print. */
+/** Returns why the printer cannot take a print, preferably as the problem that it reports itself. Null if it can. */
 function whyNotIdle(report: PrinterReport): PrinterProblem | null {
   const { state, problem, busyWith, faults } = report;
   const blocker = stateBlocker(report);
@@ -221,7 +236,7 @@ function whyNotIdle(report: PrinterReport): PrinterProblem | null {
 }
 
 /**
- * The last check before a committed start is sent. Returns null if it may be.
+ * The last check before a committed start is sent. Returns why it must not be sent, or null.
  * @param runBefore the latest run at `proposedAt`, when `starting` was proposed
  */
 export function whyNotSend(facts: Facts, runBefore: Run | null, proposedAt: number): AttemptReason | null {
@@ -250,9 +265,9 @@ export function reconcile(facts: Facts): Action | null {
   if (attempt === null) return cleanUp(facts);
   if (attempt.state === 'uploading' && facts.isSuperseded)
     return { type: 'release', reason: because('superseded') };
-  // Earlier files go first, so that a late start of one cannot land on this print.
+  // Earlier attempts' files are deleted first, so that a delayed start of one cannot collide with this print.
   if (attempt.state === 'uploading') return (memory.uploads === 0 ? cleanUp(facts) : null) ?? prepare(facts);
-  // A question has no time limit, and its file must stay.
+  // While the printer asks a person about the file, there is no time limit and the file must not be deleted.
   if (isAskedAbout(facts.report, attempt)) return cancelIfDue(facts, attempt) ?? cleanUp(facts);
   if (isActive(facts)) return follow(facts, attempt) ?? cleanUp(facts);
   const began = attempt.began || memory.run !== null;
@@ -275,7 +290,7 @@ function recordOtherRun(facts: Facts): Action | null {
   const isOther = run !== null && run.number !== memory.run?.number && run.number !== memory.doubtedRun;
   const isKnown = run !== null && matchesKey(run, connection.lastRun ?? '');
   const isOffline = report.state === 'offline';
-  // The loop may have been too busy to record it before the connection was lost.
+  // The loop may have been too busy to record the run before the connection was lost.
   const wasRunning = isOffline && facts.wasWatched && !isRecorded && run?.outcome === null && !run.dismissed;
   if (isOther && (isRunning(report) || wasRunning)) {
     // A run without a name may yet turn out to be the attempt's.
@@ -287,12 +302,12 @@ function recordOtherRun(facts: Facts): Action | null {
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
   const needsBaseline = connection.lastRun === null;
   if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
-  // Forgetting a dismissed result lets any owner recognise the next as new, although it looks the same.
+  // Forgetting a dismissed result lets any owner recognise the next result as new, even if it looks the same.
   const wasDismissed = resultsLookAlike(facts.manifest) && connection.lastRun !== '' && isBlank(report);
   return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
 }
 
-/** An upload that the printer cannot delete is written off in the same way. */
+/** Picks the next old upload to delete. If the printer cannot delete files, `remove` only takes it off the list. */
 function cleanUp(facts: Facts): Action | null {
   const { now, connection, report, failedRemoval } = facts;
   if (facts.isSuperseded) return null;
@@ -303,7 +318,7 @@ function cleanUp(facts: Facts): Action | null {
   return name !== undefined && mayCommand(facts) ? { type: 'remove', name } : null;
 }
 
-/** Nothing can have been started in `uploading`, so the attempt can be released at any time. */
+/** Decides for an attempt in `uploading`. Nothing can have been started yet, so it can be released at any time. */
 function prepare(facts: Facts): Action | null {
   const { now, printerControl, revocation, isOverdue, isHistoryBehind, report, memory } = facts;
   if (!printerControl) return { type: 'release', reason: because('controlOff') };
@@ -315,7 +330,8 @@ function prepare(facts: Facts): Action | null {
     return mayPass && now - memory.enteredAt < TIMING.ready ? null : { type: 'release', reason: problem };
   }
   if (isOverdue) return null;
-  // Without a result on show, only the history can tell of a part from a gap. One that stays unreadable must not stop all starts.
+  // If the printer shows no result, only its history can reveal a part that was printed while nobody watched. The wait
+  // is limited, so that an unreadable history does not stop all starts.
   const mayHidePart = isHistoryBehind && isBlank(report) && now - memory.enteredAt < TIMING.ready;
   if (memory.uploaded) return mayHidePart ? null : { type: 'start' };
   const reason = memory.uploadProblem ?? because('unreachable');
@@ -340,11 +356,14 @@ function askAboutStart({ canDelete, memory }: Facts, attempt: Attempt, reason: A
   return ask(attempt, { ...reason, ...(fileRemains && { fileRemains }) });
 }
 
-/** For a start that was refused or never sent. While the file remains, only time shows that a refusal was true. */
+/**
+ * Whether a start that was refused or never sent can no longer take effect. While the file is still on the printer,
+ * only waiting shows that a refusal was real.
+ */
 const cannotStart = ({ now, canDelete, memory }: Facts): boolean =>
   memory.withdrawn && (canDelete || memory.unsent || now - memory.withdrawalAt >= TIMING.retry);
 
-/** The start may have been sent, and the printer has not reported it. */
+/** Decides for an attempt whose start may have been sent, but whose run the printer has not reported. */
 function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   const { now, manifest, report, memory } = facts;
   const { question } = memory;
@@ -354,7 +373,7 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
     report.busyWith !== null &&
     report.busyWith.kind !== 'question';
   const timeout = manifest?.startTimeoutMs ?? TIMING.start;
-  // Each owner waits afresh, so owners that keep changing would put off the question for ever.
+  // Each owner waits afresh, so frequent changes of owner could otherwise put off asking a person for ever.
   const isLongOverdue = question === null && (facts.sentAgo ?? 0) >= 2 * timeout;
   const isOverdue = !isQueued && waited >= (isLongOverdue ? TIMING.takeOver : timeout);
   if (report.state === 'offline') {
@@ -384,7 +403,7 @@ function awaitStart(facts: Facts, attempt: Attempt): Action | null {
   return isSettled && now - memory.lookedUpAt >= TIMING.retry ? { type: 'lookUp' } : null;
 }
 
-/** The print began, and the printer reports neither it nor its outcome. */
+/** Decides for a print that began, but of which the printer now reports neither the run nor the outcome. */
 function findEnding({ now, report, latestRun, memory }: Facts, attempt: Attempt): Action | null {
   if (!attempt.began) return { type: 'markPrinting' };
   const waited = now - memory.changedAt;

@@ -4,12 +4,15 @@ import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
 import type { Uptime } from '../drivers/driver.ts';
 
-/** Uptimes come in whole seconds, and over the network. */
+/** The error allowed in a printer's boot time, since uptimes come in whole seconds and over the network. */
 const TOLERANCE_MS = 2_000;
-/** A start that is this much older than the last contact is no restart, however far the two clocks have drifted. */
+/** A boot time this long before the last contact is never a new restart, however far the two clocks have drifted. */
 const DRIFT_MS = 60_000;
 
-/** Without an uptime, a break cannot be told from a restart, in which lookalikes may have swapped addresses. */
+/**
+ * Whether a broken connection must count as a restart: the printer reports no uptime to rule one out, and may have
+ * swapped addresses with a lookalike.
+ */
 export const mayHideRestart = ({ lookalikes }: Connection, uptime: Uptime | null): boolean =>
   lookalikes.length > 0 && (uptime === null || ('startedAt' in uptime && !Number.isFinite(uptime.startedAt)));
 
@@ -29,26 +32,31 @@ export function hasRestartedSinceRecognised(
 }
 
 export class RestartDetector {
-  /** The restarts so far. */
+  /** The number of restarts detected so far. */
   count = 0;
+  /** Whether the last report showed the firmware down while its host answered. */
   #isDown = false;
+  /** Whether the connection has broken since the printer was last seen up. */
   #isDisconnected = false;
+  /** The latest estimate of when the printer booted, or null if there is none. */
   #startedAt: number | null = null;
+  /** The last value of the counter that some printers report instead of an uptime, or null. */
   #counter: number | null = null;
+  /** When the printer was last seen up. -Infinity means never. */
   #contactAt = -Infinity;
 
-  /** A counter that drops during a connection has only wrapped around. */
+  /** Call when the connection breaks. Without a break, a counter that drops has only wrapped around. */
   disconnected(): void {
     this.#isDisconnected = true;
   }
 
   /**
    * Call it while the printer, or its host, answers. A restart counts once it is over.
-   * @param unobservedMs how long ago anyone saw the printer, which matters before this has
+   * @param unobservedMs how long ago any workstation saw the printer. It matters only at the first contact.
    */
   observe({ state }: PrinterReport, uptime: Uptime | null, now: number, unobservedMs: () => number): void {
     const wasDown = this.#isDown;
-    // The host is there, and the firmware is not.
+    // The host answers, but the firmware does not.
     this.#isDown = state === 'off' || state === 'offline';
     if (this.#isDown) return;
     const isReconnected = this.#isDisconnected;
@@ -59,7 +67,7 @@ export class RestartDetector {
       this.#counter = uptime.counter;
     } else if (uptime !== null) {
       const { startedAt } = uptime;
-      // A longer gap is reported as such.
+      // A longer gap is left to the observer, which reports the printer as unobserved.
       const gapMs = () => (unobservedMs() > MAX_UNOBSERVED_MS ? 0 : unobservedMs());
       if (this.#contactAt === -Infinity) hasRestarted ||= now - startedAt < gapMs();
       else

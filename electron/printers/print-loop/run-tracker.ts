@@ -1,4 +1,4 @@
-/** Follows a printer's latest run for its print loop, and records those that are no attempt's. */
+/** Follows a printer's latest run for its print loop, and records the runs that do not belong to an attempt. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
@@ -13,7 +13,7 @@ export class RunTracker {
   readonly #usage: UsageRecorder;
   /** The number of the last run that the log is known to account for. */
   #recorded = 0;
-  /** The last run that it saw running as the owner, and its generation at the time. */
+  /** The last run that this workstation saw running as the owner, and the connection's generation at the time. */
   #watched: Readonly<{ number: number | undefined; generation: number }> | null = null;
 
   constructor(ports: LoopPorts, usage: UsageRecorder) {

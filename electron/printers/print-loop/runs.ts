@@ -1,4 +1,4 @@
-/** Turns a printer's reports into runs. A run is one print as the printer tells it, whoever started it. */
+/** Turns a printer's reports into runs. A run is one print as the printer reports it, whoever started it. */
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
@@ -12,7 +12,7 @@ export type Run = Readonly<
       fault?: string | undefined;
       /** Counts the runs that this process has seen on the printer, from 1. */
       number: number;
-      /** The best evidence of it. A `result` alone may be old. */
+      /** The strongest evidence of the run that this process has seen. A `result` alone may be from an old run. */
       seen: 'result' | 'preparing' | 'running';
       /** The printer has since been idle without a result. */
       dismissed?: boolean;
@@ -36,7 +36,7 @@ export const isInProgress = (report: PrinterReport): boolean =>
 export const isHalted = ({ state, file, outcome }: PrinterReport): boolean =>
   state === 'error' && file !== null && outcome === null;
 
-/** Whether a printer that is not running a print has none to go on with either. */
+/** For a printer that is not running a print: whether it also has no print that it might continue. */
 export const hasLeftPrint = (report: PrinterReport): boolean => report.state !== 'busy' && !isHalted(report);
 
 const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
@@ -53,7 +53,10 @@ type Abilities = Pick<Manifest, 'lacks'> | undefined;
 export const resultsLookAlike = (manifest: Abilities): boolean =>
   lacks(manifest, 'namedResults') || (lacks(manifest, 'runIds') && lacks(manifest, 'history'));
 
-/** Whether a result without an id cannot be that of `last`. Prusa's Buddy firmware does not even give it a name. */
+/**
+ * Whether a result without a run id must be from a later run than `last`. Prusa's Buddy firmware does not even name the
+ * file.
+ */
 function isNewResult(
   last: Run | null,
   { file, runId, outcome }: PrinterReport,
@@ -67,8 +70,8 @@ function isNewResult(
 }
 
 /**
- * Whether a result may be that of a later run than `last`. The driver of a printer with a history names the results that
- * it saw come about, so one without a name follows a gap. The history, or a person, must then say how `last` ended.
+ * Whether a result may be that of a later run than `last`. For a printer with a history, the driver names each result
+ * whose run it watched, so an unnamed result follows a gap. The history, or a person, must then say how `last` ended.
  */
 const isInDoubt = (last: Run, { file, runId, outcome }: PrinterReport, manifest: Abilities): boolean =>
   last.outcome === null &&
@@ -96,7 +99,7 @@ export function trackRun(last: Run | null, report: PrinterReport, manifest?: Abi
   };
 }
 
-/** Identifies a run in replicated state. The key of no run is empty. */
+/** Returns the key that identifies a run in replicated state, or an empty string for null. */
 export const runKey = (run: RunIdentity | null): string =>
   run === null ? '' : `${run.runId ?? ''}\n${run.file ?? ''}`.toWellFormed();
 

@@ -1,15 +1,18 @@
 /**
- * Decides when a printer's slow facts have settled enough to be committed. The nozzles, the list of trays and each tray
- * settle on their own, so that one flapping sensor holds up nothing else. Times are monotonic ms.
+ * Decides when a printer's nozzles and trays have been stable for long enough to be committed. The nozzles, the list of
+ * trays and each tray settle separately, so that one flapping sensor holds up nothing else. Times are monotonic ms.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Machine, reportedMachine, UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
 import { isSameValue } from '#shared/domain/state/canonical.ts';
 
 const SETTLE_MS = 2_000;
-/** A print moves its own filament past sensors. */
+/** The settling time for a change that the running print may have caused by moving filament past a sensor. */
 const MOVING_MS = 60_000;
-/** Swapping a spool or two takes this many changes. Each further one has to last twice as long. */
+/**
+ * The changes that a fact may make at the usual settling time: enough to swap a spool or two. Each further change
+ * doubles the time.
+ */
 const FREE_CHANGES = 6;
 /** The longest wait. A fact that lasts twice as long has stopped flapping. */
 const MAX_SETTLE_MS = 300_000;
@@ -19,9 +22,9 @@ type Fact = Readonly<{ value: unknown; since: number; changes: number; isMoving:
 
 export type TrackedMachine = Readonly<{
   report: PrinterReport;
-  /** Null while the printer does not tell. */
+  /** The machine as last reported. Null if the report does not describe it. */
   machine: Machine | null;
-  /** By `nozzles`, `layout` or slot. */
+  /** The facts that settle separately. The key is `nozzles`, `layout` or a tray's slot number. */
   facts: ReadonlyMap<string | number, Fact>;
 }>;
 

@@ -25,7 +25,7 @@ export function dueTray(
     const filament = spool?.link.setsTray ? filaments.get(spool.filament) : undefined;
     if (spool === undefined || filament === undefined || spool.doubt !== null) continue;
     const tray = report.trays.find((one) => one.slot === slot && one.label === label);
-    // A change that has yet to be committed may be someone's own setting.
+    // An uncommitted change may be a setting that a person made at the printer, which must not be overwritten.
     if (tray === undefined || tray.loaded === false || descriptionOf(tray) !== descriptionOf(committed))
       continue;
     const hex = filament.hex ?? colourHex(filament.colour);
@@ -42,6 +42,7 @@ export const traysFor = ({ materials }: AttemptedPrint, { toolMapping, trays }: 
 export class TraySetter {
   readonly #access: ShopAccess;
   readonly #printer: string;
+  /** How often in a row the connection was lost while a setting was being sent. */
   #lostSettings = 0;
 
   constructor(access: ShopAccess, printer: string) {
@@ -49,7 +50,10 @@ export class TraySetter {
     this.#printer = printer;
   }
 
-  /** The tray stays due only if the connection was lost, or the owner changed, before the outcome was committed. */
+  /**
+   * Sends a tray setting, and commits that it was sent, even if the printer refused it. The tray stays due only if the
+   * connection was lost, or the owner changed, before that commit.
+   */
   async set({ spool, ...setting }: DueTray, driver: () => Driver): Promise<void> {
     try {
       await driver().setTray?.(setting);

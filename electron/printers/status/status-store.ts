@@ -22,8 +22,10 @@ const isUrgent = (before: PrinterStatus | undefined, after: PrinterStatus | unde
 
 export class StatusStore {
   readonly #statuses = new Map<string, PrinterStatus>();
+  /** Each printer's temperature samples, oldest first. */
   readonly #history = new Map<string, TemperatureSample[]>();
   readonly #listeners = new Set<StatusListener>();
+  /** The ids of the printers whose status has changed since the last `flush`. */
   readonly #changed = new Set<string>();
 
   get statuses(): ReadonlyMap<string, PrinterStatus> {

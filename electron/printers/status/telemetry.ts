@@ -7,7 +7,7 @@ import { ConnectionStatus, PrinterReport } from '#shared/contract/printer-status
 import { Id } from '#shared/domain/text.ts';
 
 export const TICK_MS = 250;
-/** Ticks stop while this process is frozen, so it does not blame its peers for the silence. */
+/** Heartbeats and silence are counted in ticks, so that a frozen process does not blame its peers for the silence. */
 const HEARTBEAT_TICKS = 3;
 const SILENT_TICKS = 12;
 const BATCH_MS = 40;
@@ -31,7 +31,7 @@ export const isLive = ({ connected, silent }: Reading): boolean => connected && 
 export const TelemetryMessage = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('readings'),
-    /** Batch 0 replaces all earlier ones. */
+    /** Numbers the batches from one sender. Batch 0 replaces all earlier readings. */
     sequence: z.int().nonnegative(),
     available: z.boolean(),
     readings: z.array(z.tuple([Id, Reading.nullable()])).max(BATCH_SIZE),
@@ -43,26 +43,33 @@ export type TelemetryMessage = z.output<typeof TelemetryMessage>;
 export type TelemetryPorts = Readonly<{
   self: string;
   connected: () => ReadonlySet<string>;
-  /** Messages may be lost. */
+  /** Sends a message, which may be lost. */
   send: (to: string, message: TelemetryMessage) => void;
   /** Called when `readingsOf` may have changed for these printers. */
   onChange: (ids: Iterable<string>) => void;
 }>;
 
 type Peer = {
+  /** The peer's readings, by printer id. */
   readonly readings: Map<string, Reading>;
+  /** The sequence number of our next batch. At 0, all readings are sent. */
   nextToSend: number;
+  /** The sequence number expected from the peer. It is 0 while we wait for all its readings. */
   nextToReceive: number;
+  /** Ticks since the peer's last batch. */
   silentTicks: number;
   available: boolean;
 };
 
 export class Telemetry {
   readonly #ports: TelemetryPorts;
+  /** This workstation's readings, by printer id. */
   readonly #own = new Map<string, Reading>();
   readonly #peers = new Map<string, Peer>();
+  /** The ids of the printers whose own reading has changed since the last batch. */
   readonly #unsent = new Set<string>();
   #available = true;
+  /** Ticks since the last batch was sent. */
   #idleTicks = 0;
   #timer: NodeJS.Timeout | undefined;
 

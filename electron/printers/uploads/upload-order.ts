@@ -12,7 +12,7 @@ const hostOf = (url: string) => new URL(url).hostname.replace(/^(localhost|\[::1
 
 /**
  * Whether the upload for printer `id` has to wait. The earliest attempt goes first, and every workstation reads that
- * order from the log. One whose printer is not idle lets the others pass, and then waits for them to finish.
+ * order from the log. An attempt whose printer is not idle lets the others pass, and then waits for them to finish.
  */
 export function mustWaitForHost(
   { printers, prints }: Pick<Shop, 'printers' | 'prints'>,

@@ -8,7 +8,10 @@ import type { Upload } from '../drivers/driver.ts';
 
 type Source = Pick<Upload, 'format' | 'sizeBytes' | 'open'>;
 
-/** Depends only on the file and the attempt, so every owner sends the same. It and `open` reject if the file cannot be read. */
+/**
+ * Returns the content to upload. It depends only on the file and the attempt, so every owner sends the same bytes. This
+ * function and `open` reject if the file cannot be read.
+ */
 export async function uploadSource(
   library: PrintableFiles,
   file: LibraryFile,
@@ -26,7 +29,7 @@ export async function uploadSource(
     };
   if (format === '3mf') {
     const open = () => library.openPackage(file.id, plate, text);
-    // Printers want the size first, and only compressing tells it.
+    // Printers need the size first, and the only way to learn it is to compress the package once.
     let sizeBytes = 0;
     for await (const chunk of (await open()) as AsyncIterable<Buffer>) sizeBytes += chunk.length;
     return { format, sizeBytes, open };

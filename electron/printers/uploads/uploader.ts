@@ -23,7 +23,7 @@ export class Uploader {
     this.#upload?.abort();
   }
 
-  /** Notes the outcome in `memory`. */
+  /** Uploads the attempt's file, and records the outcome in `memory`. */
   async upload(print: AttemptedPrint, memory: AttemptMemory): Promise<void> {
     const { shop, library, onUpload, now, report, driver } = this.#ports;
     const name = print.attempt.fileName;

@@ -4,12 +4,16 @@ import { isSameSetup, shareOf } from './track.ts';
 
 /** The share of the file between two checkpoints. */
 const INTERVAL = 0.075;
-/** With a print's other commands, this keeps it within 30 log entries. Each new arrangement of slots allows one more. */
+/**
+ * The most checkpoints for a print. With its other commands, this keeps a print within 30 log entries. Each new
+ * arrangement of slots allows one more.
+ */
 const BUDGET = 20;
 
 /**
  * @param stored the last checkpoint
- * @param hasNews there is another reason for one, which must not use up what the rest of the file needs
+ * @param hasNews whether there is another reason for a checkpoint. It counts only if enough of the budget remains for
+ * the rest of the file.
  */
 export function isCheckpointDue(track: Track, stored: Track | undefined, hasNews: boolean): boolean {
   const last = track.stretches.at(-1);

@@ -7,11 +7,11 @@ import { shareOf } from './track.ts';
 
 /** A share of the file that is too small to ask about. */
 const NEGLIGIBLE = 0.02;
-/** Macros purge and prime, which the file does not show. These bound how much. */
+/** Macros purge and prime filament that the file does not show. The next three constants bound that surplus. */
 const MAX_SURPLUS = 1.25;
 const PRIME_MM = 300;
 const PURGE_MM = 400;
-/** No print gets through less of its filament than this share of its progress or time. */
+/** The least filament that a print can plausibly have used, as a share of what its progress or time suggests. */
 const SLOWEST = 0.6;
 
 export const sum = (values: Iterable<number>): number => [...values].reduce((total, one) => total + one, 0);
@@ -20,7 +20,9 @@ const lengthOf = (plan: Plan, from: number, to: number) => sum(extruded(plan, fr
 export const placeOf = ({ profile }: Plan, mark: Mark): number | null =>
   profile ? locate(profile, mark) : (mark.fileShare ?? mark.progress);
 
-/** The slicer's estimate, unless the run itself has shown that to be far out. */
+/**
+ * The seconds that the whole file takes: the slicer's estimate, unless the run's pace is far from it. Null if unknown.
+ */
 function secondsPerFile(
   { mark, markSeconds, untimedShare }: Track,
   { estimateSeconds }: Plan,
@@ -35,7 +37,7 @@ function secondsPerFile(
 
 export type Stop = Readonly<{ place: number; source: Source }>;
 
-/** Where a run ended according to everything but the counter. */
+/** Estimates where in the file a run ended (0 to 1), from everything except the filament counter. */
 export function stopOf(track: Track, plan: Plan): Stop {
   const { end, mark, seconds, markSeconds } = track;
   const last = (mark && placeOf(plan, mark)) ?? 0;
@@ -49,7 +51,7 @@ export function stopOf(track: Track, plan: Plan): Stop {
   const further = end.isClocked ? seconds - markSeconds : end.isLimit ? null : end.unseenSeconds;
   if (pace !== null && further !== null)
     return { place: between(last + further / pace), source: 'estimated' };
-  // A power cut, which is the usual cause, also ends the watching.
+  // A lost run usually means a power cut, which stopped the print when the reports stopped.
   if (end.kind === 'lost' && mark !== null) return { place: last, source: 'estimated' };
   const most = Math.min(1 - last, pace === null ? 1 : (end.unseenSeconds ?? Infinity) / pace);
   if (mark !== null && 1 - last <= NEGLIGIBLE) return { place: last, source: 'computed' };
@@ -58,7 +60,7 @@ export function stopOf(track: Track, plan: Plan): Stop {
   return { place: last + most / 2, source: 'unknown' };
 }
 
-/** The printer's count, if it has one that has not leapt ahead of the file. */
+/** The printer's count of the filament used. Null if it has none, or if the count leapt ahead of the file. */
 export function countedMm({ counter }: Track, plan: Plan): number | null {
   if (counter === null) return null;
   const { mm, earlierMm, leap } = counter;
@@ -103,7 +105,7 @@ function placeWhere(plan: Plan, mm: number): number {
   return mm > 0 ? high : 0;
 }
 
-/** What nobody timed is worked out from the file, because a clock may have been set meanwhile. */
+/** The run's duration. Time that nobody measured is estimated from the file, since a clock may have been changed. */
 export function durationOf(track: Track, plan: Plan, stop: Stop): Duration {
   const { end, mark, seconds, untimedShare } = track;
   const isOpen = end !== null && !end.isPlaced && !end.isClocked;

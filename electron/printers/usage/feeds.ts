@@ -20,19 +20,19 @@ export function slotsOf(shop: LiveState, printer: Printer, machine?: Machine | n
   });
 }
 
-/** A stretch's `spools`. */
+/** Converts slot states to a stretch's `spools`: a spool id, `EMPTY`, or null if the spool is unknown. */
 export function spoolsIn(slots: readonly SlotState[]): Stretch['spools'] {
   return slots.map(({ linked, tray, empty, inDoubt }) => {
-    // A holder's sensor may sit behind the extruder.
+    // An external holder may read empty with a spool on it, because its sensor may sit behind the extruder.
     if (empty && !tray?.external) return EMPTY;
     return linked === undefined || (empty ? linked.spool.doubt !== null : inDoubt) ? null : linked.spool.id;
   });
 }
 
 /**
- * The spools of a run that nobody saw. One that was loaded later did not feed it. They are `inDoubt` if only the clocks
- * say that a spool was loaded before, since a clock may have been set in between.
- * @param at epoch ms. The run ended no earlier.
+ * Returns the spools that fed a run that nobody saw, leaving out those loaded after it. They are `inDoubt` if only
+ * timestamps show that a spool was loaded before the run, since a clock may have been changed in between.
+ * @param at the earliest time at which the run can have ended, in epoch ms
  */
 export function spoolsOfUnseenRun(
   { connection }: Printer,
@@ -45,7 +45,7 @@ export function spoolsOfUnseenRun(
 }
 
 export type Feeds = Readonly<{
-  /** By stretch, and then by tool. */
+  /** For each stretch, the feed of each tool, by tool number. */
   feeds: readonly ReadonlyMap<number, Feed>[];
   /** The tools whose slot or spool is a guess. */
   guessed: ReadonlySet<number>;
@@ -88,7 +88,7 @@ export function feedsOf(
   for (const filament of plan.filaments) {
     const { tool } = filament;
     let first = maps.find((map) => map.has(tool))?.get(tool) ?? null;
-    // The slot that it was started with may have fed until some time before the first sight.
+    // The slot that the print was started with may have fed it until some time before the first report.
     if (track.hasGap && first !== (filament.slot ?? first)) guessed.add(tool);
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
@@ -119,7 +119,10 @@ export function feedsOf(
   return { feeds, guessed };
 }
 
-/** Firmware ignores a change to a tool that it lacks. Where a printer lists no slots, their numbers are only the shop's. */
+/**
+ * The slot that feeds a tool on a printer without tool mapping, or null. Firmware ignores a change to a tool that it
+ * lacks. If a printer lists no slots, the slot numbers are only the shop's own.
+ */
 function fixedSlot({ tool }: PlannedFilament, slots: readonly SlotState[]): number | null {
   const [only, another] = slots.filter(({ linked }) => linked);
   if (tool === 0 && only && !another && only.tray === undefined) return only.slot;
@@ -165,12 +168,12 @@ function toolsFedBy(
 }
 
 /**
- * A spool that has run out still feeds what is in the tube. An unknown one is the spool that is later linked to its
- * slot, unless the slot is emptied first.
+ * The spool that fed from `slot` in stretch `index`, or null. A spool that has run out still feeds what is in the tube.
+ * An unknown spool is taken to be the one that is later linked to the slot, unless the slot is emptied first.
  */
 function spoolAt({ stretches, end }: Track, slot: number, index: number): string | null {
   const spools = stretches.map((stretch) => stretch.spools[slot - 1] ?? null);
-  // What is there after an end that nobody saw may have been loaded since.
+  // A spool that is found after an unobserved ending may have been loaded since.
   if (end && (end.unseenSeconds ?? 0) > 0 && spools.length > 1 && isPoint(stretches.at(-1)))
     spools[spools.length - 1] = spools.at(-2) ?? null;
   const earlier = spools.slice(0, index + 1).findLastIndex((spool) => spool !== EMPTY);

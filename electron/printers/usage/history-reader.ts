@@ -1,4 +1,4 @@
-/** Records the runs that only a printer's history knows of, and what it adds to the others. */
+/** Reads a printer's history, and records the runs that were missed and further details of known runs. */
 import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
 import type { Connection } from '#shared/domain/printers/connection.ts';
 import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
@@ -49,12 +49,12 @@ export class HistoryReader {
   readonly #ports: Ports;
   readonly #plans: Plans;
   readonly #task: Task;
-  /** Monotonic ms. */
+  /** When the history is next due to be read, in monotonic ms. Infinity if no read is due. */
   #readAt = Infinity;
   #isReading = false;
-  /** Oldest first. */
+  /** The entries that have been read and not yet recorded, oldest first. */
   #unrecorded: DatedEntry[] = [];
-  /** The loads that came before the last reading. */
+  /** The connection's `loadedAt` when the history was last read. Those spool loads precede that read. */
   #loadsBefore: Connection['loadedAt'];
 
   constructor(ports: Ports, plans: Plans) {
@@ -72,7 +72,7 @@ export class HistoryReader {
     return this.#unrecorded.find((entry) => entry.file === file);
   }
 
-  /** Whether the history is due to be read, or has a run that is no print yet. */
+  /** Whether the history is due to be read, or has a run that is not recorded as a print yet. */
   mayHaveNewRun({ id, connection }: ConnectedPrinter): boolean {
     const isUnread = this.#isReading || this.#ports.now() >= this.#readAt;
     const isNew = (entry: DatedEntry) => this.#printOf(entry, id) === undefined;
@@ -87,7 +87,7 @@ export class HistoryReader {
       this.#unrecorded = [];
       return this.readAfter(0);
     }
-    // A start may be waiting for it.
+    // A start may be waiting for the history.
     const attempt = this.#ports.shop().prints.get(printer.print ?? '')?.attempt;
     if (mayRecord && attempt?.state === 'uploading' && isBlank(context.report)) this.#task.hurry();
     if (!this.#task.isReady) return;
@@ -100,7 +100,10 @@ export class HistoryReader {
       this.#task.run(() => this.#import(context));
   }
 
-  /** Once the printer has been asked after a load and has no run left to record, any further run is later. */
+  /**
+   * Commits that the latest spool loads precede all further runs. That is known once the history has been read after
+   * the loads, and has no run left to record.
+   */
   async #orderLoads(context: HistoryContext): Promise<void> {
     const { id: printer, connection } = context.printer;
     const { generation, loadedAt } = connection;
@@ -113,7 +116,10 @@ export class HistoryReader {
     return printOfRun(this.#ports.shop().prints.values(), printer, sightingOf(entry), this.#ports.shopTime());
   }
 
-  /** An attempt has its own way of ending, and a host that has restarted takes a running print for interrupted. */
+  /**
+   * Whether an entry belongs to a run that is still going on, and must be skipped. The print loop ends an attempt
+   * itself, and a host that has restarted lists a running print as interrupted.
+   */
   #isUnderWay(entry: DatedEntry, { printer, report }: HistoryContext): boolean {
     const isReported = isInProgress(report) && entry.runId !== null && entry.runId === report.runId;
     return isReported || (printer.print !== null && hasLiveAttempt(this.#printOf(entry, printer.id)));
@@ -174,7 +180,7 @@ export class HistoryReader {
     const slots = slotsOf(shop, printer, reportedMachine(report));
     const { spools, inDoubt } = spoolsOfUnseenRun(printer, slots, entry.endedAt);
     const stored = print?.reading?.track;
-    // The history tells when a run ended of which only the result was seen, and so which spools were there.
+    // If only a run's result was seen, the history tells when it ended, and therefore which spools were loaded.
     const earlier =
       stored?.seenAt === null && print?.outside
         ? { ...stored, inDoubt, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
@@ -197,7 +203,7 @@ export class HistoryReader {
     this.#unrecorded = this.#unrecorded.filter((other) => other !== entry);
   }
 
-  /** No file is fetched for these, since there may be hundreds. */
+  /** Imports the runs from before the printer was connected. Their files are not fetched: there may be hundreds. */
   async #import({ printer, driver }: HistoryContext): Promise<void> {
     const { history, generation } = printer.connection;
     for (const entry of entriesToImport(await this.#list(driver, MAX_ENTRIES), history)) {

@@ -8,10 +8,10 @@ import type { HistoryEntry } from '../drivers/driver.ts';
 import { endingOf } from './meter.ts';
 import { follow } from './track.ts';
 
-/** A printer dates its history roughly, so an entry from around the connection counts as one from before it. */
+/** A printer's history has rough dates, so a run that ended this soon after it was connected counts as earlier. */
 const CONNECTING_MS = 10_000;
 
-/** The most that a printer is asked for. */
+/** The most history entries that a printer is asked for. */
 export const MAX_ENTRIES = 1_000;
 
 /** `endedAt` is in epoch ms, by the shop's clock. */
@@ -29,7 +29,7 @@ export function dated(entries: readonly HistoryEntry[], now: number): DatedEntry
     .reverse();
 }
 
-/** The entries since the last one that was recorded, newest first. The times count only if no known entry is left. */
+/** The entries since the last recorded one, newest first. Times decide only if the list has no recorded entry. */
 export function newEntries(
   entries: readonly DatedEntry[],
   { keys, since }: Connection['history'],
@@ -56,7 +56,7 @@ export function isForeign(
   own: readonly string[],
   others: readonly string[],
 ): boolean {
-  // A history without run ids is kept with the files, so its known entries go when those are deleted.
+  // A history without run ids is stored with the files, so known entries vanish when their files are deleted.
   if (!entries.some(({ runId }) => runId !== null)) return false;
   const lacksOwn = own.length > 0 && !entries.some(({ key }) => own.includes(key));
   return lacksOwn || fresh.some(({ key }) => others.includes(key));
@@ -69,7 +69,7 @@ export function entriesToImport(
 ): DatedEntry[] {
   const { importSince, importedKey, since } = history;
   const last = entries.findIndex(({ key }) => key === importedKey);
-  // New runs have pushed it out of the list, so all that is left has been imported.
+  // New runs have pushed the last imported entry out of the list, so no older entry is left to import.
   if (importedKey !== null && last < 0 && entries.length >= MAX_ENTRIES) return [];
   return entries
     .slice(last + 1)
@@ -94,7 +94,7 @@ export function sightingOf(entry: DatedEntry): Sighting {
 /** Ends a track, or ends it again, with what the history remembers. */
 export function withEntry(track: Track, entry: DatedEntry, spools?: Stretch['spools']): Track {
   const { outcome, durationSeconds, filamentUsedMm, endedAt } = entry;
-  // The history's time includes pauses, so it is only second best.
+  // The history's duration includes pauses, so a duration from the run's reports is preferred.
   const elapsedSeconds = track.end?.isClocked && track.end.kind !== 'lost' ? null : durationSeconds;
   return follow(track, {
     report: { ...OFFLINE_REPORT, elapsedSeconds, filamentUsedMm: filamentUsedMm || null },

@@ -1,4 +1,4 @@
-/** Follows one run for as long as this process sees it. It has no effects. */
+/** Builds the track of one run from the reports that this process sees. It does no I/O. */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { Reading } from '#shared/domain/prints/figures.ts';
@@ -8,7 +8,7 @@ import { isSameValue } from '#shared/domain/state/canonical.ts';
 import type { Run } from '../print-loop/runs.ts';
 import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 
-/** A process that has not looked for this long was asleep. */
+/** A gap this long between samples means that the process was asleep, so the run was not watched throughout. */
 const ASLEEP_MS = 120_000;
 const REVISIT_MS = 5_000;
 
@@ -21,17 +21,22 @@ export const endingOf = (outcome: Run['outcome']): NonNullable<Sample['ending']>
 export class Meter {
   run: Run;
   track = NEW_TRACK;
-  /** The print that it is recorded as, once that is known. */
+  /** The id of the print that records this run, or null until that is known. */
   print: string | null = null;
-  /** It is the run of an attempt, which has its own way of ending. */
+  /** Whether the run belongs to an attempt. If so, the print loop ends it, not the recorder. */
   isAttempt = false;
-  /** The log has been seen to account for it. */
+  /** Whether the log has been seen to account for the run. */
   isRecorded = false;
   order: Sighting['order'];
+  /** When the run started, in epoch ms. Null if only its result was seen. */
   #startedAt: number | null = null;
+  /** When the run's ending was noticed, in epoch ms. Null while it runs. */
   #noticedAt: number | null = null;
+  /** Whether the run was watched without a gap as it ended. */
   #isEndSeen = false;
+  /** The size of the ejection snippet that was added to the uploaded file. */
   #addedBytes = 0;
+  /** The previous sample, taken at monotonic ms `now`. Null after a gap, and once the run is over. */
   #last: Readonly<{ report: PrinterReport; now: number; share: number }> | null = null;
 
   constructor(run: Run) {
@@ -46,7 +51,7 @@ export class Meter {
     return this.#last !== null;
   }
 
-  /** Goes on from the print's checkpoint, if another owner has made one. */
+  /** Links the meter to its print, and continues from the print's checkpoint if another owner has made a newer one. */
   attach({ id, reading, startedAt, attempt }: Print): void {
     this.print = id;
     this.#addedBytes ||= Buffer.byteLength(attempt?.ejection?.addedText ?? '');
@@ -57,7 +62,10 @@ export class Meter {
     this.#last = null;
   }
 
-  /** Call before it gets its print. A workstation that has only just learnt of that may have had old records of spools. */
+  /**
+   * Replaces the track's spools with the current ones. Call it before the first `attach`: a workstation that has only
+   * just learnt of the print may have had outdated spool records too.
+   */
   replaceSpools(current: Stretch['spools']): void {
     const stretches = this.track.stretches.map((stretch) => ({
       ...stretch,
@@ -67,7 +75,7 @@ export class Meter {
       this.track = { ...this.track, stretches, inDoubt: true };
   }
 
-  /** An unchanged report is looked at now and then, since a slot may have got another spool. */
+  /** Whether the report can be skipped. An unchanged one is sampled now and then, since a slot's spool may change. */
   hasJustSeen(report: PrinterReport, now: number): boolean {
     return this.#last?.report === report && now - this.#last.now < REVISIT_MS;
   }
@@ -78,7 +86,7 @@ export class Meter {
 
   /**
    * Whether a report shows another run of the same file, on a printer whose runs have no ids.
-   * @param attempt the print whose attempt holds the printer. It is not given up until a person has settled it.
+   * @param attempt the print whose attempt holds the printer. Its run is not replaced until a person has settled it.
    */
   isSuperseded(report: PrinterReport, attempt: string | undefined): boolean {
     if ((this.isAttempt && this.print === attempt) || this.run.runId !== null || this.isContinuous)
@@ -101,7 +109,7 @@ export class Meter {
     this.#isEndSeen = ending !== null && previous !== null;
   }
 
-  /** The run has vanished without a result. */
+  /** Ends the track of a run that has vanished without a result. */
   lose(moment: Moment): void {
     this.see({ report: OFFLINE_REPORT, ending: 'lost' }, moment);
   }

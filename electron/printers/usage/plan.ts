@@ -21,11 +21,11 @@ export type Plan = Readonly<{
   profile: UsageProfile | null;
   estimateSeconds: number | null;
   objects: number | null;
-  /** Null means one for each object. */
+  /** The number of parts on the plate. Null means one part for each object. */
   parts: number | null;
   fileId: string | null;
   plateIndex: number | null;
-  /** It comes from a file that may not be the one that was printed. */
+  /** Whether the plan comes from a file that may not be the one that was printed. */
   isGuess: boolean;
 }>;
 
@@ -90,7 +90,7 @@ export const planOfDescription = ({ filaments, estimateSeconds }: StoredFileInfo
   estimateSeconds,
 });
 
-/** The plan of a job's print. Its own weights count, which a person may have changed. */
+/** The plan of a job's print. It uses the print's weights, not the file's, because a person may have changed them. */
 export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile | null): Plan {
   const { materials, fileId, plateIndex, parts } = print;
   const plate = shop.files.get(fileId ?? '')?.plates.find(({ index }) => index === plateIndex);

@@ -9,12 +9,12 @@ import { NO_PLAN, type Plan, planOfDescription, planOfPlate, planOfPrint } from 
 const RETRY_MS = 30_000;
 const FIRST_BUSY_MS = 5_000;
 const MAX_TRIES = 4;
-/** A profile takes up to a megabyte. */
+/** The number of plans to cache. Each has a profile of up to a megabyte. */
 const MAX_KEPT = 4;
 
 type Ports = Readonly<{ shop: () => LiveState; library: PrintableFiles; now: () => number }>;
 
-/** A run, as far as its file is concerned. */
+/** What identifies the file of a run. */
 export type Subject = Readonly<{ print: Print | undefined; file: string | null; plateIndex: number | null }>;
 
 export type Found = Readonly<{ plan: Plan; isFinal: boolean }>;
@@ -27,9 +27,9 @@ type Entry = {
   profile: UsageProfile | null;
   isFinal: boolean;
   tries: number;
-  /** Monotonic ms. */
+  /** When the next attempt to load is due, in monotonic ms. */
   retryAt: number;
-  /** The pause after a printer was too busy printing, which may pass or last until the end. Otherwise 0. */
+  /** The current backoff if the printer refused the download because it is printing, and otherwise 0. */
   busyMs: number;
   loading: Promise<void> | null;
 };
@@ -45,7 +45,7 @@ export class Plans {
     this.#ports = ports;
   }
 
-  /** What is known now. */
+  /** Returns the best plan that is known now, without loading anything. */
   get(subject: Subject): Found {
     const shop = this.#ports.shop();
     const { print } = subject;
@@ -62,7 +62,7 @@ export class Plans {
   }
 
   /**
-   * Learns more, if that is due. Never rejects with DriverError.
+   * Loads the file's plan or profile, if an attempt is due. Never rejects with DriverError.
    * @param driver null if the printer must be left alone
    */
   async load(subject: Subject, driver: Driver | null, isPrinting: boolean): Promise<void> {
@@ -93,7 +93,10 @@ export class Plans {
     this.#transfers = new AbortController();
   }
 
-  /** A printer may name the plate a moment after the file, which need not be fetched again if it has only that one. */
+  /**
+   * The cache key. A printer may name the plate a moment after the file, and a file with only that plate keeps its key
+   * so that it is not fetched again.
+   */
   #keyOf(stored: Stored | null, { file, plateIndex }: Subject): string {
     if (stored) return `${stored.id} ${stored.plate.index}`;
     const { loading, plan } = this.#entries.get(`${file}\nnull`) ?? {};
@@ -117,7 +120,7 @@ export class Plans {
     return entry;
   }
 
-  /** An upload's name is unique, so a reprint of it is known too. */
+  /** Finds the library plate that a run prints, or null. An upload's name is unique, so reprints are found too. */
   #inLibrary({ print, file }: Subject) {
     const { prints, files } = this.#ports.shop();
     const isUpload = !print?.attempt && /-P-\d+-\w+\.|^P-\d+-\w+\./.test(file ?? '');

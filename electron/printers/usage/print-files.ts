@@ -10,10 +10,10 @@ import type { ShopAccess } from '../journal/journal.ts';
 import { type Session, toProblem } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from './file-reader.ts';
 
-/** In Base64, it has to fit into one message between workstations. */
+/** The largest picture to fetch. In Base64, it has to fit into one message between workstations. */
 const MAX_PICTURE_BYTES = 700_000;
 const MAX_CACHED = 50;
-/** A picture that could not be fetched is not asked for again before then. */
+/** How long a picture that could not be fetched is not requested again. */
 const RETRY_MS = 30_000;
 
 const Stored = z.object({ file: z.string(), plateIndex: z.int().nullable() });
@@ -37,9 +37,9 @@ export class PrintFiles {
   readonly #ports: PrintFilePorts;
   readonly #fetchPicture: (printer: string, params: z.output<typeof Stored>) => Promise<string | null>;
   readonly #save: (printer: string, params: z.output<typeof Save>) => Promise<SavedPrintFile>;
-  /** By print, the least recently used first. */
+  /** The cached pictures by print id, the least recently used first. */
   readonly #pictures = new Map<string, Promise<Picture | null>>();
-  /** A list of prints must not open many transfers from one small printer. */
+  /** Each printer's last queued download. They run in turn, so that a list of prints cannot swamp a small printer. */
   readonly #queues = new Map<string, Promise<unknown>>();
 
   constructor(ports: PrintFilePorts, onHolder: OnHolder) {
@@ -121,7 +121,7 @@ export class PrintFiles {
   }
 }
 
-/** Whatever else a printer may have sent is not passed on. */
+/** Returns null unless the bytes are a PNG or JPEG, so that nothing else from a printer reaches clients. */
 function toPicture(bytes: Buffer): Picture | null {
   const signature = bytes.toString('hex', 0, 4);
   if (signature === '89504e47') return { type: 'image/png', bytes };

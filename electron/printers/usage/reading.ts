@@ -17,12 +17,15 @@ import { type Feed, feedsOf, slotsOf } from './feeds.ts';
 import { extruded, mgPerMm, type Plan, totalMm } from './plan.ts';
 import { follow, shareOf } from './track.ts';
 
-/** The shares of a whole print that may be open, in amount or between spools, before it counts as estimated. */
+/**
+ * A reading counts as estimated if more than these shares of the whole print are uncertain, in the amount used or in
+ * its split between spools.
+ */
 const MAX_OPEN_AMOUNT = 0.01;
 const MAX_OPEN_SPLIT = 0.025;
 /** About 30 kg. A greater length is a printer's mistake. */
 const MAX_LENGTH_MM = 10_000_000;
-/** About 10 g an hour. It is the guess where only the time is known. */
+/** The assumed rate of extrusion (about 10 g an hour) when only a run's duration is known. */
 const USUAL_MM_PER_SECOND = 0.93;
 
 /** `isFinal` is false while more may yet be learnt of the file. */
@@ -30,7 +33,7 @@ export type Basis = Readonly<{ shop: LiveState; printer: Printer; plan: Plan; is
 
 const worst = (...sources: Source[]) => worstSource(sources.map((source) => ({ source })));
 
-/** The figures of a run that is over. It keeps the track while a later source could improve them. */
+/** The figures of a run that is over. They include the track as long as a later source could improve them. */
 export function finalReading(track: Track, basis: Basis): Reading {
   const reading = evaluate(track, basis);
   const isSure =
@@ -39,7 +42,7 @@ export function finalReading(track: Track, basis: Basis): Reading {
   return isSure ? reading : { ...reading, track };
 }
 
-/** The figures so far, for whoever has to end the print without the printer's word. */
+/** The figures so far, for use if the print has to be ended without a final report from the printer. */
 export function checkpointOf(track: Track, basis: Basis): Reading {
   const sample = { report: OFFLINE_REPORT, ending: 'done', at: track.seenAt ?? 0, previous: null } as const;
   const asEstimate = (reading: Reading) => ({
@@ -57,7 +60,7 @@ export function checkpointOf(track: Track, basis: Basis): Reading {
   return { ...now, ...asEstimate(now), ifDone: asEstimate(whole), track };
 }
 
-/** Without a file, the counter or the time stands in for one. */
+/** Returns the plan or, if the file is unknown, a substitute made from the filament counter or the duration. */
 function completed(track: Track, plan: Plan): Readonly<{ plan: Plan; source: Source }> {
   if (plan.filaments.length > 0) return { plan, source: plan.isGuess ? 'estimated' : 'measured' };
   const stop = stopOf(track, plan);
@@ -93,7 +96,7 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
   const isRough = plan.profile
     ? knownObjects(plan.profile, track.skipped).length < track.skipped.length
     : !isPlain && stop.place > 0;
-  // Of a run that nobody saw, the file on the printer may be a newer one.
+  // If nobody saw the run, the file on the printer may have been replaced since.
   const isContradicted =
     track.seenAt === null && !measured && plan.parts === null && Boolean(track.counter?.mm);
   const hasUnknownTools = given.filaments.length === 0 && printer.loaded.filter(Boolean).length > 1;
@@ -140,7 +143,7 @@ function restsOnFlushing({ filaments }: Plan, uses: readonly Use[], measured: St
   return measured === null && hasChanged && flushMg > weightMg * MAX_OPEN_AMOUNT;
 }
 
-/** The factor on top of the file's own, which firmware reports as part of its flow. */
+/** A stretch's flow factor without the file's own, which firmware includes in the flow that it reports. */
 function flowOf({ flow }: Stretch, { profile }: Plan, from: number, to: number): number {
   if (flow === null || profile === null) return flow ?? 1;
   const isFiles = [from, to].some((place) => Math.abs(flowAt(profile, place) - flow) < 0.005);
@@ -183,7 +186,7 @@ function tally(track: Track, plan: Plan, stop: Stop, shop: LiveState, printer: P
   let openSplitMm = 0;
   for (const span of spans) {
     const earlier = span.stretch.restart ? undefined : spans[span.index - 1];
-    // Nobody saw when a flow or a skip that was there at first sight had been set.
+    // If a flow factor or a skip was already in the first report, nobody saw when it was set.
     const before = earlier ?? { ...span, to: 0, ...(span.index === 0 && { skipped: [], flow: 1 }) };
     const old = lengths(before, before.to, span.from);
     const next = lengths(span, before.to, span.from);

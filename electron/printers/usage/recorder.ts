@@ -31,7 +31,7 @@ import { shareOf } from './track.ts';
 const RETRY_MS = 5_000;
 /** A host writes its history a moment after a print has ended. */
 const HISTORY_DELAY_MS = 3_000;
-/** Between searches for readings that wait for their file, unless the printer's record changes. */
+/** The interval between searches for provisional readings. A change of the printer's record causes one at once. */
 const SEARCH_MS = 30_000;
 
 type Ports = TaskPorts &
@@ -60,19 +60,22 @@ export class UsageRecorder {
   readonly #history: HistoryReader;
   readonly #checkpoints: Task;
   readonly #revisions: Task;
-  /** Of the latest run, and of the attempt's. */
+  /** The meter of the latest run, or null before the first. */
   #meter: Meter | null = null;
+  /** The meter of the latest attempt's run. It outlives `#meter` if another run follows. */
   #attemptMeter: Meter | null = null;
   /** When the printer last answered, in epoch ms. */
   #contactAt: number;
   #wasOffline = true;
-  /** The files that have run since the last print whose end is in the log. */
+  /** The files of the runs seen since print `after`, the last one whose end is in the log. */
   #since: { after: string; files: (string | null)[] } = { after: '', files: [] };
+  /** A key of the printer's records at the last `work`, by which changes are noticed. */
   #records = '';
   /** The last track for which no checkpoint was due. */
   #checked: Track | null = null;
+  /** When the next search for provisional readings is due, in monotonic ms. */
   #searchAt = -Infinity;
-  /** The prints whose reading waits for their file. */
+  /** The ids of the prints whose reading is provisional until their file has been read. */
   #provisional: readonly string[] = [];
 
   constructor(ports: Ports) {
@@ -84,7 +87,7 @@ export class UsageRecorder {
     this.#contactAt = ports.shopTime();
   }
 
-  /** Must see every report, on a monitor too. Journals the ending of any run that is not an attempt's. */
+  /** Meters a report, and journals the ending of an outside run. Call it with every report, on a monitor too. */
   observe(seen: Observation): void {
     const { report, latestRun: run } = seen;
     const isOffline = report.state === 'offline';
@@ -114,14 +117,14 @@ export class UsageRecorder {
     this.#contactAt = this.#ports.shopTime();
   }
 
-  /** Goes on from what the previous connection last reported of an attempt, since a printer may soon forget that. */
+  /** Meters the previous connection's last report of an attempt, since the printer may soon forget those values. */
   inherit(seen: Observation): void {
     this.observe(seen);
     this.#meter?.markGap();
     this.#wasOffline = true;
   }
 
-  /** The figures of an attempt that has ended, and the time of that in epoch ms. */
+  /** Returns the final reading of an attempt that has ended, and when it ended in epoch ms. */
   endAttempt(printer: ConnectedPrinter, print: AttemptedPrint, { outcome, filamentUsedMm }: PastRun) {
     const { fileName: file, runId, sentAt } = print.attempt;
     const run = { number: 0, seen: 'result', file, runId, outcome } as const;
@@ -202,7 +205,7 @@ export class UsageRecorder {
       this.#keepFirstResult(this.#meter, seen);
     }
     this.#meter = new Meter(run);
-    // Any other result may be old.
+    // A result whose run was never seen may be old, unless it is the attempt's.
     const isRecent = run.seen !== 'result' || run.number === seen.attemptRun;
     this.#meter.order = isRecent ? this.#orderOf(run, seen.printer.id) : undefined;
     this.#plans.forget(run.file);
@@ -215,7 +218,7 @@ export class UsageRecorder {
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
     if (after !== this.#since.after) this.#since = { after, files: [] };
     const seen = this.#since.files.filter((other) => other === file).length;
-    // Runs go on ending beside an attempt that waits for a person.
+    // Other runs may have ended while an attempt was waiting for a person.
     const ended = prints
       .slice(open < 0 ? prints.length : open)
       .filter((one) => one.endedAt !== null && one.run?.file === file);
@@ -223,7 +226,7 @@ export class UsageRecorder {
     return { after, index: Math.max(seen, ended.length) };
   }
 
-  /** Tells the meter its print, once the log has one. */
+  /** Returns the current meter, linked to its print once the log has one. */
   #attach(run: Run, { printer, attempt, attemptRun }: Observation): Meter {
     const meter = (this.#meter ??= new Meter(run));
     const { external, lastRun } = printer.connection;
@@ -256,7 +259,7 @@ export class UsageRecorder {
     const slots = slotsOf(this.#ports.shop(), printer, machine).map((state) =>
       seen.emptied?.some(({ tray }) => tray.slot === state.slot) ? { ...state, inDoubt: true } : state,
     );
-    // Another machine may be answering at its address, unless a run goes on that began before the doubt.
+    // Another machine may be answering at the printer's address, unless this run began before the doubt arose.
     const isKnownRun = meter.isAttempt || Boolean(meter.track.stretches[0]?.spools.length);
     const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
     const unseen =
@@ -272,7 +275,10 @@ export class UsageRecorder {
     if (ending !== null) this.#noteEnd(meter, seen);
   }
 
-  /** If a person has replaced an unknown spool, its slot was empty in between. Otherwise the new one is charged for it. */
+  /**
+   * Returns `spools` with a slot marked empty if a person has just replaced its unknown spool, and otherwise null.
+   * Without that sample, the new spool would be charged for what the old one fed.
+   */
   #beforeRefill({ print, track }: Meter, spools: readonly (string | null)[]) {
     const refill = this.#ports
       .shop()
@@ -289,33 +295,36 @@ export class UsageRecorder {
       .sort((a, b) => byId(a.id, b.id));
   }
 
-  /** An attempt is never given up here: a person settles it. */
+  /** Ends a run that has vanished. An attempt's run is left open, because a person settles it. */
   #lose(meter: Meter, seen: Observation): void {
     if (meter.isOver || meter.isAttempt) return meter.markGap();
     meter.lose(this.#moment());
     this.#noteEnd(meter, seen);
   }
 
-  /** A result that was there at first sight may be old, so the loop decides about that. */
+  /**
+   * Journals the ending of a new outside run. A result that was already in the first report may be old, so it is left
+   * to the print loop.
+   */
   #noteEnd(meter: Meter, { printer, doubtedRun }: Observation): void {
     const { run } = meter;
     this.#history.readAfter(HISTORY_DELAY_MS);
     this.#searchAt = -Infinity;
     const hasBegun = run.seen === 'running' || (run.seen === 'preparing' && run.outcome);
-    // Its id is new, and the next run may replace it before the loop gets to it.
+    // A later run with an id is certainly new, and the next run may replace it before the loop records it.
     const isSuccessor = run.runId !== null && run.number > 1;
     const isNew = meter.print !== null || hasBegun || isSuccessor;
     if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#journal(run, printer);
   }
 
-  /** The next run may replace a result that was there at first sight before the loop has decided about it. */
+  /** Journals a result that was already in the first report, if the next run replaces it before it is recorded. */
   #keepFirstResult(meter: Meter, { printer, doubtedRun }: Observation): void {
     const { run, isAttempt } = meter;
     const { lastRun } = printer.connection;
     const isFirst = run.number === 1 && run.seen === 'result' && (run.runId ?? run.file) !== null;
     if (!isFirst || isAttempt || doubtedRun === 1 || lastRun === null || matchesKey(run, lastRun)) return;
     if (meter.isRecorded) return;
-    // This workstation's records may be behind, and another may have recorded it since.
+    // This workstation's records may be behind, and another workstation may have recorded the run since.
     meter.order = this.#orderOf(run, printer.id);
     this.#journal(run, printer);
   }
@@ -350,7 +359,7 @@ export class UsageRecorder {
     this.#checked = isCheckpointDue(meter.track, stored, isBehind || hasDetails) ? null : meter.track;
     if (this.#checked !== null) return;
     this.#checkpoints.run(async () => {
-      // Without a majority, it must not count against the budget.
+      // Without a majority, this rejects before the checkpoint counts against the budget.
       await this.#checkpoints.catchUp();
       if (meter.isOver) return;
       meter.attach(this.#ports.shop().prints.get(print.id) ?? print);
@@ -369,7 +378,7 @@ export class UsageRecorder {
     );
   }
 
-  /** Reads a print again once its file is known, or known to be out of reach. */
+  /** Recomputes a provisional reading once its file has been read, or has turned out to be unavailable. */
   #revise(printer: ConnectedPrinter, load: (subject: Subject) => void): void {
     const { prints } = this.#ports.shop();
     const print = this.#provisional.map((id) => prints.get(id)).find((one) => one?.reading?.provisional);
@@ -386,7 +395,7 @@ export class UsageRecorder {
   }
 }
 
-/** A spool feeds as soon as it is loaded. But a tray counts as empty only once that has settled, since sensors flap. */
+/** The machine to meter with. A loaded tray counts at once, but an empty one only when settled, since sensors flap. */
 function machineOf({ printer, report, emptied = [] }: Observation): Machine {
   const committed = printer.connection.machine;
   const machine = withEmptied(null, committed, emptied) ?? committed;
@@ -397,7 +406,9 @@ function machineOf({ printer, report, emptied = [] }: Observation): Machine {
   return { ...machine, trays };
 }
 
-/** A tray that has just run empty keeps its spool in the track. The records may name one that had left it before. */
+/**
+ * Keeps a slot's spool unknown while its tray is running empty. The records may name a spool that had already left it.
+ */
 function untilEmptied(spools: Stretch['spools'], { stretches }: Track, { trays }: PrinterReport) {
   const before = stretches.at(-1)?.spools ?? [];
   return spools.map((spool, index) => {
@@ -407,7 +418,10 @@ function untilEmptied(spools: Stretch['spools'], { stretches }: Track, { trays }
   });
 }
 
-/** A job without a file does not know its tool's number. */
+/**
+ * Gives all figures the tool number of a record-only print's one material, since a job without a file does not know the
+ * real number.
+ */
 function inToolsOf(print: Print | undefined, reading: Reading): Reading {
   const [only, another] = print?.recordOnly ? print.materials : [];
   if (only === undefined || another !== undefined) return reading;

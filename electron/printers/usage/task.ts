@@ -21,7 +21,7 @@ export class Task {
     return !this.#isBusy && this.#ports.now() >= this.#resumeAt;
   }
 
-  /** Ends a pause that the printer did not cause. */
+  /** Ends the current pause if it was caused by a failed commit, not by the printer. */
   hurry(): void {
     if (this.#lackedMajority) this.#resumeAt = -Infinity;
   }

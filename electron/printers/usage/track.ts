@@ -6,9 +6,9 @@ import { unique } from '#shared/domain/text.ts';
 
 /** A position may go back by this share of the file, as after a power cut, without meaning a restart. */
 const SLACK = 0.03;
-/** Retractions and unloading never undo this much, and also half of the count. */
+/** A count that drops by more than this and by more than half was reset. Retractions and unloading never do both. */
 const RESET_MM = 50;
-/** About four months. */
+/** About four months. A longer elapsed time is ignored as the printer's mistake. */
 const MAX_SECONDS = 10_000_000;
 
 const START: Mark = { fileShare: 0, layer: null, progress: null };
@@ -34,15 +34,15 @@ export const NEW_TRACK: Track = {
 
 export type Sample = Readonly<{
   report: PrinterReport;
-  /** Null while the run goes on. */
+  /** How the run ended, or null while it goes on. */
   ending: NonNullable<Track['end']>['kind'] | null;
-  /** Undefined if they are not known to have changed. */
+  /** The spool in each slot. Undefined if the spools are not known to have changed. */
   spools?: Stretch['spools'] | undefined;
   /** Epoch ms. */
   at: number;
   /** The report before, if the connection has held since. `share` is the last position before that report's. */
   previous: Readonly<{ report: PrinterReport; secondsAgo: number; share: number }> | null;
-  /** `at` is when it really ended, not just when that was noticed. */
+  /** Whether `at` is when the run really ended, not just when that was noticed. */
   isTimed?: boolean;
   hasOneTool?: boolean;
   /** How much longer the printer's file is than the library's, because of a snippet after its last command. */
@@ -52,7 +52,7 @@ export type Sample = Readonly<{
 /** Roughly how much of the file lies before a mark. */
 export const shareOf = (mark: Mark | null): number => mark?.fileShare ?? mark?.progress ?? 0;
 
-/** Printers reset the position when a print is stopped. */
+/** The position that a report shows, or null. A stopped print's zero is ignored, because printers reset it then. */
 function markOf({
   report,
   ending,
@@ -103,7 +103,7 @@ export function follow(track: Track, sample: Sample): Track {
   const hasLostFlow = previous === null && ending === null && report.flow === null && (last?.flow ?? 1) !== 1;
   const isSeen = ending === null || previous !== null;
   const isAfterGap = previous === null && !wasPlaced;
-  // It went on for some time after the last count, unless that came with an earlier ending.
+  // The run went on for some time after the last count, unless that count came with an earlier ending.
   const isFirstResult = track.end === null || (track.end.kind === 'lost' && !track.end.isPlaced);
   const isUncounted = track.counter !== null && report.filamentUsedMm === null && isFirstResult;
   const hasOldCount = ending === 'stopped' && previous === null && !isPlaced && isUncounted;
@@ -136,7 +136,10 @@ export function follow(track: Track, sample: Sample): Track {
 
 type Conditions = Omit<Stretch, 'from' | 'to'>;
 
-/** What a printer stops reporting is taken to go on, because most forget a print's settings when it ends. */
+/**
+ * The conditions after a report. A value that is no longer reported is kept, because most printers forget a print's
+ * settings when it ends.
+ */
 function conditionsOf(track: Track, sample: Sample, names: readonly string[], restart: boolean): Conditions {
   const { report, ending, previous, spools } = sample;
   const last = track.stretches.at(-1);
@@ -153,7 +156,7 @@ function conditionsOf(track: Track, sample: Sample, names: readonly string[], re
   };
 }
 
-/** Tool changes are left out, since a print can have thousands. */
+/** The slot that has newly begun to feed, or null. Tool changes are left out, since a print can have thousands. */
 function newFeeding({ stretches }: Track, { report, ending, hasOneTool }: Sample): number | null {
   const { trays, filePosition, layer, progress } = report;
   // Before the first layer, the nozzle may still hold the last print's filament.
@@ -197,7 +200,7 @@ function extend(
   return stretches.length < MAX_STRETCHES ? [...stretches, next] : [...withoutShortest(stretches), next];
 }
 
-/** Its part of the file then counts as unseen. This keeps a flapping sensor from growing the track. */
+/** Drops the shortest stretch, so that a flapping sensor cannot grow the track. Its part then counts as unseen. */
 function withoutShortest(stretches: readonly Stretch[]): Stretch[] {
   const lengths = stretches.map(({ from, to, restart, feeding }, index) => {
     const isNews = restart || stretches.findIndex((other) => other.feeding === feeding) === index;
@@ -222,7 +225,7 @@ function countAfter(track: Track, { report, previous }: Sample, mark: Mark | nul
   };
 }
 
-/** The printer's own time wins. Without one, only what was watched is counted, and pauses are not. */
+/** The run's time after a report. The printer's own time wins; without it, only watched, unpaused time counts. */
 function timeAfter(track: Track, sample: Sample, from: Mark | null, to: Mark | null, restart: boolean) {
   const { report, ending, previous } = sample;
   let { seconds, earlierSeconds, untimedShare } = track;

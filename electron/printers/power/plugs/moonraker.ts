@@ -37,7 +37,7 @@ export function connectMoonrakerPower(options: PlugOptions): PlugClient {
       const list = await http.request('GET', '/machine/device_power/devices');
       // Without a `[power]` section, the route does not exist.
       const devices = list.status === 404 ? [] : parseJson(http.check(list).body, PowerDevices).devices;
-      // The list is from memory. Moonraker notices a switch by hand only when it is asked about that device.
+      // The list has cached states. Moonraker notices manual switching only when it is asked about that device.
       const fresh = devices.some(({ device }) => device === channel)
         ? (await http.get(pathOf(channel ?? ''), States)).result
         : {};

@@ -1,13 +1,13 @@
 /** The interface of all smart plugs. A client speaks one protocol and knows nothing of printers. */
 import type { HttpOptions } from '../../drivers/http.ts';
 
-/** Null means that the plug does not say, or measures several relays together. */
+/** One relay of a plug. A null value means that the plug does not report it, or measures several relays together. */
 export type Relay = Readonly<{
-  /** Its number from 1, or its name. */
+  /** The relay's number, from 1, or its name. */
   channel: string;
   on: boolean | null;
   watts: number | null;
-  /** The energy that it has delivered. The count may be reset at any time. */
+  /** The energy that the relay has delivered. The count may be reset at any time. */
   counterWh: number | null;
 }>;
 
@@ -27,7 +27,10 @@ export interface PlugClient {
 /** `secret` is `USER:PASSWORD`, Moonraker's API key, or empty. */
 export type PlugOptions = Omit<HttpOptions, 'onTraffic'> &
   Readonly<{
-    /** If set, another device is refused with `identityChanged`, where possible before the secret is sent. */
+    /**
+     * The pinned identity, or null. Another device is refused with `identityChanged`, if possible before the secret is
+     * sent.
+     */
     identity: string | null;
   }>;
 

@@ -25,7 +25,7 @@ const PROBLEMS: Readonly<Partial<Record<PrinterProblemCode, PrinterProblemCode>>
   loopbackOnly: 'loopbackOnly',
 };
 
-/** Words the problem as the plug's. The device's own text is left out, because it may quote the password. */
+/** Rethrows a DriverError with a plug's problem code. The device's text is dropped: it may quote the password. */
 function rethrow(cause: unknown): never {
   if (!(cause instanceof DriverError)) throw cause;
   throw new DriverError(PROBLEMS[cause.code] ?? 'plugAnswer');

@@ -20,7 +20,7 @@ const Status = z.object({
 /** Older versions answer 200 to a wrong password. */
 const NeedsLogin = z.object({ WARNING: z.string().startsWith('Need user') });
 
-/** The words can be changed with `StateText`. */
+/** Returns null for an unknown word, since the user can change the words with `StateText`. */
 function readState(text: unknown): boolean | null {
   if (typeof text !== 'string') return null;
   return /^(on|1|true)$/i.test(text) ? true : /^(off|0|false)$/i.test(text) ? false : null;
