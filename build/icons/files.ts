@@ -1,4 +1,5 @@
 /** Generates every icon file that the app and its packages need. */
+import { distinct } from '#shared/lib/arrays.ts';
 import {
   colourIcon,
   TEMPLATE_SIZES,
@@ -48,7 +49,7 @@ async function trayIcons(): Promise<readonly IconFile[]> {
 async function appIcons(): Promise<readonly IconFile[]> {
   const svg = await appSource();
   const drawn = new Map(
-    [...new Set([...APP_SIZES, ...ICO_SIZES])].map((size) => [size, draw(svg, size)] as const),
+    distinct([...APP_SIZES, ...ICO_SIZES]).map((size) => [size, draw(svg, size)] as const),
   );
   const pictures = (sizes: readonly (typeof APP_SIZES | typeof ICO_SIZES)[number][]) =>
     sizes.flatMap((size) => drawn.get(size) ?? []);

@@ -34,8 +34,9 @@ function mask({ pixels }: Bitmap): readonly number[] {
 
 /** Jaccard distance of two masks: 0 if identical, 1 if disjoint. */
 function difference(a: readonly number[], b: readonly number[]): number {
-  const sum = (of: (x: number, y: number) => number) => a.reduce((all, x, n) => all + of(x, b[n]!), 0);
-  return sum((x, y) => Math.abs(x - y)) / sum(Math.max);
+  const sumOverPairs = (of: (x: number, y: number) => number) =>
+    a.reduce((all, x, n) => all + of(x, b[n]!), 0);
+  return sumOverPairs((x, y) => Math.abs(x - y)) / sumOverPairs(Math.max);
 }
 
 /** WCAG's relative luminance. */

@@ -15,6 +15,7 @@ import {
 } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { runQuietly } from '../tools/test/run-quietly.ts';
 import {
   CONFFILES,
@@ -81,7 +82,7 @@ export async function buildDeb(
 ): Promise<string> {
   const debian = join(tree, 'DEBIAN');
   const files = (await listFiles(tree)).filter(({ path }) => dirname(path) !== debian);
-  const installedSize = Math.ceil(files.reduce((sum, { size }) => sum + size, 0) / 1024);
+  const installedSize = Math.ceil(sumBy(files, 'size') / 1024);
   await writeText(
     join(debian, 'control'),
     controlFile({ ...metadata, maintainer: MAINTAINER, installedSize }),

@@ -4,6 +4,7 @@ import type { Agent, ClientRequest, IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
 import { formatAddress } from '#shared/contract/address.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';
 
@@ -68,7 +69,7 @@ export type Limits = Readonly<{
 
 const LIMITS: Limits = { idleTimeoutMs: 10_000, totalTimeoutMs: 60_000, bytes: 256 * 1024 * 1024 };
 /** The workstation may copy a library file to or from another one before it responds. */
-const TRANSFER_LIMITS: Limits = { ...LIMITS, idleTimeoutMs: 10 * 60_000, totalTimeoutMs: 6 * 60 * 60_000 };
+const TRANSFER_LIMITS: Limits = { ...LIMITS, idleTimeoutMs: 10 * MINUTE_MS, totalTimeoutMs: 6 * HOUR_MS };
 
 export function createTransport(address: Address, requestLimits: Limits = LIMITS): Transport {
   const target = formatAddress(address);

@@ -1,12 +1,13 @@
 /** Remembers which alarms one channel has been told, and decides which are due. Times are monotonic milliseconds. */
 import { z } from 'zod';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { type Alarm, printerOfKey, topicOfKey } from './alarms.ts';
 
 /** An alarm that returns within this time is flapping. */
-const MEMORY_MS = 10 * 60_000;
+const MEMORY_MS = 10 * MINUTE_MS;
 /** It is told again only if it then lasts this long, and twice as long each time. */
-const REPEAT_MS = 2 * 60_000;
-const MAX_REPEAT_MS = 60 * 60_000;
+const REPEAT_MS = 2 * MINUTE_MS;
+const MAX_REPEAT_MS = HOUR_MS;
 /** An alarm may show here this long after it was told, by another workstation or as a print's failure. */
 const LAG_MS = 5_000;
 /** More causes on one topic count as flapping, by the alarm's rank. A heater's fault has room above the others. */

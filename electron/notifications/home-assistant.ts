@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Printer } from '#shared/domain/model.ts';
 import type { ChannelSettings } from '#shared/domain/notifications/schema.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { printerTopic, translatorFor } from './messages.ts';
 
 const CELSIUS = { device_class: 'temperature', unit_of_measurement: '°C', state_class: 'measurement' };
@@ -58,7 +59,7 @@ export function discoveryTopics(settings: ChannelSettings) {
   const node = nodeId(settings);
   return {
     // By default, it does not follow the discovery prefix.
-    births: [...new Set(['homeassistant/status', `${settings.discoveryPrefix}/status`])],
+    births: distinct(['homeassistant/status', `${settings.discoveryPrefix}/status`]),
     configs: `${settings.discoveryPrefix}/+/${node}/+/config`,
     isConfig: (topic: string) => topic.split('/').at(-3) === node,
   };

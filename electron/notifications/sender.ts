@@ -2,6 +2,7 @@
 import { unescape } from 'node:querystring';
 import type { Destination } from '#shared/contract/channels.ts';
 import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { networkError } from '../printers/drivers/address.ts';
 import type { Message } from './messages.ts';
 
@@ -43,7 +44,7 @@ export class DeliveryError extends Error {
 }
 
 const FIRST_RETRY_MS = 1_000;
-const MAX_RETRY_AFTER_MS = 60 * 60_000;
+const MAX_RETRY_AFTER_MS = HOUR_MS;
 
 /** Doubles with each earlier failure up to `maxMs`, unless the target asks for longer. */
 export const retryDelayMs = ({ retryAfterMs }: DeliveryError, failures: number, maxMs: number): number =>

@@ -1,6 +1,7 @@
 /** Derives this machine's dialable addresses from its network interfaces. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Address } from '#shared/contract/address.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { rankAddresses } from './interfaces.ts';
 
 /** The roster's limit per member. */
@@ -28,7 +29,9 @@ export function ownAddresses(bound: Address, interfaces: Interfaces): readonly A
   const hostsOf = (family: string) =>
     usable.filter((info) => info.family === family).map(({ address }) => address);
   const hosts = bound.host === '::' ? [...hostsOf('IPv4'), ...hostsOf('IPv6')] : hostsOf('IPv4');
-  return [...new Set(hosts)].slice(0, MAX_ADDRESSES).map((host) => ({ host, port: bound.port }));
+  return distinct(hosts)
+    .slice(0, MAX_ADDRESSES)
+    .map((host) => ({ host, port: bound.port }));
 }
 
 export class LostAddressTracker {

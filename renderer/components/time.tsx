@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from 'react';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { createClock } from '../lib/clock.ts';
 import { useShopTimeZone } from '../store/replica/time-zone.ts';
@@ -37,7 +38,7 @@ export function Elapsed({ at }: Readonly<{ at: number }>) {
   const ago = useNow() - at;
   return (
     <time dateTime={new Date(at).toISOString()} title={t('components.since', { moment: exactMoment(at) })}>
-      {ago < 60_000 ? t('components.underMinute') : span(ago)}
+      {ago < MINUTE_MS ? t('components.underMinute') : span(ago)}
     </time>
   );
 }

@@ -10,6 +10,7 @@ import {
   useMemo,
   useState,
 } from 'react';
+import { distinct } from '#shared/lib/arrays.ts';
 
 /** Lists up to this length are mounted in full, so that find-in-page sees every row. */
 const SHORT_LIST = 40;
@@ -129,7 +130,7 @@ function useMountedRows<T>(
  */
 function withPinnedRows(range: Range, active: number): number[] {
   const pinned = [0, active - 1, active, active + 1, range.count - 1];
-  return [...new Set([...defaultRangeExtractor(range), ...pinned])]
+  return distinct([...defaultRangeExtractor(range), ...pinned])
     .filter((index) => index >= 0 && index < range.count)
     .sort((a, b) => a - b);
 }

@@ -2,12 +2,12 @@
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
 import type { Duration, Figure } from '#shared/domain/prints/figures.ts';
 import { fields as catalogue } from '#shared/i18n/en/fields.ts';
 import { forms } from '#shared/i18n/en/forms.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { formatMaterialNeed, formatPriority } from './format-job.ts';
 import { shopTimeZone } from '../store/replica/time-zone.ts';
 
@@ -80,7 +80,7 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as readonly OrderLine[])
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
-  if (field === 'parts') return number(sumOf(values as Product['parts'], 'quantity'));
+  if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
   if (field === 'alternateFiles') return number(values.length);
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });

@@ -5,6 +5,7 @@ import { bySku } from '../domain/orders/keys.ts';
 import { isPersonalisedSku } from '../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
 import { byId } from '../domain/text.ts';
+import { sumBy } from '../lib/arrays.ts';
 import { about, type AttentionItem, type ItemOf, type Named, SHOP, type Subject } from './item.ts';
 import type { AttentionPlan } from './plan.ts';
 
@@ -48,7 +49,7 @@ function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
 }
 
 function missingItems(order: Order): AttentionItem[] {
-  const count = order.items.reduce((sum, item) => sum + missingParts(order, item), 0);
+  const count = sumBy(order.items, (item) => missingParts(order, item));
   return count === 0
     ? []
     : [{ ...about('missingParts', 'task', subjectOf(order)), action: 'requeue', count }];

@@ -2,8 +2,8 @@
 import { colourName, isHex } from '../domain/filaments/matching.ts';
 import type { Blocker, Product } from '../domain/preflight/blockers.ts';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
-import { unique } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { distinct } from '../lib/arrays.ts';
 
 /** Returns `PLA Red`. A hex colour is described by name. */
 export function formatMaterial({ t }: Translator, { material, colour }: Partial<Product>): string {
@@ -78,7 +78,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return blocker.wants && blocker.has
         ? t('blockers.filament', {
             wants: product(blocker.wants),
-            has: andList(unique(blocker.has.map(product))),
+            has: andList(distinct(blocker.has.map(product))),
           })
         : t('blockers.noSpool');
     case 'notAllowed':
@@ -193,7 +193,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
 
 /** Lists blockers with their fixes: `needs PLA in slot 1, has PETG (Move PLA Black to slot 1)`. */
 export const formatBlockers = (translator: Translator, blockers: readonly Blocker[]): string =>
-  unique(
+  distinct(
     blockers.map((blocker) =>
       translator.t('blockers.withFix', {
         blocker: formatBlocker(translator, blocker),

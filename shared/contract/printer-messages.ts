@@ -1,5 +1,6 @@
 /** Puts what a printer reports into words. The printer's own text follows in parentheses, untranslated. */
 import type { Translator } from '../i18n/translator.ts';
+import { distinct } from '../lib/arrays.ts';
 import { formatBlockers } from './blocker-messages.ts';
 import {
   type BusyWith,
@@ -35,7 +36,5 @@ export function formatBusyWith(translator: Translator, { kind, text }: BusyWith)
 /** Everything that keeps a printer from taking a print. A report has room for one problem, which may hide its storage. */
 export function formatReportedProblems(translator: Translator, report: PrinterReport): string[] {
   const problems = [report.problem, report.state === 'offline' ? null : storageProblem(report)];
-  return [
-    ...new Set(problems.flatMap((problem) => (problem ? formatPrinterProblem(translator, problem) : []))),
-  ];
+  return distinct(problems.flatMap((problem) => (problem ? formatPrinterProblem(translator, problem) : [])));
 }

@@ -1,4 +1,5 @@
 /** How much time each job with a due date can spare. See docs/development/dispatch.md. */
+import { sum, sumBy } from '../lib/arrays.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
 import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
@@ -86,12 +87,10 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
   const times = (inService.length > 0 ? inService : [at]).map((one) =>
     workingTime(staffed, one, nightMs(group)),
   );
-  const meanFreeAt = times.reduce((a, b) => a + b) / times.length;
+  const meanFreeAt = sum(times) / times.length;
   const lastFreeAt = Math.max(...times);
   const until = (dueAt: number) =>
-    dueAt >= lastFreeAt
-      ? dueAt - meanFreeAt
-      : times.reduce((sum, one) => sum + Math.max(0, dueAt - one), 0) / times.length;
+    dueAt >= lastFreeAt ? dueAt - meanFreeAt : sumBy(times, (one) => Math.max(0, dueAt - one)) / times.length;
   return { meanFreeAt, until };
 }
 

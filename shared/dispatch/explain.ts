@@ -4,6 +4,7 @@ import type { Job, Printer } from '../domain/model.ts';
 import { type Blocker, isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
 import { allBlockers, preflight } from '../domain/preflight/preflight.ts';
 import type { Id } from '../domain/text.ts';
+import { distinct } from '../lib/arrays.ts';
 import type { Model, PrinterState } from './model.ts';
 
 /** A job and a printer that nearly suit each other, and what is in the way. */
@@ -51,7 +52,7 @@ function nearestIncompatible(
 
 /** Explains why a job fits no automatic printer, and why no job fits one. Equal printers are checked once. */
 export function incompatibilities(model: Model) {
-  const groups = [...new Set(model.printers.map(({ group }) => group))];
+  const groups = distinct(model.printers.map(({ group }) => group));
   const samples = groups.map(({ sample }) => sample).filter(isAutomatic);
   const jobs = [...model.jobs.values()].map(({ job }) => job).filter(({ fileId }) => fileId !== null);
   const byGroup = new Map<PrinterState['group'], Nearest | undefined>();

@@ -7,6 +7,7 @@ import type { Printer } from '../domain/model.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
+import { sumBy } from '../lib/arrays.ts';
 import { isInService, runningTimes } from './availability.ts';
 import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
@@ -173,7 +174,7 @@ function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, '
   const fits = [...printer.group.fits.values()].filter(
     (fit) => hasFilament(changed, { needs: fit.needs.filter(needsSpool) }) && !hasFilament(printer, fit),
   );
-  return { jobs: fits.length, workMs: fits.reduce((sum, { ms, work }) => sum + ms * work.waiting, 0) };
+  return { jobs: fits.length, workMs: sumBy(fits, ({ ms, work }) => ms * work.waiting) };
 }
 
 /** Looks up to 14 days ahead. It assumes that people follow the agenda in staffed hours, and that a pause ends now. */

@@ -2,8 +2,8 @@
 import { formatBlocker, formatBlockers } from '../contract/blocker-messages.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
-import { unique } from '../domain/text.ts';
 import type { Translator } from '../i18n/translator.ts';
+import { distinct } from '../lib/arrays.ts';
 import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './planner.ts';
@@ -53,7 +53,7 @@ export function formatObstacle(translator: Translator, obstacle: Obstacle): stri
   // The time matters only to other waits.
   if (obstacle.code === 'failedStarts') return formatWait(translator, obstacle, 0);
   if (obstacle.code !== 'blocked') return t(`dispatch.obstacles.${obstacle.code}`);
-  const reason = unique(obstacle.blockers.map((blocker) => formatBlocker(translator, blocker))).join(' · ');
+  const reason = distinct(obstacle.blockers.map((blocker) => formatBlocker(translator, blocker))).join(' · ');
   return obstacle.printer === null
     ? reason.charAt(0).toLocaleUpperCase(locale) + reason.slice(1)
     : t('dispatch.obstacles.on', { printer: obstacle.printer, reason });

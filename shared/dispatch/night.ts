@@ -1,5 +1,5 @@
 /** How long a printer that clears its own plate keeps printing once people have left. */
-import { sumOf } from '../domain/quantities.ts';
+import { sumBy } from '../lib/arrays.ts';
 import { addWork, type Fit, noWork, type PrinterState, type SpoolState } from './model.ts';
 import { demandMs, feeding, type Supply } from './supply.ts';
 
@@ -17,7 +17,7 @@ export function followingWork(printer: PrinterState, fit: Fit, supplies: readonl
     const { ejecting, other } = workFor(printer, spool);
     const mg = supplies.find((supply) => supply.spool.filament === spool.filament)?.need.mg;
     if (mg !== undefined && !fit.work.isStock) addWork(ejecting, { ms: fit.ms, mg, copies: 1 }, -1);
-    const leftMg = sumOf(same, 'leftMg') - (mg ?? 0);
+    const leftMg = sumBy(same, 'leftMg') - (mg ?? 0);
     const share = Math.min(1 / (sharers(printer, spool) + 1), ejecting.mg > 0 ? leftMg / ejecting.mg : 1);
     addWork(total, ejecting, share);
     if (other.copies > 0 && leftMg - share * ejecting.mg >= other.mg / other.copies)

@@ -1,7 +1,8 @@
 /** When an order will be ready, whether that is too late, and what is in the way. */
 import type { Job, Shop } from '../domain/model.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order } from '../domain/orders/schema.ts';
-import { type Id, unique } from '../domain/text.ts';
+import { type Id } from '../domain/text.ts';
+import { distinct, sumBy } from '../lib/arrays.ts';
 import type { Forecast } from './forecast.ts';
 import { AT_RISK_MS, type Obstacle, type Outlook } from './outlook.ts';
 
@@ -71,9 +72,9 @@ const earliestFinish = ({ job: { dueAt }, outlook: { finishAt, lateMs } }: Plann
 
 /** What a person can resolve comes first. */
 function obstacleOf(order: Order, planned: readonly Planned[]): OrderObstacle | null {
-  const skus = unique(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
+  const skus = distinct(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
   if (skus.length > 0) return { code: 'unknownSku', skus };
-  const count = order.items.reduce((sum, item) => sum + missingParts(order, item), 0);
+  const count = sumBy(order.items, (item) => missingParts(order, item));
   if (count > 0) return { code: 'missing', count };
   const obstacles = planned.flatMap(({ job, outlook: { finishAt, obstacle } }): OrderObstacle[] =>
     finishAt === null ? [{ ...(obstacle ?? { code: 'noPrintTime' }), job: job.id }] : [],

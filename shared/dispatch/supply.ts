@@ -4,6 +4,7 @@ import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { canFeed } from '../domain/preflight/requirements.ts';
 import { reportedContent, type SlotState } from '../domain/printers/slot-states.ts';
 import type { Id } from '../domain/text.ts';
+import { sumBy } from '../lib/arrays.ts';
 import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
 
 /** A spool to put into a slot, which counts from 1. With `link`, the printer reports that it may be there already. */
@@ -64,7 +65,7 @@ export function loadedSpool(printer: PrinterState, need: Need, taken: readonly P
   for (const spool of slots) {
     if (spool === undefined || !requirement.has(spool) || !isUsable(printer, spool, taken)) continue;
     // A printer continues on another spool of the same filament by itself.
-    const leftMg = slots.reduce((sum, one) => sum + (one?.filament === spool.filament ? one.leftMg : 0), 0);
+    const leftMg = sumBy(slots, (one) => (one?.filament === spool.filament ? one.leftMg : 0));
     if (leftMg < mg) continue;
     if (requirement.get(spool)) return spool;
     found ??= spool;

@@ -1,6 +1,7 @@
 /** Invariants that hold after every command, in any order. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sumBy } from '../lib/arrays.ts';
 import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
@@ -18,7 +19,6 @@ import { pacedMeta } from './testing/meta.ts';
 import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
-import { sumOf } from './quantities.ts';
 import { connectedLogs, usageLogs } from './testing/connected.ts';
 import { WALKTHROUGH_LOG } from './testing/walkthrough.ts';
 import { spoolmanLogs } from './testing/spoolman.ts';
@@ -182,15 +182,15 @@ describe('invariants after every command', () => {
           [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
         const done = prints('done');
         const goodParts =
-          sumOf(done, 'parts') -
-          sumOf(
+          sumBy(done, 'parts') -
+          sumBy(
             done.flatMap(({ rejects }) => rejects),
             'parts',
           );
         expect(job).toMatchObject({ goodParts, done: done.length, failed: prints('failed').length });
         if (job.parts === null || job.status === 'Cancelled') continue;
         const waiting = job.copies - job.done - job.running;
-        const spare = goodParts + sumOf(prints('running'), 'parts') + waiting * job.partsPerPlate - job.parts;
+        const spare = goodParts + sumBy(prints('running'), 'parts') + waiting * job.partsPerPlate - job.parts;
         expect(spare).toBeGreaterThanOrEqual(0);
         if (waiting > 0) expect(spare).toBeLessThan(job.partsPerPlate);
       }

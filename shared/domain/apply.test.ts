@@ -147,13 +147,13 @@ describe('for any command sequence', () => {
           }
           for (const spool of shop.spools.values()) {
             const jobs = [...shop.jobs.values()].filter((candidate) => candidate.spool === spool.id);
-            const sum = (...status: string[]) =>
+            const weightOfJobs = (...status: string[]) =>
               jobs
                 .filter((candidate) => status.includes(candidate.status))
                 .reduce((total, candidate) => total + candidate.weightMg, 0);
             expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
-            expect(spool.reservedMg).toBe(sum('Queued', 'Running'));
-            expect(spool.printingMg).toBe(sum('Running'));
+            expect(spool.reservedMg).toBe(weightOfJobs('Queued', 'Running'));
+            expect(spool.printingMg).toBe(weightOfJobs('Running'));
             // Only a weighing may leave less than is reserved, and reservations cannot grow after that.
             const before = open.get(spool.id) ?? 0;
             if (spool.reservedMg > before) expect(spool.reservedMg).toBeLessThanOrEqual(spool.remainingMg);

@@ -1,5 +1,6 @@
 /** The command registry, and the types and schemas derived from it. */
 import { z } from 'zod';
+import { sumBy } from '../lib/arrays.ts';
 import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
 import { approveJob, createJob, declineJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
@@ -226,7 +227,7 @@ export const batchSchema = (single: typeof SingleSchema) =>
 
 /** Counts the spools that the commands create. One small command can create hundreds. */
 export function countCreatedSpools(commands: readonly SingleCommand[]): number {
-  return commands.reduce((sum, command) => sum + (command.type === 'spool.create' ? command.count : 0), 0);
+  return sumBy(commands, (command) => (command.type === 'spool.create' ? command.count : 0));
 }
 
 /** Any single command or batch. */

@@ -48,9 +48,3 @@ export const Timestamp = integer('milliseconds')
 
 /** A count or amount that handlers maintain, so input limits do not apply. */
 export const Count = z.int().nonnegative();
-
-/** Adds up one field of a list's items. */
-export const sumOf = <K extends string>(
-  items: readonly Readonly<Record<NoInfer<K>, number>>[],
-  field: K,
-): number => items.reduce((sum, item) => sum + item[field], 0);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { distinct } from '../lib/arrays.ts';
 import { lowerCase } from './letter-case.ts';
 
 /** Unsafe as object keys. Ids are never used as keys, so this is only a precaution. */
@@ -48,8 +49,5 @@ export function byId(a: Id, b: Id): number {
   return a.length - b.length || (a < b ? -1 : a === b ? 0 : 1);
 }
 
-/** Removes duplicates and keeps the order. */
-export const unique = (values: readonly string[]): string[] => [...new Set(values)];
-
 export const Note = line(500);
-export const Tags = z.array(requiredLine(40)).max(20, 'must be at most 20 tags').transform(unique);
+export const Tags = z.array(requiredLine(40)).max(20, 'must be at most 20 tags').transform(distinct);

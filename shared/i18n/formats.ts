@@ -1,7 +1,7 @@
 /** Locale-aware formatters for amounts, times and lists. */
 import type { TFunction } from 'i18next';
 import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
-import { HOUR_MS } from '../lib/time.ts';
+import { HOUR_MS, MINUTE_MS } from '../lib/time.ts';
 
 export type Formats = Readonly<{
   /** Up to three decimal places. */
@@ -57,7 +57,7 @@ const IMPLICIT_YEAR_MS = 180 * 24 * HOUR_MS;
 function formatAge(ms: number, locale: string): string {
   const format = new Intl.RelativeTimeFormat(locale);
   const hours = Math.floor(ms / HOUR_MS);
-  if (hours < 2) return format.format(-Math.floor(ms / 60_000), 'minute');
+  if (hours < 2) return format.format(-Math.floor(ms / MINUTE_MS), 'minute');
   return hours < 48 ? format.format(-hours, 'hour') : format.format(-Math.floor(hours / 24), 'day');
 }
 

@@ -7,8 +7,8 @@ import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/handlers.ts';
 import { printName } from '../domain/prints/names.ts';
-import { sumOf } from '../domain/quantities.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
+import { sumBy } from '../lib/arrays.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
 import { Tally } from './tally.ts';
@@ -83,8 +83,8 @@ function serviceSpans({ printers }: State, now: number) {
 }
 
 function utilisationOf(printers: readonly (Span & { busyMs: number })[], period: Span): number | null {
-  const availableMs = printers.reduce((sum, printer) => sum + overlapMs(printer, period), 0);
-  return availableMs === 0 ? null : Math.min(1, sumOf(printers, 'busyMs') / availableMs);
+  const availableMs = sumBy(printers, (printer) => overlapMs(printer, period));
+  return availableMs === 0 ? null : Math.min(1, sumBy(printers, 'busyMs') / availableMs);
 }
 
 /** @param now epoch milliseconds */

@@ -2,7 +2,7 @@
 import type { Cost, Figures } from '../contract/reports.ts';
 import type { measure } from '../domain/prints/cost.ts';
 import { worstSource } from '../domain/prints/figures.ts';
-import { sumOf } from '../domain/quantities.ts';
+import { sumBy } from '../lib/arrays.ts';
 
 const toCost = (cents: number, complete: boolean): Cost => ({
   cents: complete || cents > 0 ? cents : null,
@@ -36,7 +36,7 @@ export class Tally {
 
   add({ print, ms, materials, machine, energy }: ReturnType<typeof measure>): void {
     const isSpoilt = print.outcome === 'failed' || print.outcome === 'cancelled';
-    const wasted = isSpoilt ? 1 : sumOf(print.rejects, 'parts') / Math.max(1, print.parts);
+    const wasted = isSpoilt ? 1 : sumBy(print.rejects, 'parts') / Math.max(1, print.parts);
     this.#outcomes[print.outcome] += 1;
     this.#ms += ms;
     this.#usedMg += print.usedMg;
@@ -72,7 +72,7 @@ export class Tally {
       machineCost,
       energyCost,
       totalCost: toCost(
-        costs.reduce((sum, { cents }) => sum + (cents ?? 0), 0),
+        sumBy(costs, ({ cents }) => cents ?? 0),
         costs.every(({ complete }) => complete),
       ),
     };

@@ -3,6 +3,7 @@
  * density, diameter) and `spools.csv` (id, profile_id, name, cost, weight, used, temp_offset).
  */
 import { strFromU8, unzipSync } from 'fflate/browser';
+import { sumBy } from '../lib/arrays.ts';
 import { parseCsv, writeCsv } from './csv.ts';
 
 /** Enough for a thousand spools. Unpacking cannot yield, so a ZIP bomb must stay small. */
@@ -36,7 +37,7 @@ export function convertFilamentManager(bytes: Uint8Array): Uint8Array | null {
       (cell) => cell ?? '',
     );
   });
-  if (rows.flat().reduce((sum, cell) => sum + cell.length, 0) > MAX_JOINED_CHARACTERS) return null;
+  if (sumBy(rows.flat(), 'length') > MAX_JOINED_CHARACTERS) return null;
   return new TextEncoder().encode([...writeCsv([header, ...rows])].join(''));
 }
 

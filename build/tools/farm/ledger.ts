@@ -1,7 +1,7 @@
 /** Measures a simulated week. */
 import { workingTime } from '#shared/dispatch/hours.ts';
 import type { Job } from '#shared/domain/model.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Farm, Policy } from './farm.ts';
 import { CLOSES, END, MONDAY, OPENS, type Order } from './workload.ts';
@@ -60,7 +60,7 @@ export class Ledger {
       // One that came after the week's last visit has no jobs.
       if (jobs.length === 0) return [];
       const endedAt = Math.max(...jobs.map((job) => this.#endOf(job)));
-      const hours = sumOf(lines, 'hours');
+      const hours = sumBy(lines, 'hours');
       return { dueAt, endedAt, hours, leadMs: endedAt - at, errorMs: this.#errorMs(jobs, endedAt) };
     });
     const finished = orders.filter(({ endedAt }) => endedAt < Infinity);
@@ -71,10 +71,10 @@ export class Ledger {
       printHours: Math.round(this.#printedMs / HOUR_MS),
       spoolChanges: this.#farm.spoolChanges,
       lateJobs: all.filter((job) => isLate(job.dueAt, this.#endOf(job))).length,
-      orderedHours: Math.round(sumOf(orders, 'hours')),
+      orderedHours: Math.round(sumBy(orders, 'hours')),
       lateOrders: orders.filter(({ dueAt, endedAt }) => isLate(dueAt, endedAt)).length,
       finishedOrders: finished.length,
-      leadHours: Math.round(sumOf(finished, 'leadMs') / HOUR_MS),
+      leadHours: Math.round(sumBy(finished, 'leadMs') / HOUR_MS),
       forecastOrders: errors.length,
       accurateOrders: errors.filter((ms) => ms <= ACCURATE_MS).length,
     };

@@ -1,7 +1,7 @@
 /** `npm run sim:farm`: compares dispatch policies. See docs/development/dispatch.md. */
 import { Command, Option } from 'commander';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { countOption } from '#electron/cli/options.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
 import type { Policy } from './farm.ts';
 import { fifo, fifoLoaded } from './fifo.ts';
 import type { Result } from './ledger.ts';
@@ -43,7 +43,7 @@ function total(chosen: Policy): Result {
     playWeek(createWorkload(seed + n, variation), chosen),
   );
   const figures = Object.keys(weeks[0] ?? {}) as (keyof Result)[];
-  return Object.fromEntries(figures.map((figure) => [figure, sumOf(weeks, figure)])) as Result;
+  return Object.fromEntries(figures.map((figure) => [figure, sumBy(weeks, figure)])) as Result;
 }
 
 const rowOf = ({

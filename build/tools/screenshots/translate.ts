@@ -1,6 +1,7 @@
 /** Translates English UI text so that scenes written in English run in any language. */
 import { CATALOGUE } from '#shared/i18n/catalogue.ts';
 import type { Language } from '#shared/i18n/language.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
 type Texts = { readonly [key: string]: string | Texts };
 
@@ -31,7 +32,7 @@ export function createTranslate(language: Language): Translate {
     translation,
   }));
   return (english) => {
-    const found = [...new Set(known.flatMap((pair) => translated(pair, english)))];
+    const found = distinct(known.flatMap((pair) => translated(pair, english)));
     if (found.length < 2) return found[0] ?? english;
     return new RegExp(`^(${found.map((text) => text.replace(SPECIAL, '\\$&')).join('|')})$`);
   };

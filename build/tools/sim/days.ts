@@ -1,4 +1,5 @@
 /** `npm run sim:days`: simulates a shop over many days and prints one table row per seed. */
+import { sumBy } from '#shared/lib/arrays.ts';
 import { type DaysResult, runDays } from '#electron/cluster/membership/testing/days/run.ts';
 import { defaultRules } from '#electron/cluster/membership/policy/types.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
@@ -54,8 +55,7 @@ function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: Si
       });
     }
   }
-  const mean = (column: (result: DaysResult) => number) =>
-    results.reduce((sum, result) => sum + column(result), 0) / results.length;
+  const mean = (column: (result: DaysResult) => number) => sumBy(results, column) / results.length;
   print(formatRow('mean', formatCells(mean)));
   const share = (100 * mean(({ writable }) => writable)) / mean(({ best }) => best);
   print(`writable for ${share.toFixed(1)} % of the best possible; acknowledged writes lost: 0`);

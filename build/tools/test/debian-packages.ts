@@ -1,5 +1,7 @@
 /** Debian packages needed to run Electron on a virtual display. Pure. */
 
+import { distinct } from '#shared/lib/arrays.ts';
+
 /** Maps a command to the package that provides it. */
 const COMMANDS: Readonly<Record<string, string>> = {
   'xvfb-run': 'xvfb',
@@ -51,5 +53,5 @@ export function packagesFor(missing: readonly string[], known: (name: string) =>
     const library = Object.keys(LIBRARIES).find((prefix) => item.startsWith(prefix));
     return COMMANDS[item] ?? (library === undefined ? [] : LIBRARIES[library]) ?? [];
   });
-  return [...new Set(names)].map((name) => (known(`${name}t64`) ? `${name}t64` : name));
+  return distinct(names).map((name) => (known(`${name}t64`) ? `${name}t64` : name));
 }

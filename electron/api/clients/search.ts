@@ -12,6 +12,7 @@ import {
   splitTerms,
 } from '#shared/domain/jobs/search.ts';
 import type { Archive, Job, RawBlock } from '#shared/domain/model.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
@@ -37,7 +38,7 @@ export async function searchJobs(
   // Look it up each time, because a snapshot may have replaced the state.
   const archive = () => workstation.shop.archive;
   const { length } = archive().jobs;
-  const words = [...new Set(splitTerms(normaliseQuery(params.text)))];
+  const words = distinct(splitTerms(normaliseQuery(params.text)));
   const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params));
   // Consult the prints archive only if a search word matches a printer.
   const needsPrints = words.some((word) => matchingPrinters(workstation.shop, word).length > 0);

@@ -20,6 +20,7 @@ import { Print, Printer } from '#shared/contract/v2.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { writeExportFile } from '../files.ts';
@@ -275,5 +276,5 @@ async function formatNotes(
     ...(busyWith === null ? [] : [formatBusyWith(ENGLISH, busyWith)]),
     ...faults.map((fault) => formatPrinterFault(ENGLISH, fault)),
   ];
-  return [...new Set(notes)].join(' ');
+  return distinct(notes).join(' ');
 }

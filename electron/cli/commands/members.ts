@@ -7,6 +7,7 @@ import type { Member } from '#shared/contract/health.ts';
 import type { JoinRequest, NewInvitation, OpenInvitation } from '#shared/contract/membership.ts';
 import type { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { integerParser, UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
@@ -338,7 +339,7 @@ function formatInvitations(invitations: readonly OpenInvitation[]): string {
       { title: 'USES LEFT', cell: ({ usesLeft }) => String(usesLeft ?? 'any'), right: true },
       {
         title: 'HOURS LEFT',
-        cell: ({ leftMs }) => String(Math.floor(leftMs / 3_600_000) || '<1'),
+        cell: ({ leftMs }) => String(Math.floor(leftMs / HOUR_MS) || '<1'),
         right: true,
       },
       { title: 'ID', cell: ({ id }) => id },

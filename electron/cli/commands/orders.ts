@@ -5,6 +5,7 @@ import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
 import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/schema.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { type CliContext, keyOption } from '../context.ts';
 import { escapeText, formatList, formatPrice, formatTable, NONE } from '../format.ts';
 import { dueOption, parseDue, PRIORITIES, priorityOption } from '../options.ts';
@@ -81,7 +82,7 @@ const formatDate = (at: number | null, timeZone: string) =>
 
 function formatExpected({ state, expectedAt, late, obstacle }: Order, timeZone: string): string {
   if (state !== 'open') return NONE;
-  const toMinute = expectedAt === null ? null : Math.ceil(expectedAt / 60_000) * 60_000;
+  const toMinute = expectedAt === null ? null : Math.ceil(expectedAt / MINUTE_MS) * MINUTE_MS;
   return (obstacle?.message ?? formatDate(toMinute, timeZone)) + (late ? ' (late)' : '');
 }
 

@@ -1,5 +1,6 @@
 /** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network interface. */
 import type { DNSPacket } from 'dns-js';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import { DropCounter } from './drops.ts';
 import { PacketReader } from './packet-reader.ts';
 import { isInSubnet } from './interfaces.ts';
@@ -29,7 +30,7 @@ const JITTER = 0.1;
 /** Interval for polling interfaces and expiring peers. */
 const POLL_INTERVAL_MS = 1_000;
 /** Queries are sent 1, 2, 4, … seconds apart, up to an hour (RFC 6762 §5.2). */
-const MAX_QUERY_INTERVAL_MS = 3_600_000;
+const MAX_QUERY_INTERVAL_MS = HOUR_MS;
 /** Responses to shared queries are delayed by a random 20 to 120 ms (RFC 6762 §6). */
 const RESPONSE_DELAY_MS = [20, 120] as const;
 /** Change notifications are batched for this long, and sent at most once per `NOTIFY_INTERVAL_MS`. */

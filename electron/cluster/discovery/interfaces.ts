@@ -1,5 +1,6 @@
 /** Derives this machine's usable network interfaces from the operating system's list. Pure. */
 import type { NetworkInterfaceInfo } from 'node:os';
+import { distinct } from '#shared/lib/arrays.ts';
 import { physicalFirst } from '../../platform/interfaces.ts';
 
 /** Maximum number of interfaces that get a socket. Containers and virtual machines can add dozens. */
@@ -59,7 +60,7 @@ export function isInSubnet(iface: NetworkInterface, address: string): boolean {
 export function broadcastAddresses({ address, internal, subnets }: NetworkInterface): string[] {
   const addresses = subnets.map(({ network, mask }) => intToIpv4(network | ~mask));
   // Only Linux broadcasts on loopback.
-  return [...new Set(internal ? [...addresses, address] : addresses)];
+  return distinct(internal ? [...addresses, address] : addresses);
 }
 
 const intToIpv4 = (value: number) => [24, 16, 8, 0].map((shift) => (value >>> shift) & 0xff).join('.');

@@ -3,6 +3,7 @@
  * pointers without limit (18 bytes can hang it) and ignores the declared length of some records, misreading
  * everything after them. It reads any packet accepted here exactly as this check does. Pure.
  */
+import { sumBy } from '#shared/lib/arrays.ts';
 import { ALL_SERVICES, HEADER_BYTES, isServiceName, MAX_LABEL, MAX_NAME, Type } from './dns.ts';
 
 export type PacketFault =
@@ -34,7 +35,7 @@ const CODES_MASK = 0x780f;
  */
 export function countRecords(bytes: Buffer): number {
   if (bytes.length < HEADER_BYTES) return 0;
-  const claimed = [4, 6, 8, 10].reduce((sum, offset) => sum + bytes.readUInt16BE(offset), 0);
+  const claimed = sumBy([4, 6, 8, 10], (offset) => bytes.readUInt16BE(offset));
   // A packet that declares more is rejected before any record is read.
   return claimed > MAX_QUESTIONS + MAX_RECORDS ? 0 : claimed;
 }

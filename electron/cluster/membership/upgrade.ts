@@ -3,12 +3,13 @@
  * A member that was away longer stops at the first entry it cannot read and asks to be updated. The voter
  * policy will have demoted it by then.
  */
+import { HOUR_MS } from '#shared/lib/time.ts';
 import type { Configuration, NodeId } from '../raft/types.ts';
 import { PRESENCE_HOURS, presenceOf } from './roster/presence.ts';
 import type { Roster } from './roster/types.ts';
 
 /** The length of the presence window. */
-const RECENT_MS = PRESENCE_HOURS * 3_600_000;
+const RECENT_MS = PRESENCE_HOURS * HOUR_MS;
 
 export type UpgradePlan = Readonly<{
   /** Highest version that all required members support. */

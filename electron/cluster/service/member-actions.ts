@@ -8,6 +8,7 @@ import {
   membershipRefusal,
 } from '#shared/contract/membership.ts';
 import { membershipMessage, toMembershipMessage } from '#shared/contract/membership-messages.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import type { Address } from '../transport/types.ts';
 import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
 import { findMember } from '../membership/roster/roster.ts';
@@ -71,7 +72,7 @@ async function invite(
   action: ActionOf<'invite'>,
 ): Promise<MembershipResult> {
   const { label, kind, uses, hours } = action;
-  const ttlMs = Math.max(1_000, Math.round(hours * 3_600_000));
+  const ttlMs = Math.max(1_000, Math.round(hours * HOUR_MS));
   const { verifier, invitation } = createInvitation(kind, ttlMs);
   const { id } = invitation;
   const result = await submit({ type: 'roster.invite', id, label, kind, verifier, uses, forMs: ttlMs });

@@ -4,13 +4,14 @@
  */
 import { createPublicKey, type KeyObject, sign, verify } from 'node:crypto';
 import { z } from 'zod';
+import { DAY_MS } from '#shared/lib/time.ts';
 
 export const MANIFEST_FILE = 'release.json';
 export const MAX_MANIFEST_BYTES = 64 * 1024;
 /** Keeps a signature that the same key made for another purpose from counting. */
 const CONTEXT = 'PrintRaft release manifest 1\n';
 /** A manifest from further in the future would make every later one look replayed. */
-const MAX_CLOCK_ERROR_MS = 24 * 3_600_000;
+const MAX_CLOCK_ERROR_MS = DAY_MS;
 
 export type PackageType = 'nsis' | 'mac' | 'appImage' | 'deb' | 'rpm';
 

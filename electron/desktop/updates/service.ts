@@ -6,13 +6,14 @@ import {
   type UpdateSettings,
   type UpdateState,
 } from '#shared/contract/updates.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Settings } from '../settings/settings.ts';
 import { type Manifest, SignatureError, verifyManifest } from './manifest.ts';
 
 const FIRST_CHECK_MS = 60_000;
-const CHECK_INTERVAL_MS = 6 * 3_600_000;
+const CHECK_INTERVAL_MS = 6 * HOUR_MS;
 const MANIFEST_TIMEOUT_MS = 60_000;
 
 /** The `code` of electron-updater's error. */

@@ -1,6 +1,7 @@
 /** Decides what a workstation should fetch and delete. Pure. */
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { fileIdOf, thumbnailBlob } from './blobs.ts';
 
 export type Situation = Readonly<{
@@ -52,7 +53,7 @@ export function plan(situation: Situation): readonly Step[] {
   return [...steps, ...planContents(situation, files), ...thumbnails];
 }
 
-const totalBytes = (files: readonly LibraryFile[]) => files.reduce((sum, file) => sum + file.sizeBytes, 0);
+const totalBytes = (files: readonly LibraryFile[]) => sumBy(files, 'sizeBytes');
 
 /** Fills the available space with the files of open jobs, then those with too few copies, then the newest. */
 function planContents(situation: Situation, files: readonly LibraryFile[]): readonly Step[] {

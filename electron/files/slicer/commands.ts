@@ -1,5 +1,6 @@
 /** What the commands of a program say, whichever slicer wrote it. Every pattern must run in linear time. */
 import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { positive, unanimous } from './fields.ts';
 
 export const MOVE = /^[ \t]{0,16}(?:N\d{1,9} ?)?G(?:0?[0-3][ \t]{0,8}[XYZEF][-+.\d]|28\b)/im;
@@ -25,7 +26,7 @@ export function selectedTools(gcode: string): number[] {
     EXTRUSION.test(gcode.slice(Math.max(index, firstLayer), starts[position + 1]?.index)),
   );
   const tools = (printing.length > 0 ? printing : starts.slice(-1)).map(({ tool }) => tool);
-  return [...new Set(tools)].sort((a, b) => a - b);
+  return distinct(tools).sort((a, b) => a - b);
 }
 
 /** What Prusa's firmware is asked to check with `M862`. It survives the removal of comments. */

@@ -1,6 +1,7 @@
 /** How each family of slicers describes a print in G-code comments. */
 import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
 import { typicalDensity } from '#shared/domain/files/weight.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { orcaColour, prusaColour } from './colours.ts';
 import { duration, Fields, perTool, positive, unanimous } from './fields.ts';
 import { flushingOf } from './flush.ts';
@@ -31,7 +32,7 @@ function slic3rSettings(fields: Fields, gcode: string) {
 function bambuTools(fields: Fields, gcode: string, count: number): number[] | undefined {
   const named = perTool(fields.first('filament')).map((number) => Number(number) - 1);
   const loaded = Array.from(gcode.matchAll(/^ {0,8}M620 S(\d{1,2})A/gm), ([, tool]) => Number(tool));
-  return [named, [...new Set(loaded)]]
+  return [named, distinct(loaded)]
     .find((tools) => tools.length === count && tools.every(Number.isInteger))
     ?.sort((a, b) => a - b);
 }

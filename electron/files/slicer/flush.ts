@@ -4,6 +4,7 @@
  */
 import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
 import { crossSection, FALLBACK_DENSITY } from '#shared/domain/files/weight.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { positive } from './fields.ts';
 import { type Flushing, isUsed, type RawFilament, type RawPrint } from './raw.ts';
 
@@ -110,7 +111,7 @@ export async function withFlushing(
 ): Promise<RawFilament[]> {
   if (flushing === undefined || filaments.filter(isUsed).length < 2) return filaments;
   const lines = wholeLines(open());
-  const statedMm = filaments.reduce((sum, { lengthMm = 0 }) => sum + lengthMm, 0);
+  const statedMm = sumBy(filaments, ({ lengthMm = 0 }) => lengthMm);
   const mm3 = await (flushing === 'M6211'
     ? flushedByCommands(lines, statedMm)
     : flushedByMatrix(lines, flushing));

@@ -66,20 +66,21 @@ function guessDialect(fields: Fields, gcode: string): Dialect {
   return fields.first('flavor') && !fields.first('filament used [mm]') ? cura : prusa;
 }
 
-const distinct = (text: string, pattern: RegExp) => new Set(text.match(pattern));
+const distinctMatches = (text: string, pattern: RegExp) => new Set(text.match(pattern));
 
 const OBJECT_LABEL = /^(?:; printing object |;MESH:(?!NONMESH)|M486 S(?=\d)).*/gm;
 
 /** Counts the labels in front of each object's moves, unless the unread part could have others. */
 function countLabels({ head, tail }: Excerpt): number | undefined {
-  const labels = distinct(head, OBJECT_LABEL);
+  const labels = distinctMatches(head, OBJECT_LABEL);
   // Post-processors add a second kind of label to the same objects.
   const commands = [...labels].filter((label) => label.startsWith('M')).length;
   const count = labels.size - commands || commands;
   if (tail === '') return count;
   const hasWholeLayer = head.slice(head.search(OBJECT_LABEL)).search(LAYER_CHANGE) >= 0;
   // New labels at the end mean that the objects are printed one after another.
-  const sameAtEnd = tail !== null && [...distinct(tail, OBJECT_LABEL)].every((label) => labels.has(label));
+  const sameAtEnd =
+    tail !== null && [...distinctMatches(tail, OBJECT_LABEL)].every((label) => labels.has(label));
   return hasWholeLayer && sameAtEnd ? count : undefined;
 }
 
@@ -87,7 +88,7 @@ function countObjects(fields: Fields, excerpt: Excerpt): number | undefined {
   const declared = [
     fields.first('objects_info')?.match(/"polygon":/g)?.length,
     fields.first('model label id')?.split(',').length,
-    distinct(excerpt.head, /^EXCLUDE_OBJECT_DEFINE NAME=.*/gm).size,
+    distinctMatches(excerpt.head, /^EXCLUDE_OBJECT_DEFINE NAME=.*/gm).size,
     fields.all('object').filter((value) => value.startsWith('{')).length,
   ];
   return declared.find(Boolean) ?? countLabels(excerpt);

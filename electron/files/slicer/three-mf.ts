@@ -1,6 +1,7 @@
 /** 3MF projects. Bambu Studio and its forks add G-code, a picture and a summary for each sliced plate. */
 import { z } from 'zod';
 import { MAX_PLATES, MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { Archive } from './archive.ts';
 import { orcaColour } from './colours.ts';
 import { toExtruders } from './dialects.ts';
@@ -202,7 +203,7 @@ export type LayerRange = Readonly<{ tools: readonly number[]; first: number; las
 export async function readLayerRanges(archive: Archive, index: number): Promise<LayerRange[]> {
   const lists = (await readSummaries(archive))(index)?.layer_filament_lists[0]?.layer_filament_list ?? [];
   return lists.flatMap(({ filament_list = '', layer_ranges = '' }) => {
-    const tools = [...new Set(filament_list.match(/\d+/g)?.map(Number))].filter((tool) => tool < MAX_TOOLS);
+    const tools = distinct(filament_list.match(/\d+/g)?.map(Number) ?? []).filter((tool) => tool < MAX_TOOLS);
     const ranges = layer_ranges.matchAll(/(\d{1,9}) (\d{1,9})/g);
     return Array.from(ranges, ([, first, last]) => ({ tools, first: Number(first), last: Number(last) }));
   });

@@ -1,6 +1,7 @@
 /** Makes a profile from what the G-code does and what the slicer states. Pure. */
 import type { PlateFilament } from '#shared/domain/files/metadata.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/files/weight.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';
 import type { LayerRange } from '../slicer/three-mf.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
@@ -31,7 +32,7 @@ export function buildProfile(
 
 export function profileOfScan(scan: Scan | null, filaments: readonly StatedFilament[]): UsageProfile | null {
   // One move cannot take much more than the whole print, unless its number is damaged.
-  const totalMm = filaments.reduce((sum, { lengthMm }) => sum + (lengthMm ?? Infinity), 0) || Infinity;
+  const totalMm = sumBy(filaments, ({ lengthMm }) => lengthMm ?? Infinity) || Infinity;
   if (scan === null || scan.longestMoveMm > totalMm + MAX_PURGE_MM) return null;
   let { draft, commandedMm } = scan;
   const [counted, ...others] = new Set(draft.curves.map(({ tool }) => tool));
@@ -90,7 +91,7 @@ export function profileOfLayers(
 ): UsageProfile | null {
   const count = ranges.reduce((most, { last }) => Math.max(most, last + 1), 0);
   // Real ranges do not overlap.
-  const listed = ranges.reduce((sum, { first, last }) => sum + Math.max(0, last + 1 - first), 0);
+  const listed = sumBy(ranges, ({ first, last }) => Math.max(0, last + 1 - first));
   if (Math.max(count, listed) > MAX_LAYERS || filaments.length === 0) return null;
   const uses = filaments.map((filament) => {
     const isUsed = new Array<boolean>(count).fill(false);

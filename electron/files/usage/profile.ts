@@ -70,7 +70,7 @@ export function locate(profile: UsageProfile, { fileShare, layer, progress }: Po
   return middle([clamp(range[0], bounds), clamp(range[1], bounds)]);
 }
 
-function sum(curves: readonly Curve[], from: number, to: number): number {
+function lengthBetween(curves: readonly Curve[], from: number, to: number): number {
   let mm = 0;
   for (const { places, values } of curves)
     mm += interpolate(places, values, to) - interpolate(places, values, from);
@@ -97,9 +97,9 @@ export function extrudedMm(
     const printed = parts.filter(({ object }) => object === null || !isSkipped[object]);
     // The parts are coarser than a tool's own curves, so as few of them as possible are used.
     const mm =
-      sum(omitted, 0, 1) > totalMm / 2
-        ? sum(printed, from, to)
-        : sum(profile.curves.filter(isOwn), from, to) - sum(omitted, from, to);
+      lengthBetween(omitted, 0, 1) > totalMm / 2
+        ? lengthBetween(printed, from, to)
+        : lengthBetween(profile.curves.filter(isOwn), from, to) - lengthBetween(omitted, from, to);
     if (mm > 0) result.set(tool, mm);
   }
   return result;

@@ -1,4 +1,5 @@
 /** What a plate extrudes, in the order of its G-code and in bounded memory. */
+import { distinct } from '#shared/lib/arrays.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Counter, simplifyAll, Steps } from './series.ts';
 
@@ -45,7 +46,7 @@ export class Recording {
 
   finish(): Omit<Draft, 'size' | 'layers' | 'percentages'> {
     const named = [...this.#parts.values()];
-    const objects = [...new Set(named.flatMap(({ name }) => name ?? []))];
+    const objects = distinct(named.flatMap(({ name }) => name ?? []));
     const parts = named.map(({ name, ...tally }) => ({
       ...tally,
       object: name === null ? null : objects.indexOf(name),

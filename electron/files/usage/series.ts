@@ -1,4 +1,5 @@
 /** Series that are recorded in bounded memory, however long the file is. Their places are still offsets. */
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { Series } from '../../api/usage-profile.ts';
 
 /** A counter remembers between half as many levels and this many, so it is off by at most 0.05% of its total. */
@@ -69,8 +70,7 @@ export function simplifyAll<T extends Readonly<{ counter: Counter }>>(
     ...rest,
     ...simplify(counter.toSeries(), MIN_TOLERANCE),
   }));
-  const isTooLarge = (all: readonly Series[]) =>
-    all.reduce((sum, { places }) => sum + places.length, 0) > maxPoints;
+  const isTooLarge = (all: readonly Series[]) => sumBy(all, ({ places }) => places.length) > maxPoints;
   let all = finest;
   for (let tolerance = MIN_TOLERANCE; tolerance < 2 && isTooLarge(all); tolerance *= 1.3)
     all = finest.map((item) => ({ ...item, ...simplify(item, tolerance) }));

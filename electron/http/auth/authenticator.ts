@@ -5,7 +5,7 @@ import { OWNER, type Principal, principalId, scopeOf } from '#shared/domain/acce
 import { findUser, type Integration, isIntegration } from '#shared/domain/access/schema.ts';
 import type { TableName } from '#shared/domain/model.ts';
 import { lowerCase } from '#shared/domain/letter-case.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
+import { DAY_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { AttemptLimiter } from './attempts.ts';
 import { digest, PasswordHasher, randomSecret, type ScryptCost } from './hashing.ts';
@@ -43,7 +43,7 @@ export type AuthenticatorOptions = Readonly<{
 export const SESSION_MS = 30 * DAY_MS;
 /** A paired tablet stays signed in for as long as browsers allow (RFC 6265bis §5.5). */
 const PAIRED_SESSION_MS = 400 * DAY_MS;
-export const LINK_MS = 15 * 60_000;
+export const LINK_MS = 15 * MINUTE_MS;
 /** The longest that authentication waits for the leader or the disk. */
 const MAX_WAIT_MS = 1_000;
 

@@ -1,5 +1,6 @@
 /** This machine's names and addresses on the LAN, and rate-limit keys for client addresses. */
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import { distinct } from '#shared/lib/arrays.ts';
 import { rankAddresses } from '../../platform/interfaces.ts';
 
 export type MachineNames = Readonly<{
@@ -25,8 +26,8 @@ export function machineNames(
     external.filter((info) => info.family === family).map(({ address }) => address.toLowerCase());
   const hostName = host.toLowerCase();
   const isNamed = isDnsName(hostName) && hostName !== 'localhost';
-  const names = isNamed ? [...new Set([hostName, `${hostName.split('.', 1)[0] ?? ''}.local`])] : [];
-  return { addresses: [...new Set([...byFamily('IPv4'), ...byFamily('IPv6')])], names };
+  const names = isNamed ? distinct([hostName, `${hostName.split('.', 1)[0] ?? ''}.local`]) : [];
+  return { addresses: distinct([...byFamily('IPv4'), ...byFamily('IPv6')]), names };
 }
 
 /** Letters, digits and hyphens (RFC 1123 §2.1), excluding IPv4 addresses. */

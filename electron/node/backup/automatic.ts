@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { BackupFile, BackupSettings, type BackupStatus } from '#shared/contract/backups.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { errorDetail, KnownErrorDetail, toErrorReport } from '#shared/contract/system-errors.ts';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import { KeyedLock } from '../../files/library/keyed-lock.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -16,8 +17,8 @@ import { withBackupErrors } from './errors.ts';
 import { addBackup, measureDisk, shopFolderName } from './folder.ts';
 
 /** Also the delay after startup, which lets the workstation catch up first. */
-const CHECK_MS = 2 * 60_000;
-const RETRY_MS = 60 * 60_000;
+const CHECK_MS = 2 * MINUTE_MS;
+const RETRY_MS = HOUR_MS;
 
 const Saved = z.object({
   settings: BackupSettings.default({ enabled: true, folder: null, keep: 14 }),

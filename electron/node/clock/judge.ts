@@ -1,11 +1,11 @@
 /** Decides which workstations' clocks can be believed. Pure. See docs/development/clocks.md. Times are epoch ms. */
 import type { ClockProblem } from '#shared/contract/health.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
+import { DAY_MS, MINUTE_MS } from '#shared/lib/time.ts';
 
 /** No build of PrintRaft is older. */
 export const EARLIEST = Date.UTC(2026, 0, 1);
 /** Clocks that differ by less agree. */
-export const TOLERANCE_MS = 5 * 60_000;
+export const TOLERANCE_MS = 5 * MINUTE_MS;
 /** Just under a year, so that a mistyped year is noticed. */
 const MAX_PAUSE_MS = 330 * DAY_MS;
 /** A shop that was created without a clock counts from `EARLIEST`, which says nothing about today's date. */

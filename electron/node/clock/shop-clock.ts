@@ -1,5 +1,6 @@
 /** The time that this workstation puts into records, and whether its own clock can be believed. */
 import type { HealthWarning } from '#shared/contract/health.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { ClockJumpDetector } from '../../cluster/replica/status/clock-jump-detector.ts';
 import type { Clock } from '../../cluster/replica/timestamper.ts';
 import { EARLIEST, judgeClocks, TOLERANCE_MS, type Verdict } from './judge.ts';
@@ -75,7 +76,7 @@ export class ShopClock {
   warnings(leader: string | null, nameOf: (id: string) => string): readonly HealthWarning[] {
     const { self, clock } = this.#ports;
     const { problems } = this.#judge();
-    return [...new Set([self, leader ?? self])].flatMap((id) => {
+    return distinct([self, leader ?? self]).flatMap((id) => {
       const problem = problems.get(id);
       if (problem === undefined) return [];
       const aheadMs = id === self ? Math.round((clock.wall() - this.now()) / 1_000) * 1_000 : null;

@@ -1,5 +1,6 @@
 /** Prepares a diverged workstation to resync from its peers. */
 import { errorDetail } from '#shared/contract/system-errors.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { type MembershipRecord, writeShopFile } from './shop-file.ts';
 import { withStorageErrors, recordsDir } from './access.ts';
 import { exportDivergedRecords } from './diverged-exports.ts';
@@ -11,7 +12,7 @@ import { quarantineData, quarantinedAt } from '../../cluster/storage/quarantine.
  * A node that diverges again this soon is likely faulty, and another resync would overwrite the first
  * archive.
  */
-const MIN_RESYNC_INTERVAL_MS = 24 * 3_600_000;
+const MIN_RESYNC_INTERVAL_MS = DAY_MS;
 
 /**
  * Durably archives a stopped member's records.

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { formatAddress } from '#shared/contract/address.ts';
 import { formatHealthWarning } from '#shared/contract/health-messages.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { Discovery } from '../../cluster/discovery/types.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { NodeIdentity } from '../../cluster/membership/identity/key-store.ts';
@@ -29,7 +30,7 @@ import { OriginalShop } from './original-shop.ts';
 
 const DIAL_INTERVAL_MS = 5_000;
 /** After this, a lost workstation is told only if it dials or announces itself. */
-const SEARCH_MS = 30 * 24 * 3_600_000;
+const SEARCH_MS = 30 * DAY_MS;
 /** A member of the old shop counts as running for this long after its last answer. */
 const RUNNING_MS = 2.5 * DIAL_INTERVAL_MS;
 

@@ -3,6 +3,7 @@ import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { NewAddress } from '#shared/contract/printer-status.ts';
 import { type Connection, isSameEndpoint } from '#shared/domain/printers/connection.ts';
 import { hostOf, withHost } from '#shared/drivers/address.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { canProve } from './dialer.ts';
 
 /** Limits the addresses tried in one search, because any device can announce any number of printers. */
@@ -82,9 +83,7 @@ export class AddressFinder {
       .sort((a, b) => likeness(connection, b) - likeness(connection, a))
       // The stored address may go through a proxy on the same host, or name further ports.
       .flatMap(({ url }) => [withHost(connection.url, hostOf(url)), url]);
-    const candidates = [...new Set([...swapped, ...urls])].filter(
-      (url) => url !== connection.url && isFree(url),
-    );
+    const candidates = distinct([...swapped, ...urls]).filter((url) => url !== connection.url && isFree(url));
     const known = this.#missing.get(id);
     if (known && candidates.includes(known)) return { url: known, needsKey: false };
     // A list that is too long for one search is rotated, so that every address is tried eventually.

@@ -1,4 +1,5 @@
 /** What Moonraker and OctoPrint share when their files and history are read. */
+import { DAY_MS } from '#shared/lib/time.ts';
 import { DriverError } from './driver.ts';
 import type { HttpClient, HttpResponse } from './http.ts';
 
@@ -7,7 +8,7 @@ const PNG_OR_JPEG = /^(89504e47|ffd8ff)/;
 /** The `Date` header is rounded down, and a proxy may have written it. */
 const CLOCK_TOLERANCE_MS = 5000;
 /** An older date comes from a host that started without a clock. */
-const MAX_AGE_MS = 10 * 365 * 86_400_000;
+const MAX_AGE_MS = 10 * 365 * DAY_MS;
 
 /** How long before a response something happened, in ms. Null if the host's clock must have been set since. */
 export function ageOf(

@@ -9,6 +9,7 @@ import { hasLapsed, MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
 import type { Confirmation } from '#shared/domain/dispatch/schema.ts';
 import { isSeenOff } from '#shared/domain/power/rules.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { ShopAccess } from '../journal/journal.ts';
 
 const RENEW_MS = 10_000;
@@ -109,7 +110,7 @@ export class Observer {
       if (uptime - this.#firstLeaderAt >= COMMITTED_MS) this.#lost.clear();
       return;
     }
-    const lost = [...new Set([...lapsed, ...this.#lost])];
+    const lost = distinct([...lapsed, ...this.#lost]);
     const ejecting = ids.flatMap((id) => this.#resumedEjection(id));
     if (this.#isSubmitting || (!isDue && lost.length + ejecting.length === 0)) return;
     this.#isSubmitting = true;

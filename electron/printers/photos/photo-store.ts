@@ -1,6 +1,7 @@
 /** This workstation's photos of prints, in one folder. They are not in the log or in backups. */
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { sum } from '#shared/lib/arrays.ts';
 import { fileSize, listDirectory, makeDirectory, removeFile, writeAtomically } from '../../platform/files.ts';
 
 /** `at` is the print's `photoAt`. It also tells apart prints that have the same id, as after a restore. */
@@ -46,7 +47,7 @@ export class PhotoStore {
     await makeDirectory(this.#directory);
     await writeAtomically(join(this.#directory, name), jpeg);
     sizes.set(name, jpeg.length);
-    let total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
+    let total = sum(sizes.values());
     for (const oldest of [...sizes.keys()].sort()) {
       if (total <= this.#quotaBytes) break;
       await removeFile(join(this.#directory, oldest));

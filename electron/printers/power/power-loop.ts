@@ -5,6 +5,7 @@ import type { PowerEvent } from '#shared/domain/power/handlers.ts';
 import { DEFAULT_AUTO_OFF, type Plug } from '#shared/domain/power/schema.ts';
 import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { type CheckedRelay, PlugReader, type ReaderPorts } from './plug-reader.ts';
@@ -160,7 +161,7 @@ export class PowerLoop {
     const since = `${revision} ${printer.connection.lastPrint}`;
     if (this.#idleShutdowns.since !== since) this.#idleShutdowns = { since, count: 0 };
     if (autoOff === null || hadNoEffect || this.#idleShutdowns.count >= MAX_IDLE_SHUTDOWNS) return false;
-    return this.#msSince('unused') >= autoOff.idleMinutes * 60_000 && this.#maySwitch();
+    return this.#msSince('unused') >= autoOff.idleMinutes * MINUTE_MS && this.#maySwitch();
   }
 
   async #perform(action: PowerAction, view: View, relay: CheckedRelay | null, memory: ShutdownMemory) {

@@ -6,6 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { type RecordingAction, type RecordingResult, RecordingStatus } from '#shared/contract/recordings.ts';
 import { Id } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -127,7 +128,7 @@ export class Recordings {
   async #newest(printer: string) {
     const { self, channel } = this.#ports;
     const answers = await Promise.all(
-      [...new Set([self, ...channel.connected()])].map(async (node) => {
+      distinct([self, ...channel.connected()]).map(async (node) => {
         const found = await this.#find(node, printer).catch(() => null);
         return found ? [{ ...found, node }] : [];
       }),

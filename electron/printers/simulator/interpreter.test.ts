@@ -13,9 +13,9 @@ const read = (content: Buffer, plate?: number) => interpret(unpackGcode(content,
 /** Hundredths of a millimetre, for each value that extrudes. */
 function mmBy(key: keyof Step, { steps }: Program) {
   const extruding = steps.filter(({ mm }) => mm > 0);
-  const sum = (value: unknown) => totalMm(extruding.filter((step) => step[key] === value));
+  const extrudedMm = (value: unknown) => totalMm(extruding.filter((step) => step[key] === value));
   const values = [...new Set(extruding.map((step) => step[key]))];
-  return Object.fromEntries(values.map((value) => [String(value), Number(sum(value).toFixed(2))]));
+  return Object.fromEntries(values.map((value) => [String(value), Number(extrudedMm(value).toFixed(2))]));
 }
 
 it.each([

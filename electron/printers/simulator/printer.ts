@@ -1,5 +1,7 @@
 /** A printer without a protocol. It is deterministic: time passes only in `advance`, and it does no I/O. */
 import type { BusyWith, PrinterFault } from '#shared/contract/printer-status.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { interpret } from './interpreter.ts';
 import { DEFAULT_LAYERS, DEFAULT_MM, evenProgram, type Program, totalMm } from './program.ts';
 import { unpackGcode } from './unpack.ts';
@@ -104,7 +106,7 @@ export interface PrinterSettings {
 }
 
 const RUNOUT: PrinterFault = { kind: 'runout', code: '', text: 'Filament ran out' };
-const FIRST_UPTIME_MS = 86_400_000;
+const FIRST_UPTIME_MS = DAY_MS;
 const HOMING_MS = 4000;
 const ROOM_CELSIUS = 23;
 const HEATER_TIME_CONSTANT_MS = 3000;
@@ -184,7 +186,7 @@ export class SimulatedPrinter {
   }
 
   get freeBytes(): number {
-    const used = [...this.files.values()].reduce((sum, file) => sum + file.sizeBytes, 0);
+    const used = sumBy([...this.files.values()], 'sizeBytes');
     return Math.max(0, this.settings.capacityBytes - used);
   }
 

@@ -1,5 +1,7 @@
 /** What a file makes a printer do, reduced to what uses filament. */
 
+import { distinct, sum, sumBy } from '#shared/lib/arrays.ts';
+
 /** A stretch of a print with one tool, in one layer and one object. */
 export type Step = Readonly<{
   /** The progress at which it ends. It begins where the previous one ends. */
@@ -37,19 +39,18 @@ export type Program = Readonly<{
 export const DEFAULT_MM = 1000;
 export const DEFAULT_LAYERS = 100;
 
-export const totalMm = (parts: readonly Readonly<{ mm: number }>[]): number =>
-  parts.reduce((sum, { mm }) => sum + mm, 0);
+export const totalMm = (parts: readonly Readonly<{ mm: number }>[]): number => sumBy(parts, 'mm');
 
 /** The tools that extrude, in order, and how much. */
 export const toolLengths = ({ steps }: Program): { tool: number; mm: number }[] =>
-  [...new Set(steps.map(({ tool }) => tool))]
+  distinct(steps.map(({ tool }) => tool))
     .sort((a, b) => a - b)
     .map((tool) => ({ tool, mm: totalMm(steps.filter((step) => step.tool === tool)) }))
     .filter(({ mm }) => mm > 0);
 
 /** A program that extrudes at a constant rate, with one tool after the other. */
 export function evenProgram(mmByTool: readonly number[], layers: number): Program {
-  const total = mmByTool.reduce((sum, mm) => sum + mm, 0);
+  const total = sum(mmByTool);
   let done = 0;
   const steps = mmByTool.flatMap((mm, tool) =>
     mm > 0 ? [{ end: (done += mm) / total, tool, layer: null, object: null, mm }] : [],

@@ -1,6 +1,7 @@
 /** Works out where in its file a run ended, and how long it took. Pure. */
 import type { Duration, Source } from '#shared/domain/prints/figures.ts';
 import type { Mark, Track } from '#shared/domain/prints/track.ts';
+import { sum } from '#shared/lib/arrays.ts';
 import { flowAt, locate } from '../../files/usage/profile.ts';
 import { extruded, type Plan } from './plan.ts';
 import { shareOf } from './track.ts';
@@ -14,7 +15,6 @@ const PURGE_MM = 400;
 /** The least filament that a print can plausibly have used, as a share of what its progress or time suggests. */
 const SLOWEST = 0.6;
 
-export const sum = (values: Iterable<number>): number => [...values].reduce((total, one) => total + one, 0);
 const lengthOf = (plan: Plan, from: number, to: number) => sum(extruded(plan, from, to).values());
 
 export const placeOf = ({ profile }: Plan, mark: Mark): number | null =>

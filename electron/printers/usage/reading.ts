@@ -11,8 +11,9 @@ import {
 } from '#shared/domain/prints/figures.ts';
 import type { Stretch, Track } from '#shared/domain/prints/track.ts';
 import { MAX_MG } from '#shared/domain/quantities.ts';
+import { sum } from '#shared/lib/arrays.ts';
 import { flowAt, knownObjects } from '../../files/usage/profile.ts';
-import { countedMm, durationOf, measure, placeOf, type Stop, stopOf, sum } from './ending.ts';
+import { countedMm, durationOf, measure, placeOf, type Stop, stopOf } from './ending.ts';
 import { type Feed, feedsOf, slotsOf } from './feeds.ts';
 import { extruded, mgPerMm, type Plan, totalMm } from './plan.ts';
 import { follow, shareOf } from './track.ts';

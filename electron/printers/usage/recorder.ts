@@ -10,8 +10,8 @@ import type { Reading } from '#shared/domain/prints/figures.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
 import type { Stretch, Track } from '#shared/domain/prints/track.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
 import { byId } from '#shared/domain/text.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import { type EmptiedTray, withEmptied } from '../print-loop/emptied-trays.ts';
@@ -355,7 +355,7 @@ export class UsageRecorder {
     const isBehind = !meter.isContinuous && shareOf(meter.track.mark) > shareOf(stored?.mark ?? null);
     const { weights } = detailsOf(this.#plans.get(subject).plan, null);
     const hasDetails =
-      print.outside !== null && sumOf(weights, 'weightMg') !== sumOf(print.materials, 'weightMg');
+      print.outside !== null && sumBy(weights, 'weightMg') !== sumBy(print.materials, 'weightMg');
     this.#checked = isCheckpointDue(meter.track, stored, isBehind || hasDetails) ? null : meter.track;
     if (this.#checked !== null) return;
     this.#checkpoints.run(async () => {

@@ -2,7 +2,7 @@
 import { MAX_SKIPPED, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '#shared/domain/prints/track.ts';
 import { isSameValue } from '#shared/domain/state/canonical.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
 /** A position may go back by this share of the file, as after a power cut, without meaning a restart. */
 const SLACK = 0.03;
@@ -96,7 +96,7 @@ export function follow(track: Track, sample: Sample): Track {
   const mark = known ?? track.mark;
   const wasPlaced = track.end?.isPlaced === true && track.end.kind !== 'lost';
   const isPlaced = known !== null || (mark !== null && (previous !== null || wasPlaced));
-  const skipped = unique([...track.skipped, ...report.skipped]).slice(0, MAX_SKIPPED);
+  const skipped = distinct([...track.skipped, ...report.skipped]).slice(0, MAX_SKIPPED);
   const place = ending === null || isPlaced ? (mark ?? START) : UNPLACED;
   const time = timeAfter(track, sample, restart ? null : track.mark, mark, restart);
   const last = track.stretches.at(-1);
@@ -149,7 +149,7 @@ function conditionsOf(track: Track, sample: Sample, names: readonly string[], re
   return {
     restart,
     flow: report.flow ?? (isFlowReset ? null : (last?.flow ?? null)),
-    skipped: [...new Set([...(restart ? [] : (last?.skipped ?? [])), ...skipped])],
+    skipped: distinct([...(restart ? [] : (last?.skipped ?? [])), ...skipped]),
     toolSlots: toolSlots.length > 0 ? toolSlots : (last?.toolSlots ?? []),
     feeding: newFeeding(track, sample) ?? last?.feeding ?? null,
     spools: spools ?? last?.spools ?? [],

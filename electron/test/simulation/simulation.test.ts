@@ -3,6 +3,7 @@
  * reproduce one with `npm run sim -- --level shop --seed 17`.
  */
 import { describe, expect, it } from 'vitest';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { isFullDepth } from '#shared/testing/depth.ts';
 import { runShop, type ShopRunResult } from './run.ts';
 import { Timeline } from './timeline.ts';
@@ -20,12 +21,10 @@ describe('a shop of real replicas under process, power, network, disk and clock 
         }),
       );
     }
-    const sum = (of: (result: ShopRunResult) => number) =>
-      results.reduce((all, result) => all + of(result), 0);
     // Guards against passing with too little activity.
-    expect(sum(({ counts }) => counts.writes)).toBeGreaterThan(100 * SEEDS);
-    expect(sum(({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
-    expect(sum(({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
+    expect(sumBy(results, ({ counts }) => counts.writes)).toBeGreaterThan(100 * SEEDS);
+    expect(sumBy(results, ({ leaders }) => leaders)).toBeGreaterThan(4 * SEEDS);
+    expect(sumBy(results, ({ configurations }) => configurations)).toBeGreaterThan(SEEDS);
     const faults = new Set(results.flatMap((result) => [...result.faults.keys()]));
     expect(faults.size).toBeGreaterThanOrEqual(isFullDepth ? 21 : 10);
   });

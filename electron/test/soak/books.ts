@@ -4,6 +4,7 @@ import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { usageBySpool } from '#shared/domain/prints/usage.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
+import { sum } from '#shared/lib/arrays.ts';
 import type { Run } from '../../printers/simulator/printer.ts';
 import type { Design } from './catalogue.ts';
 import type { Client } from './client.ts';
@@ -27,8 +28,6 @@ export const readBooks = async (client: Client) => ({
   parts: await client.list<Part>('parts'),
   spools: await client.list<Spool>('spools'),
 });
-
-const sum = (numbers: readonly number[]) => numbers.reduce((total, one) => total + one, 0);
 
 /** Each run, with the prints that claim it. */
 const pair = (farm: Farm, { prints }: Books) =>

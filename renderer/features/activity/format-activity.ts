@@ -3,11 +3,11 @@ import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import { runName } from '#shared/domain/prints/names.ts';
 import { ENTITIES } from '#shared/domain/entities.ts';
 import type { Activity, PrintMaterial } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
 import { activity as catalogue } from '#shared/i18n/en/activity.ts';
 import { en } from '#shared/i18n/en/index.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Task } from '#shared/domain/maintenance/schema.ts';
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
 import { jobName, printName } from '../../store/replica/names.ts';
@@ -288,7 +288,7 @@ const started: ActionFormatter = ({ translator, printer }, activity) =>
     id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
     printer: printer(text(after(activity, 'prints', 'printer'))),
     spool: translator.andList(
-      unique(spoolsOf(after(activity, 'prints', 'materials'))).map(
+      distinct(spoolsOf(after(activity, 'prints', 'materials'))).map(
         (id) => filamentOn(translator, id) || translator.t('materials.unknownSpool'),
       ),
     ),
@@ -332,9 +332,8 @@ const ended =
   (outcome: 'finished' | 'failed' | 'cancelled'): ActionFormatter =>
   ({ translator, printer }, activity) => {
     const { t } = translator;
-    const used = activity.changes
-      .filter(({ table }) => table === 'prints')
-      .reduce((sum, change) => sum + Number(change.after?.usedMg ?? 0), 0);
+    const printChanges = activity.changes.filter(({ table }) => table === 'prints');
+    const used = sumBy(printChanges, (change) => Number(change.after?.usedMg ?? 0));
     const id = jobOf(activity) || idOf(activity, 'prints');
     const printerNames = activity.changes.flatMap((change) =>
       change.table === 'printers' ? [printer(change.id)] : [],

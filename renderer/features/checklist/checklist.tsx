@@ -3,6 +3,7 @@ import { useEffect } from 'react';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -67,7 +68,7 @@ type OpenStepProps = Readonly<{ step: Step; progress: SetupProgress; isNext: boo
 
 function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenStepProps) {
   const { t, orList } = useTranslator();
-  const kinds = orList([...new Set(Object.values(MANIFESTS).map(({ name, brand }) => brand ?? name))]);
+  const kinds = orList(distinct(Object.values(MANIFESTS).map(({ name, brand }) => brand ?? name)));
   const pickFiles = usePickFiles();
   const actions: Record<Step, () => void> = {
     printer: () =>

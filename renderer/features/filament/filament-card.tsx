@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
 import type { Filament, Spool } from '#shared/domain/model.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -21,7 +22,7 @@ type FilamentCardProps = Readonly<{ filament: Filament; spools: readonly Spool[]
 /** A filament and its spools. Each row re-renders only when its own spool changes. */
 export function FilamentCard({ filament, spools, isBrief }: FilamentCardProps) {
   const { t } = useTranslator();
-  const left = spools.reduce((sum, spool) => sum + (spool.retired ? 0 : spool.remainingMg), 0);
+  const left = sumBy(spools, (spool) => (spool.retired ? 0 : spool.remainingMg));
   const isUnknown = left === 0 && spools.some((spool) => !spool.retired && spool.spoolman.weightUnknown);
   return (
     <article

@@ -5,6 +5,7 @@ import { type FilamentStock, needsReorder, stockOf } from '#shared/domain/filame
 import { colourMatches, materialFamily, normalizeColour } from '#shared/domain/filaments/matching.ts';
 import { familyOf, fullMaterial } from '#shared/domain/filaments/materials.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 import { getSpoolWarning, isLowStock } from '#shared/domain/spools/warning.ts';
 
@@ -49,22 +50,22 @@ export function spoolsOf(spools: Shop['spools'], filament: string): readonly Spo
 }
 
 /** The distinct materials of active filament. */
-export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] => [
-  ...new Set(
+export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] =>
+  distinct(
     filamentsInOrder(filaments)
       .filter(({ retired }) => !retired)
       .map(({ material }) => material),
   ),
-]);
+);
 
 /** The same with what only a product's name states, as a job must ask for them. */
-export const fullMaterialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] => [
-  ...new Set(
+export const fullMaterialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] =>
+  distinct(
     filamentsInOrder(filaments)
       .filter(({ retired }) => !retired)
       .map(fullMaterial),
   ),
-]);
+);
 
 /** Whether the shop has a spool of this material's family, in this colour unless it is null. */
 export const isStocked = (filaments: Shop['filaments'], material: string, colour: string | null): boolean =>
@@ -186,11 +187,10 @@ export type Stock = Readonly<{ spools: number; remainingMg: number; reservedMg: 
 /** Totals of the active spools. `lowStock` counts those with a warning. */
 export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock => {
   const active = [...spools.values()].filter((spool) => !spool.retired);
-  const sum = (pick: (spool: Spool) => number) => active.reduce((total, spool) => total + pick(spool), 0);
   return {
     spools: active.length,
-    remainingMg: sum((spool) => spool.remainingMg),
-    reservedMg: sum((spool) => spool.reservedMg),
+    remainingMg: sumBy(active, 'remainingMg'),
+    reservedMg: sumBy(active, 'reservedMg'),
     lowStock: active.filter(isLowStock).length,
   };
 });

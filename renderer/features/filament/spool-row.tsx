@@ -1,8 +1,8 @@
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import type { Spool } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';
@@ -69,7 +69,7 @@ export function SpoolGroupRow({
 }: SpoolGroupRowProps) {
   const { t, number, printerName, roundedWeight } = useTranslator();
   const { remainingMg = 0, note = '' } = spools[0] ?? {};
-  const places = unique(
+  const places = distinct(
     spools.map(({ printer, location }) => (printer === null ? location : printerName(printer))),
   )
     .filter(Boolean)

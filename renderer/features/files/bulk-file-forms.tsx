@@ -3,7 +3,8 @@ import { useState } from 'react';
 import { z } from 'zod';
 import { fileIdsOf } from '#shared/domain/files/handlers.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
-import { sameText, Tags, unique } from '#shared/domain/text.ts';
+import { sameText, Tags } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema } from '../../components/forms/entity-form.ts';
 import { TextField } from '../../components/forms/fields.tsx';
@@ -57,7 +58,7 @@ export function TagFiles({ ids }: BulkProps) {
             const kept = (files.get(id)?.tags ?? []).filter(
               (tag) => !removeTags.some((one) => sameText(one, tag)),
             );
-            return { type: 'file.edit', id, tags: unique([...kept, ...addTags]) };
+            return { type: 'file.edit', id, tags: distinct([...kept, ...addTags]) };
           }),
         )
       }

@@ -4,6 +4,7 @@ import type { Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -115,7 +116,7 @@ function PlateDetails({ file, plate }: FileProps & Readonly<{ plate: Plate }>) {
 
 /** Every nozzle size that the file uses, in µm. */
 const nozzlesOf = ({ nozzleUm, plates }: LibraryFile) =>
-  [...new Set([nozzleUm, ...plates.flatMap(({ filaments }) => filaments.map((one) => one.nozzleUm))])].filter(
+  distinct([nozzleUm, ...plates.flatMap(({ filaments }) => filaments.map((one) => one.nozzleUm))]).filter(
     (um) => typeof um === 'number',
   );
 

@@ -1,6 +1,7 @@
 import { FileBox, LayoutGrid, Pencil, Rows3, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
@@ -58,7 +59,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
     () => findFiles(files, { search, folder, tag, order }),
     [files, search, folder, tag, order],
   );
-  const size = fileSize(found.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0));
+  const size = fileSize(sumBy(found, 'sizeBytes'));
   return (
     <>
       <ScreenHeader

@@ -5,6 +5,7 @@ import type { Plate } from '#shared/domain/files/metadata.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct, sum } from '#shared/lib/arrays.ts';
 import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
 
 export const FILE_COLUMNS = ['name', 'printer', 'filament', 'time', 'added'] as const;
@@ -81,7 +82,7 @@ export function openFolder(files: Shop['files'], chosen: string | null): string 
 
 /** Every tag in use, in alphabetical order. */
 export const tagsOf = weakMemo((files: Shop['files']): readonly string[] =>
-  [...new Set([...files.values()].flatMap(({ tags }) => tags))].sort(collator.compare),
+  distinct([...files.values()].flatMap(({ tags }) => tags)).sort(collator.compare),
 );
 
 /** A total is null unless the file states every part of it. */
@@ -90,17 +91,16 @@ export function summarisePlates(plates: readonly Plate[]) {
   return {
     estimateSeconds: total(plates.map(({ estimateSeconds }) => estimateSeconds)),
     weightMg: total(filaments.map(({ weightMg }) => weightMg)),
-    materials: distinct(filaments.map(({ material }) => material)),
-    colours: distinct(filaments.map(({ colourHex }) => colourHex)),
+    materials: knownValues(filaments.map(({ material }) => material)),
+    colours: knownValues(filaments.map(({ colourHex }) => colourHex)),
   };
 }
 
 const total = (values: readonly (number | null)[]) =>
-  values.length > 0 && values.every((value) => value !== null) ? values.reduce((a, b) => a + b) : null;
+  values.length > 0 && values.every((value) => value !== null) ? sum(values) : null;
 
-const distinct = (values: readonly (string | null)[]) => [
-  ...new Set(values.filter((value) => value !== null)),
-];
+const knownValues = (values: readonly (string | null)[]) =>
+  distinct(values.filter((value) => value !== null));
 
 type Member = Pick<Health['members'][number], 'id' | 'name' | 'self'>;
 

@@ -8,6 +8,7 @@ import {
 } from '#shared/contract/import-export.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { Outcome } from '../../store/commands/command-client.ts';
 import { fieldName } from '../../lib/format-field.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -162,7 +163,7 @@ function describeRow(translator: Translator, commands: readonly SingleInput[], i
       .filter((field) => field !== 'id')
       .map((field) => fieldName(translator, field));
   });
-  return [...new Set(labels)].join(', ');
+  return distinct(labels).join(', ');
 }
 
 const joined = (...parts: readonly (string | null | undefined)[]) =>

@@ -6,6 +6,7 @@ import { createStore } from 'zustand';
 import type { StoreApi } from 'zustand';
 import { matchesTerms, normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
+import { distinctBy } from '#shared/lib/arrays.ts';
 import type { HistoryQuery, ArchiveSearcher } from '../../store/archive/archive-reader.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
@@ -58,7 +59,7 @@ export function createHistorySearch(
         const response = await search(sentQuery, next, limit);
         if (query !== sentQuery) continue;
         // A refresh may already have added some of these jobs.
-        const found = distinct([...(isFirst ? [] : store.getState().found), ...response.records]);
+        const found = newestVersions([...(isFirst ? [] : store.getState().found), ...response.records]);
         next = response.next;
         const progress = { scanned: response.length - (next ?? 0), total: response.length };
         store.setState({
@@ -114,7 +115,7 @@ export function createHistorySearch(
         try {
           const { records } = await search(sentQuery, null, PAGE_SIZE);
           if (query === sentQuery)
-            store.setState(({ found }) => ({ found: distinct([...records, ...found]) }));
+            store.setState(({ found }) => ({ found: newestVersions([...records, ...found]) }));
         } catch {
           // Retried on the next change.
         }
@@ -132,13 +133,9 @@ export function createHistorySearch(
   };
 }
 
-/** Removes duplicates, keeping the first (newer) version of each job. */
-function distinct(jobs: readonly Job[]): readonly Job[] {
-  const byId = new Map<string, Job>();
-  for (const job of jobs) if (!byId.has(job.id)) byId.set(job.id, job);
-  return [...byId.values()];
-}
-
 function isSame(a: HistoryQuery | null, b: HistoryQuery | null): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
+
+/** Expects the newer version of a job to come first. */
+const newestVersions = (jobs: readonly Job[]) => distinctBy(jobs, (job) => job.id);

@@ -4,8 +4,8 @@ import { formatObstacle } from '#shared/dispatch/messages.ts';
 import type { Outlook } from '#shared/dispatch/outlook.ts';
 import { awaitsApproval } from '#shared/domain/jobs/schema.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { countAutomatic } from '../dispatch/selectors.ts';
 import { formatWaitReason, type StartOption } from './queue-selectors.ts';
 import { needsLoad } from './start-plan.ts';
@@ -43,9 +43,9 @@ export function waitingFor(
     const filamentsOn = (mapped: typeof spools) =>
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool ?? '')?.filament ?? '') ?? []);
     const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
-    const filament = andList(unique(toLoad.map((one) => formatMaterial(translator, one))));
+    const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
     if (filament !== '') return say('task', t('jobs.status.load', { printer, filament }), substitution);
-    const colours = unique(filamentsOn(spools).map(({ colour }) => formatMaterial(translator, { colour })));
+    const colours = distinct(filamentsOn(spools).map(({ colour }) => formatMaterial(translator, { colour })));
     return say(
       'ready',
       [t('jobs.status.ready', { printer }), ...colours].filter(Boolean).join(', '),

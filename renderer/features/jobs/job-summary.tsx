@@ -2,7 +2,7 @@ import { plateName } from '#shared/domain/jobs/files.ts';
 import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type { Job, Print } from '#shared/domain/model.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -43,7 +43,7 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
       </p>
       <p className="job-spool">
         <MaterialChips materials={materials} />
-        <span className="amount">{translator.roundedWeight(sumOf(materials, 'weightMg'))}</span>
+        <span className="amount">{translator.roundedWeight(sumBy(materials, 'weightMg'))}</span>
       </p>
       {runOut !== '' && <p className="hint">{runOut}</p>}
     </div>

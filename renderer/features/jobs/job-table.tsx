@@ -1,6 +1,7 @@
 import { ListChecks } from 'lucide-react';
 import { memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Job, JobStatus } from '#shared/domain/model.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { handleArrowKeys, SelectRow, SortHeader } from '../../components/table-controls.tsx';
 import { idOf, VirtualList } from '../../components/virtual-list.tsx';
@@ -30,7 +31,7 @@ export const JobTable = memo(function JobTable({
     <div className="job-sections">
       {sections.map((section, n) => {
         if (section.status === 'Queued') return <Queue key={section.status} {...section} {...list} />;
-        const rowsAbove = sections.slice(0, n).reduce((sum, { jobs }) => sum + jobs.length, 0);
+        const rowsAbove = sumBy(sections.slice(0, n), ({ jobs }) => jobs.length);
         return (
           <Section key={section.status} {...section} {...list} isFarDown={rowsAbove > MAX_ROWS_ON_SCREEN} />
         );

@@ -2,7 +2,7 @@ import { ChartGantt, ListFilter, Rows3, X } from 'lucide-react';
 import { useState } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { SearchBox } from '../../components/search-box.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
@@ -130,7 +130,7 @@ function MoreFilters({ jobs, context, isActive }: ToolbarProps & Readonly<{ isAc
   const hasEnded = useFilters(({ jobs: { status } }) => status !== 'Queued' && status !== 'Running');
   const printers = useReplica(({ tables }) => printersInOrder(tables.printers));
   const options = {
-    material: unique([...jobs.values()].flatMap((job) => materialsOf(job, context))).sort(),
+    material: distinct([...jobs.values()].flatMap((job) => materialsOf(job, context))).sort(),
     printer: printers.flatMap(({ id, retired }) => (retired ? [] : id)),
     customer: customersOf(jobs),
   };
@@ -141,7 +141,7 @@ function MoreFilters({ jobs, context, isActive }: ToolbarProps & Readonly<{ isAc
           {t(`forms.fields.${name}`)}
           <select value={view[name]} onChange={({ target }) => filterJobsBy({ [name]: target.value })}>
             <option value="">{t('jobs.filters.All')}</option>
-            {unique([...options[name], view[name]].filter(Boolean)).map((value) => (
+            {distinct([...options[name], view[name]].filter(Boolean)).map((value) => (
               <option key={value} value={value}>
                 {name === 'printer' ? printerName(value) : value}
               </option>

@@ -4,6 +4,7 @@ import type { Outlook } from '#shared/dispatch/outlook.ts';
 import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
@@ -126,5 +127,5 @@ export function sortJobs(
       return descending ? -difference : difference;
     })
     .map(({ job }) => job);
-  return column === 'status' ? [...new Set([...sorted.slice(0, MAX_RAISED), ...jobs])] : sorted;
+  return column === 'status' ? distinct([...sorted.slice(0, MAX_RAISED), ...jobs]) : sorted;
 }

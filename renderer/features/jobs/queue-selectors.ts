@@ -18,7 +18,7 @@ import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import { type Placement, type JobSuggestions, Matcher, placementOf } from '#shared/domain/jobs/suggest.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { chosenSpools, factsOf, needsLoad, type QueueShop } from './start-plan.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -79,7 +79,7 @@ const isReleased = (entry: JobSuggestions | undefined): entry is JobSuggestions 
   entry !== undefined && !entry.held && entry.reasons[0]?.code !== 'unapproved';
 
 const formatObstacles = (translator: Translator, reasons: readonly Blocker[]) =>
-  unique(reasons.map((reason) => formatBlocker(translator, reason))).join(' · ');
+  distinct(reasons.map((reason) => formatBlocker(translator, reason))).join(' · ');
 
 // Formats on demand: a thousand jobs can have two hundred thousand placements.
 function startAt(translator: Translator, shop: QueueShop, job: string, place: Placement): StartOption {
@@ -121,7 +121,7 @@ function formatSubstitution(translator: Translator, shop: QueueShop, id: string,
       wants: formatMaterial(translator, { colour }),
     });
   });
-  return unique(texts).join(' · ');
+  return distinct(texts).join(' · ');
 }
 
 function unplacedStart(
@@ -172,7 +172,7 @@ export function nextOn(
 export function jobsFor(shop: QueueShop, printer: string, next?: string): readonly string[] {
   const record = shop.printers.get(printer);
   const jobs = record ? jobsOfPrinter(shop)(record) : [];
-  return next !== undefined && jobs.includes(next) ? unique([next, ...jobs]) : jobs;
+  return next !== undefined && jobs.includes(next) ? distinct([next, ...jobs]) : jobs;
 }
 
 /**
@@ -228,7 +228,7 @@ export function startOptions(translator: Translator, shop: QueueShop, job: strin
 
 /** Returns `S-0001, S-0002`. */
 export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]): string =>
-  unique(materials.flatMap(({ spool }) => spool || [])).join(', ');
+  distinct(materials.flatMap(({ spool }) => spool || [])).join(', ');
 
 /** Lists the spools that must be loaded first; empty if there are none. */
 export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>

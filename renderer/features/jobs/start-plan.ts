@@ -19,7 +19,7 @@ import type { Requirements } from '#shared/domain/preflight/requirements.ts';
 import type { MachineStatus } from '#shared/domain/printers/machine.ts';
 import type { SlotState } from '#shared/domain/printers/slot-states.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
@@ -160,7 +160,9 @@ function supplyOf(
     key: JSON.stringify([printer.id, loads.length, spools]),
     mapping,
     loads: new Set(loads.map(({ spool }) => spool)).size,
-    links: unique(loads.flatMap(({ tool, spool }) => (spool !== null && toLink.includes(tool) ? spool : []))),
+    links: distinct(
+      loads.flatMap(({ tool, spool }) => (spool !== null && toLink.includes(tool) ? spool : [])),
+    ),
     clearPlate,
     warnings,
     blockers: reasons.filter(isFinal),

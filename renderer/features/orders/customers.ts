@@ -1,7 +1,7 @@
 /** The shop's customers, each in one spelling. */
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 type Table = ReadonlyMap<string, Readonly<{ customer: string }>>;
@@ -11,7 +11,7 @@ const collator = new Intl.Collator(undefined, { numeric: true });
 /** By `customerKey`. The first spelling wins. */
 function spellings(names: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
-  for (const name of unique(names))
+  for (const name of distinct(names))
     if (customerKey(name) !== '' && !found.has(customerKey(name))) found.set(customerKey(name), name);
   return found;
 }

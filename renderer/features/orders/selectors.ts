@@ -4,7 +4,7 @@ import { normaliseQuery } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
 import type { OrderSummary } from '#shared/domain/orders/summary.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { groupBy, weakMemo } from '../../lib/collections.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
@@ -56,4 +56,4 @@ const SOURCE = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):`);
 export const customerReferenceOf = ({ externalId }: Pick<Order, 'externalId'>) =>
   externalId?.replace(SOURCE, '') ?? null;
 
-export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumOf(openJobs, 'running');
+export const runningPrintsOf = ({ openJobs }: OrderSummary) => sumBy(openJobs, 'running');

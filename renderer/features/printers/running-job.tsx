@@ -1,7 +1,7 @@
 import { Check } from 'lucide-react';
 import type { Job, Print } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FileName } from '../../components/file-name.tsx';
@@ -69,7 +69,7 @@ export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
     tables.prints.get(tables.printers.get(printer)?.connection?.external?.print ?? ''),
   );
   if (typeof name !== 'string') return null;
-  const spools = unique(print?.reading?.usage.flatMap(({ spool }) => spool ?? []) ?? []);
+  const spools = distinct(print?.reading?.usage.flatMap(({ spool }) => spool ?? []) ?? []);
   return (
     <div role="group" className="card-part" aria-label={t('live.external')}>
       <p className="card-label">{t('live.external')}</p>

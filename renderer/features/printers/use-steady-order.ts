@@ -1,4 +1,5 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
+import { distinct } from '#shared/lib/arrays.ts';
 
 /** Long enough for a second click or tap. */
 const HOLD_MS = 2_000;
@@ -27,5 +28,5 @@ export function useSteadyOrder(ids: readonly string[], view: unknown) {
       if (pointerType === 'mouse') setHeld(null);
     },
   };
-  return [isHeld ? [...new Set([...held.ids, ...ids])] : ids, handlers] as const;
+  return [isHeld ? distinct([...held.ids, ...ids]) : ids, handlers] as const;
 }

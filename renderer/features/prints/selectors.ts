@@ -1,7 +1,7 @@
 /** Selectors for prints. */
 import type { Shop } from '#shared/domain/model.ts';
 import { SKIPPED } from '#shared/domain/prints/rejects.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 /** By job, the parts that its printers were told to leave out. */
@@ -9,7 +9,7 @@ export const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<strin
   const counts = new Map<string, number>();
   for (const { job, rejects } of prints.values()) {
     const skipped = rejects.filter(({ reason }) => reason === SKIPPED);
-    if (job !== null && skipped.length > 0) counts.set(job, (counts.get(job) ?? 0) + sumOf(skipped, 'parts'));
+    if (job !== null && skipped.length > 0) counts.set(job, (counts.get(job) ?? 0) + sumBy(skipped, 'parts'));
   }
   return counts;
 });

@@ -2,6 +2,7 @@ import { Archive, ArchiveRestore, ClipboardList, FileSymlink, Pencil } from 'luc
 import type { Product } from '#shared/domain/orders/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -61,7 +62,7 @@ function Row({ row: { product, parts, stock, coming }, money, ...position }: Row
   const { id, sku, aliases, name, priceCents, minimumStock, retired } = product;
   const [first] = parts;
   const file = useReplica(({ tables }) => tables.files.get(first?.fileId ?? ''));
-  const partCount = parts.reduce((sum, { quantity }) => sum + quantity, 0);
+  const partCount = sumBy(parts, 'quantity');
   const byPart = parts.map((part) => `${part.name}: ${number(part.stock)}`).join('\n');
   const isLow = !retired && stock < minimumStock;
   return (

@@ -2,6 +2,7 @@ import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
 import { Price, Watts } from '#shared/domain/quantities.ts';
 import { settingsFields, settingsOf } from '#shared/domain/settings/schema.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
@@ -61,7 +62,7 @@ export function CostSettingsForm() {
         hint={t('reports.settings.currencyHint')}
         width={3}
       >
-        {[...new Set([...Intl.supportedValuesOf('currency'), settings.currency])].map((code) => (
+        {distinct([...Intl.supportedValuesOf('currency'), settings.currency]).map((code) => (
           <option key={code} value={code} translate="no">
             {code} – {names.of(code)}
           </option>

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { distinct } from '#shared/lib/arrays.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -21,7 +22,7 @@ export function ShopSettings() {
   const [chosen, setChosen] = useState<string | null>(null);
   if (chosen === saved) setChosen(null);
   const zones = useMemo(
-    () => [...new Set([...Intl.supportedValuesOf('timeZone'), 'UTC', saved])].sort(),
+    () => distinct([...Intl.supportedValuesOf('timeZone'), 'UTC', saved]).sort(),
     [saved],
   );
   return (

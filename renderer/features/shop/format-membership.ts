@@ -2,10 +2,11 @@
 import type { Health, Member } from '#shared/contract/health.ts';
 import type { JoinRequest, OpenInvitation } from '#shared/contract/membership.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 
 /** Returns `3 days`, `2 hours` or `12 minutes`. Rounds down, so it never overstates the time left. */
 export function formatTimeLeft({ t }: Pick<Translator, 't'>, leftMs: number): string {
-  const minutes = Math.max(0, Math.floor(leftMs / 60_000));
+  const minutes = Math.max(0, Math.floor(leftMs / MINUTE_MS));
   if (minutes < 1) return t('shop.invitations.soon');
   if (minutes < 120) return t('shop.invitations.minutes', { count: minutes });
   const hours = Math.floor(minutes / 60);

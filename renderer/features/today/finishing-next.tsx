@@ -1,4 +1,5 @@
 import { runName } from '#shared/domain/prints/names.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
@@ -39,7 +40,7 @@ export function FinishingNext() {
               {printerName(id)}
             </a>
             <p className="today-state">
-              {endAt - forecast.now < 60_000
+              {endAt - forecast.now < MINUTE_MS
                 ? t('today.soon')
                 : t('today.left', { duration: duration(endAt - forecast.now) })}
             </p>

@@ -7,6 +7,7 @@ import { slotLabel } from '#shared/domain/printers/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { isolateRtl, joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { PickerField, PickerList, type PickerProps } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';
@@ -62,7 +63,7 @@ export function fileOption(
 ): Omit<PickerOption, 'value'> {
   const { name, printerModel, nozzleUm, tags } = file;
   const plate = findPlate(file, plateIndex);
-  const materials = [...new Set(plate?.filaments.map(({ material }) => material))];
+  const materials = distinct(plate?.filaments.map(({ material }) => material) ?? []);
   return {
     title: name,
     isFile: true,

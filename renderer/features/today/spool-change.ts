@@ -6,7 +6,7 @@ import type { Shop } from '#shared/domain/model.ts';
 import { likelySpools, reportedContent } from '#shared/domain/printers/slot-states.ts';
 import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
 import { weighedMg } from '#shared/domain/prints/usage.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
@@ -36,7 +36,7 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
     like,
     material: wanted?.material,
     colour: wanted?.colour,
-    neededMg: sumOf(materials, 'weightMg') * (1 - (live.status?.progress ?? 0)),
+    neededMg: sumBy(materials, 'weightMg') * (1 - (live.status?.progress ?? 0)),
   };
   return { wish, ranked: rankSpools(spools, wish) };
 }

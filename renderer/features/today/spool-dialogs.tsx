@@ -12,6 +12,7 @@ import { likelySpools, reportedContent, slotLabel } from '#shared/domain/printer
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
@@ -306,14 +307,12 @@ export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: 
     .map(({ spool }) => spool.id);
   const canUnload = from !== null && tables.spools.get(from)?.printingMg === 0;
   const isEmpty = tray?.loaded === false;
-  const first = [
-    ...new Set([
-      ...(isEmpty && canUnload ? [UNLOAD] : []),
-      ...likely.toSorted((a, b) => Number(b === from) - Number(a === from)),
-      ...(material !== null && hex !== null ? [ADD] : []),
-      ...(from === null ? [] : [from]),
-    ]),
-  ];
+  const first = distinct([
+    ...(isEmpty && canUnload ? [UNLOAD] : []),
+    ...likely.toSorted((a, b) => Number(b === from) - Number(a === from)),
+    ...(material !== null && hex !== null ? [ADD] : []),
+    ...(from === null ? [] : [from]),
+  ]);
   const reported = formatReported(translator, tray);
   const others = (value: string) =>
     value === ADD

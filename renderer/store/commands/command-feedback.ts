@@ -1,6 +1,7 @@
 /** Adds toasts and undo to commands. */
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { ActivityRange } from '#shared/domain/results.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { CommandClient, Outcome } from './command-client.ts';
 import type { BatchSummary } from '../../lib/activity-batches.ts';
 import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from '../undo/undo-store.ts';
@@ -135,6 +136,6 @@ function summarise(commands: readonly SingleInput[], effective: number): BatchSu
   if (action !== 'spool.create') return { action, count: effective };
   return {
     action,
-    count: creates.reduce((sum, create) => sum + ('count' in create ? (create.count ?? 1) : 1), 0),
+    count: sumBy(creates, (create) => ('count' in create ? (create.count ?? 1) : 1)),
   };
 }

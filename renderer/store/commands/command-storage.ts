@@ -5,9 +5,10 @@
 import { z } from 'zod';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 
 /** Idempotency keys last a day. A later retry would apply the command again. */
-export const MAX_RETRY_AGE_MS = 86_400_000 / 2;
+export const MAX_RETRY_AGE_MS = DAY_MS / 2;
 /** In characters. Fits any single form, but not a batch of hundreds of commands. */
 const MAX_LENGTH = 32_768;
 

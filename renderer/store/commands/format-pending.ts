@@ -1,6 +1,7 @@
 /** Formats pending commands. */
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { RecordType } from './pending-store.ts';
 
 const MAX_LISTED = 3;
@@ -11,7 +12,7 @@ export function formatPending(
   commands: readonly CommandInput[],
 ): Readonly<{ message: string; subject: string }> {
   const { t, andList: all, number } = translator;
-  const targets = [...new Set(commands.map((command) => formatTarget(translator, command)))];
+  const targets = distinct(commands.map((command) => formatTarget(translator, command)));
   const more = targets.length - MAX_LISTED;
   return {
     message: t('shell.pending.saving', { count: commands.length }),

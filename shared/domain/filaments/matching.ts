@@ -1,7 +1,7 @@
 /** Decides whether a filament has the material and colour that a job asks for. */
+import { distinct } from '../../lib/arrays.ts';
 import { lowerCase, upperCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
-import { unique } from '../text.ts';
 import { difference, toOklab, type Oklab } from './colour-space.ts';
 import type { Filament } from './schema.ts';
 import {
@@ -61,11 +61,11 @@ export const materialFamily = memoize((name): string => {
   const fillers = words.filter(
     (word, i) => !(word === 'CARBON' && /^(BLACK|SCHWARZ)$/.test(words[i + 1] ?? '')),
   );
-  const variants = unique(fillers.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
+  const variants = distinct(fillers.flatMap((word) => VARIANTS.get(word) ?? [])).sort();
   const named = words.flatMap((word) => POLYMERS.get(word) ?? []);
   const implied = [...variants, ...words].flatMap((word) => IMPLIED_POLYMERS.get(word) ?? []).slice(0, 1);
   // Descending, which gives the usual PC-ABS. PLA/PHA is sold and sliced as PLA.
-  const polymers = unique(named.length > 0 ? named : implied)
+  const polymers = distinct(named.length > 0 ? named : implied)
     .filter((polymer) => !(polymer === 'PHA' && named.includes('PLA')))
     .sort()
     .reverse();
@@ -99,7 +99,7 @@ function colourWords(name: string): string[] {
 const REDUNDANT = /\b(?:(navy|sky) blue|(olive|lime|mint) green|(anthracite|charcoal) grey)\b/;
 
 const keyOf = (words: readonly string[]) =>
-  unique(words.join(' ').replace(REDUNDANT, '$1$2$3').split(' ')).sort().join(' ');
+  distinct(words.join(' ').replace(REDUNDANT, '$1$2$3').split(' ')).sort().join(' ');
 
 type NamedColour = Readonly<{ name: string; hex: string; samples: readonly Oklab[] }>;
 

@@ -1,7 +1,7 @@
 /** Compares materials, and works out a material from everything that is said about it. */
+import { distinct } from '../../lib/arrays.ts';
 import { upperCase } from '../letter-case.ts';
 import { memoize } from '../memoize.ts';
-import { unique } from '../text.ts';
 import { materialFamily, materialWords } from './matching.ts';
 import { MaterialName, NO_MATERIAL, type Filament } from './schema.ts';
 import { BASIC_COLOURS, POLYMERS, PROFILE_IDS, SHADES } from './vocabulary.ts';
@@ -106,7 +106,7 @@ function refine(type: string, phrases: readonly string[], variants: readonly str
   const support = supportIn(phrases, family);
   if (support !== undefined) return support === family ? type : support;
   const polymers = polymersOf(family).join('-');
-  const named = unique(
+  const named = distinct(
     phrases.flatMap((text) => text.split(' ').flatMap((word) => POLYMERS.get(word) ?? [])),
   );
   const actual = FILED_UNDER.get(polymers)?.find((other) => other === named.join(' '));

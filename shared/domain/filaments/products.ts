@@ -1,3 +1,4 @@
+import { distinct } from '../../lib/arrays.ts';
 import { fnv1a } from '../state/fnv.ts';
 import { Groups } from '../state/groups.ts';
 import { lowerCase } from '../letter-case.ts';
@@ -22,7 +23,7 @@ function traitOf(product: ProductDescription, trait: Trait): string | number {
 
 /** The active filaments with the product's `productKey`. */
 export function activeFilamentsNamed({ filaments, index }: State, product: ProductName): readonly Filament[] {
-  return [...new Set(index.filamentsByProduct(productKey(product)))]
+  return distinct(index.filamentsByProduct(productKey(product)))
     .flatMap((id) => filaments.get(id) ?? [])
     .filter(({ retired }) => !retired);
 }

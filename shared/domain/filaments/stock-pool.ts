@@ -3,6 +3,7 @@
  * (Edmonds-Karp): a demand keeps the amount it has taken, but is moved to other filaments to make room for
  * later ones. The amounts therefore do not depend on the order of the filaments.
  */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Id } from '../text.ts';
 
 /** The filaments that a demand accepts. Demands are compared by reference. */
@@ -48,7 +49,7 @@ export class StockPool {
   /** Takes up to `mg`, from the demand's filaments in proportion to their free weight. */
   takeEvenly(demand: Demand, mg: number): void {
     let leftMg = mg;
-    let totalMg = demand.reduce((sum, filament) => sum + this.freeMg(filament), 0);
+    let totalMg = sumBy(demand, (filament) => this.freeMg(filament));
     for (const filament of demand) {
       const freeMg = this.freeMg(filament);
       if (freeMg === 0) continue;

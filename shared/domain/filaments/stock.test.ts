@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { shortagesOf, stockOf } from './stock.ts';
 import { waitingCopies } from '../jobs/schema.ts';
-import { sumOf } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
 import { commandLogs } from '../testing/commands.ts';
 import { job, ShopFixture } from '../testing/shop-fixture.ts';
@@ -72,7 +72,7 @@ describe('stockOf', () => {
               mg: one.spool === null ? waitingCopies(open) * one.weightMg : 0,
             })),
           );
-        expect(sumOf(stock, 'demandedMg') + sumOf(shortagesOf(fixture), 'shortMg')).toBe(sumOf(wanted, 'mg'));
+        expect(sumBy(stock, 'demandedMg') + sumBy(shortagesOf(fixture), 'shortMg')).toBe(sumBy(wanted, 'mg'));
         for (const {
           filament: { id },
           demandedMg,

@@ -1,10 +1,10 @@
 /** Stock levels of spools and filaments, shared by everything that displays them. */
+import { sumBy } from '../../lib/arrays.ts';
 import { Allocation, type Inventory, type Shortfall } from '../jobs/allocation.ts';
 import { filamentSuits } from '../preflight/filament.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { colourDistance, materialFamily, normalizeColour } from './matching.ts';
 import type { Filament, Spool } from '../model.ts';
-import { sumOf } from '../quantities.ts';
 import { byId, type Id } from '../text.ts';
 
 /** A spool is low below this fraction of its full weight. */
@@ -55,7 +55,7 @@ export function stockOf(shop: Inventory): readonly FilamentStock[] {
     const { id, reorderBelowMg } = sum.filament;
     const demandedMg = allocated.get(id) ?? 0;
     const freeMg = sum.remainingMg - sum.reservedMg - demandedMg;
-    const shortMg = sumOf(
+    const shortMg = sumBy(
       shortages.filter(({ filament }) => filament === id),
       'shortMg',
     );

@@ -1,12 +1,13 @@
 /** Command handlers for library files, and for the record of which workstations hold them. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { editSchema, newRecord } from '../fields.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import type { Job } from '../model.ts';
 import { byFile, byPart } from '../orders/keys.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id, Tags, unique } from '../text.ts';
+import { byId, type Id, Tags } from '../text.ts';
 import { FileMetadata } from './metadata.ts';
 import { fileFields, FileName, Sha256, Thumbnails } from './schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
@@ -130,6 +131,6 @@ function setHolder(draft: Draft, id: Id, holder: string, holds: boolean): void {
   const holders = draft.get('files', id)?.holders;
   if (holders === undefined) return;
   edit(draft, 'files', id, {
-    holders: holds ? unique([...holders, holder]) : holders.filter((other) => other !== holder),
+    holders: holds ? distinct([...holders, holder]) : holders.filter((other) => other !== holder),
   });
 }

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { shortagesOf, stockOf } from '../filaments/stock.ts';
 import { StockPool } from '../filaments/stock-pool.ts';
-import { sumOf } from '../quantities.ts';
 import { waitingJob } from './suggest.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
@@ -13,7 +13,7 @@ const start = (id: string, from?: string, anyway = false) =>
   ({ type: 'job.start', id, printer: 'P1', spool: from, anyway }) as const;
 const suggest = (fixture: ShopFixture, id: string) => waitingJob(fixture, fixture.job(id));
 const shortGrams = (fixture: ShopFixture, ...ids: string[]) =>
-  ids.map((id) => sumOf(suggest(fixture, id).shortfalls, 'shortMg') / G);
+  ids.map((id) => sumBy(suggest(fixture, id).shortfalls, 'shortMg') / G);
 const mismatch = (code: string) => ({ code: 'doesNotFit', params: { reasons: [{ code }] } });
 
 describe('a job queued before its filament is in stock', () => {
@@ -105,7 +105,7 @@ it('a stock pool hands out the maximum flow after every demand, whatever trials 
         // The maximum flow equals the minimum cut: some filaments, plus every demand that reaches past them.
         const cuts = subsets.map((cut) => {
           const outside = all.slice(0, n + 1).filter((one) => one.accepts.some((id) => !cut.includes(id)));
-          return cut.reduce((sum, id) => sum + free.get(id)!, sumOf(outside, 'mg'));
+          return cut.reduce((sum, id) => sum + free.get(id)!, sumBy(outside, 'mg'));
         });
         expect(takenMg).toBe(Math.min(...cuts));
       });

@@ -3,11 +3,11 @@
  * spool. No gram goes to two jobs; what a job does not get is its shortfall. The allocation is computed on
  * demand and never stored, so it follows every delivery, weighing and move in the queue.
  */
+import { sumBy } from '../../lib/arrays.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../preflight/filament.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
-import { sumOf } from '../quantities.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import { byId, type Id } from '../text.ts';
@@ -100,7 +100,7 @@ export class Allocation {
 
   /** How much the jobs ahead of `job`, and all other jobs, would lose if it took these amounts. */
   losses(job: Job, draws: readonly Draw[]): Readonly<{ aheadMg: number; totalMg: number }> {
-    const wantedMg = sumOf(draws, 'mg');
+    const wantedMg = sumBy(draws, 'mg');
     if (draws.every(({ filament }) => wantedMg <= this.spareMg(filament))) return { aheadMg: 0, totalMg: 0 };
     const lossIn = (pool: StockPool, released: readonly Claim[]) =>
       pool.trial(() => {

@@ -1,4 +1,5 @@
 /** What a job's remaining copies will cost at today's prices. Reports work out the cost of past prints. */
+import { sum, sumBy } from '../../lib/arrays.ts';
 import type { Job, JobMaterial, Shop } from '../model.ts';
 import { filamentSuits } from '../preflight/filament.ts';
 import { centsPerKgOf, MG_PER_KG, ratesOf } from '../prints/prices.ts';
@@ -18,7 +19,7 @@ function centsPerKgFor({ spools, filaments }: Records, entry: JobMaterial): numb
         : entry.spool === spool.id;
     return (suits ? centsPerKgOf(spool, filament) : null) ?? [];
   });
-  return prices.length === 0 ? null : prices.reduce((sum, price) => sum + price) / prices.length;
+  return prices.length === 0 ? null : sum(prices) / prices.length;
 }
 
 const times = (a: number | null, b: number | null) =>
@@ -26,7 +27,7 @@ const times = (a: number | null, b: number | null) =>
 
 /** Sums fractional cents, of which null is unknown. */
 function total(amounts: readonly (number | null)[]) {
-  const cents = amounts.reduce((sum: number, amount) => sum + Math.round(amount ?? 0), 0);
+  const cents = sumBy(amounts, (amount) => Math.round(amount ?? 0));
   const complete = !amounts.includes(null);
   return { cents: complete || cents > 0 ? cents : null, complete };
 }

@@ -3,9 +3,10 @@
  * commands accept them as a shorthand for a list of one.
  */
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/metadata.ts';
-import { MAX_MG, PositiveMg, sumOf } from '../quantities.ts';
+import { MAX_MG, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Job, JobMaterial } from './schema.ts';
 import type { Printer } from '../printers/schema.ts';
@@ -41,7 +42,7 @@ export const MaterialsInput = perTool(
   }),
 )
   .min(1, 'must not be empty')
-  .refine((materials) => sumOf(materials, 'weightMg') <= MAX_MG, 'is too high');
+  .refine((materials) => sumBy(materials, 'weightMg') <= MAX_MG, 'is too high');
 
 const SHORTHAND = ['weightMg', 'material', 'colour', 'spool'] as const;
 type Shorthand = Pick<Job, (typeof SHORTHAND)[number]>;
@@ -61,7 +62,7 @@ export function withMaterials(given: GivenMaterials): MaterialFields {
     }))
     .sort((a, b) => a.tool - b.tool);
   const { material = null, colour = null, spool = null } = materials[0] ?? {};
-  return { materials, weightMg: sumOf(materials, 'weightMg'), material, colour, spool };
+  return { materials, weightMg: sumBy(materials, 'weightMg'), material, colour, spool };
 }
 
 /**

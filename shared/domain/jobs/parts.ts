@@ -2,23 +2,21 @@
  * Counts a job's parts. A job asks either for a number of plates (`copies`) or for a number of good parts
  * (`parts`). In the second case, `copies` is whatever it takes to reach that number.
  */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Job, Print } from '../model.ts';
-import { Copies, sumOf } from '../quantities.ts';
+import { Copies } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 
 type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'>;
 
-const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumOf(rejects, 'parts');
+const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
 
 const platesFor = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
 
-const total = (prints: readonly Print[], count: (print: Print) => number) =>
-  prints.reduce((sum, print) => sum + count(print), 0);
-
 /** Good parts, plus those on the printers now. */
 const startedParts = (prints: readonly Print[]) =>
-  total(prints, (print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print)));
+  sumBy(prints, (print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print)));
 const startedPlates = (prints: readonly Print[]) =>
   prints.filter(({ outcome }) => outcome === 'running' || outcome === 'done').length;
 
@@ -53,7 +51,7 @@ export function resolveCopies(
  * @param at when the job ends, if this completes it
  */
 export function countParts(job: Job, prints: readonly Print[], at: number): Job {
-  const counted = { ...job, goodParts: total(prints, goodPartsOn), rejectedParts: total(prints, rejectedOn) };
+  const counted = { ...job, goodParts: sumBy(prints, goodPartsOn), rejectedParts: sumBy(prints, rejectedOn) };
   if (job.status === 'Cancelled') return counted;
   const copies = requiredCopies(job, prints);
   return job.done < copies

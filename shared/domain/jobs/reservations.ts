@@ -2,6 +2,7 @@
  * Reservations on spools, made by running prints and by the waiting copies of jobs with an assigned spool.
  * `allocation.ts` shares out the rest of the stock.
  */
+import { sumBy } from '../../lib/arrays.ts';
 import { Allocation, type Inventory } from './allocation.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -24,7 +25,7 @@ export const inventoryOf = (draft: Draft): Inventory => ({
 
 /** What one copy of a job reserves on a spool. */
 export const assignedMg = ({ materials }: Job, spool: Id) =>
-  materials.reduce((sum, entry) => sum + (entry.spool === spool ? entry.weightMg : 0), 0);
+  sumBy(materials, (entry) => (entry.spool === spool ? entry.weightMg : 0));
 
 /** What a job's waiting copies reserve, by spool. Empty while it awaits approval and once it is over. */
 export function waitingReservations(job: Job): Map<Id, number> {

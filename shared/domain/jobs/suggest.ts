@@ -3,6 +3,7 @@
  * obstacles, then fewest filament changes, then preferred colours, then longest idle time to spread wear.
  * Suggestions are advisory: `job.start` checks again.
  */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Shortfall } from './allocation.ts';
 import type { Job, Printer, Shop } from '../model.ts';
 import { waitingCopies } from './reservations.ts';
@@ -168,8 +169,7 @@ function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): num
 
 /** The most useful reasons come from a printer of the right model. */
 const DISTANCE: Partial<Record<Blocker['code'], number>> = { model: 100 };
-const distanceOf = (reasons: readonly Blocker[]) =>
-  reasons.reduce((sum, { code }) => sum + (DISTANCE[code] ?? 1), 0);
+const distanceOf = (reasons: readonly Blocker[]) => sumBy(reasons, ({ code }) => DISTANCE[code] ?? 1);
 
 const UNAPPROVED: Blocker = { code: 'unapproved' };
 const NO_PRINTER: Blocker = { code: 'noPrinter' };
@@ -178,5 +178,5 @@ const NO_PRINTER: Blocker = { code: 'noPrinter' };
 const WEIGHTS: Partial<Record<Blocker['code'], number>> = { plate: 1, offline: 5 };
 
 function weightOf(obstacles: readonly Blocker[]): number {
-  return obstacles.reduce((sum, { code }) => sum + (WEIGHTS[code] ?? 2), 0);
+  return sumBy(obstacles, ({ code }) => WEIGHTS[code] ?? 2);
 }

@@ -1,11 +1,11 @@
 /** Adds the cost of each print to its order and its part, which keep their totals when the print is archived. */
+import { sumBy } from '../../lib/arrays.ts';
 import { edit } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
 import { type BookedCost, NO_COST } from '../prints/figures.ts';
 import { findPrint, isUndoneStart } from '../prints/lookup.ts';
-import { sumOf } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -44,7 +44,7 @@ function costOf(draft: Draft, print: Print, job: Job): BookedCost | null {
   const { materials, machine, energy } = measure(prices, print, printingSpan(print, job, draft.at));
   const costs = [...materials, machine, energy];
   return {
-    millicents: Math.round(sumOf(costs, 'cents') * MILLICENTS_PER_CENT),
+    millicents: Math.round(sumBy(costs, 'cents') * MILLICENTS_PER_CENT),
     gaps: costs.every(({ complete }) => complete) ? 0 : 1,
   };
 }

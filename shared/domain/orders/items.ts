@@ -1,11 +1,12 @@
 /** Moves parts between one item of an order, its jobs and the stock. Each function returns the changed item. */
+import { distinct } from '../../lib/arrays.ts';
 import { needsApproval } from '../access/jobs.ts';
 import { isResult, refuse } from '../handler.ts';
 import { matchColours } from '../jobs/colours.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { type Id, unique } from '../text.ts';
+import { type Id } from '../text.ts';
 import { addCost, findOwnedJob, shareOf, stockCostOf } from './cost.ts';
 import {
   comingParts,
@@ -83,7 +84,7 @@ export function supplyItem(
       ? refuse({ code: 'partFileDeleted', params: { name: item.name } })
       : result;
   if (!item.jobs.includes(result.id)) keepColours(draft, item, result.id);
-  return { ...item, jobs: unique([...item.jobs, result.id]) };
+  return { ...item, jobs: distinct([...item.jobs, result.id]) };
 }
 
 /** Like `supplyItem`, for a command that must not be refused. What cannot be queued shows as missing. */

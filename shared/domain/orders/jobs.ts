@@ -1,4 +1,5 @@
 /** Adds, grows and shrinks the jobs that print for an order or for stock. They all count `parts`. */
+import { sumBy } from '../../lib/arrays.ts';
 import { accept, edit, refuse } from '../handler.ts';
 import { closeJob, createJob } from '../jobs/handlers.ts';
 import { expectedParts, resolveCopies } from '../jobs/parts.ts';
@@ -8,7 +9,6 @@ import { withdrawUpload } from '../prints/attempts.ts';
 import { runningPrints } from '../prints/lookup.ts';
 import { replan } from '../prints/rejects.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
-import { sumOf } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -28,15 +28,12 @@ export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
     .filter((job) => job.completedAt === null)
     .filter((job) => !runningPrints(draft, job).some(({ attempt }) => attempt?.cancelsJob));
 
-const total = (jobs: readonly Job[], count: (job: Job) => number) =>
-  jobs.reduce((sum, job) => sum + count(job), 0);
-
 /** The parts on the plates that are waiting or printing, including spares. */
 export const comingParts = (draft: Draft, jobs: readonly Job[]) =>
-  total(jobs, (job) => expectedParts(job, [...draft.printsOf(job.id)]) - job.goodParts);
+  sumBy(jobs, (job) => expectedParts(job, [...draft.printsOf(job.id)]) - job.goodParts);
 
 export const printingParts = (draft: Draft, jobs: readonly Job[]) =>
-  total(jobs, (job) => sumOf(runningPrints(draft, job), 'parts'));
+  sumBy(jobs, (job) => sumBy(runningPrints(draft, job), 'parts'));
 
 /** The parts that a job will go on printing until it has them. */
 const owedParts = (draft: Draft, job: Job) =>
@@ -59,7 +56,7 @@ export function growJobs(
   { design, inputs, owner }: JobRequest,
   meta: Meta,
 ): CommandResult | null {
-  const lacking = needed - total(jobs, (job) => owedParts(draft, job));
+  const lacking = needed - sumBy(jobs, (job) => owedParts(draft, job));
   if (lacking <= 0) return null;
   const last = jobs.at(-1);
   if (last !== undefined) {

@@ -2,11 +2,11 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { SHAPES } from '../entities.ts';
 import type { Job } from '../model.ts';
-import { sumOf } from '../quantities.ts';
 import { orderLogs } from '../testing/order-logs.ts';
 import { OrderShop } from '../testing/orders.ts';
 import { printer, spool } from '../testing/shop-fixture.ts';
@@ -36,9 +36,9 @@ function checkOrders(shop: OrderShop): void {
         item.jobs.includes(job ?? '') ? (bookedCost ?? []) : [],
       );
       expect([item.printed + item.spare, item.coming, item.printCost.millicents]).toEqual([
-        sumOf(jobs, 'goodParts'),
+        sumBy(jobs, 'goodParts'),
         comingOf(jobs),
-        sumOf(costs, 'millicents'),
+        sumBy(costs, 'millicents'),
       ]);
       expect(neededParts(order, item)).toBeGreaterThanOrEqual(0);
       expectNoSurplusPlate(jobs, neededParts(order, item));
@@ -59,7 +59,7 @@ function excessOf(shop: OrderShop): Map<string, number> {
       const held = items.reduce((sum, item) => sum + (item.part === part.id ? goodPartsOf(item) : 0), 0);
       const stockJobs = jobs.filter(({ order }) => order === null);
       expectNoSurplusPlate(stockJobs, minimumOf(part.id, shop.products.values()) - part.stock);
-      return [part.id, held + part.stock - sumOf(jobs, 'goodParts') - part.counted];
+      return [part.id, held + part.stock - sumBy(jobs, 'goodParts') - part.counted];
     }),
   );
 }
@@ -81,11 +81,11 @@ it('every part is in exactly one order or in stock, and orders print what they l
       let hasCancelled = false;
       for (const step of log) {
         const command = step(shop);
-        const goodBefore = sumOf([...shop.jobs.values()], 'goodParts');
+        const goodBefore = sumBy([...shop.jobs.values()], 'goodParts');
         if (!shop.advance(600_000).try(command).ok) continue;
         accepted.add(command.type);
         checkOrders(shop);
-        const hasLost = sumOf([...shop.jobs.values()], 'goodParts') < goodBefore;
+        const hasLost = sumBy([...shop.jobs.values()], 'goodParts') < goodBefore;
         const now = excessOf(shop);
         for (const [part, count] of now) {
           // Bad parts cannot be taken back if they have been delivered, or a count has written them off.

@@ -1,9 +1,8 @@
 /** An order's progress, cost and price, as every screen, export and API shows them. */
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { estimateCost } from '../jobs/cost.ts';
 import type { Job, Shop } from '../model.ts';
 import type { BookedCost } from '../prints/figures.ts';
-import { sumOf } from '../quantities.ts';
-import { unique } from '../text.ts';
 import { addCost, MILLICENTS_PER_CENT, shareOf } from './cost.ts';
 import { goodPartsOf, hasUnknownSku, missingParts, neededParts } from './schema.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
@@ -49,14 +48,14 @@ export type OrderSummary = PartCounts &
   }>;
 
 const countsOf = (order: Order, items: readonly OrderItem[]): PartCounts => ({
-  wanted: sumOf(items, 'wanted'),
-  good: items.reduce((sum, item) => sum + goodPartsOf(item), 0),
-  fromStock: sumOf(items, 'fromStock'),
-  missing: items.reduce((sum, item) => sum + missingParts(order, item), 0),
+  wanted: sumBy(items, 'wanted'),
+  good: sumBy(items, goodPartsOf),
+  fromStock: sumBy(items, 'fromStock'),
+  missing: sumBy(items, (item) => missingParts(order, item)),
 });
 
-function sum(amounts: readonly Amount[]): Amount {
-  const cents = Math.round(amounts.reduce((total, amount) => total + (amount.cents ?? 0), 0));
+function addAmounts(amounts: readonly Amount[]): Amount {
+  const cents = Math.round(sumBy(amounts, (amount) => amount.cents ?? 0));
   const complete = amounts.every((amount) => amount.complete);
   return { cents: complete || cents > 0 ? cents : null, complete };
 }
@@ -100,18 +99,20 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     return { line, items, totalCents, ...countsOf(order, items) };
   });
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
-  const expectedCost = sum([
+  const expectedCost = addAmounts([
     ...order.items.flatMap((item) => expectedCostOf(shop, order, item)),
     ...waiting.map(() => UNKNOWN),
   ]);
-  const price = sum(lines.map(({ totalCents }) => ({ cents: totalCents, complete: totalCents !== null })));
+  const price = addAmounts(
+    lines.map(({ totalCents }) => ({ cents: totalCents, complete: totalCents !== null })),
+  );
   const hasMargin = price.complete && expectedCost.cents !== null && order.state !== 'cancelled';
   return {
     ...countsOf(order, order.items),
     lines,
-    unknownSkus: unique(waiting.map(({ sku }) => sku)),
+    unknownSkus: distinct(waiting.map(({ sku }) => sku)),
     openJobs: order.items.flatMap((item) => openJobsOf(shop, item)),
-    cost: sum(order.items.map(costSoFar)),
+    cost: addAmounts(order.items.map(costSoFar)),
     expectedCost,
     price,
     margin: hasMargin

@@ -1,9 +1,9 @@
 /** Checks that the spools of a print hold enough, without taking what other jobs were promised. */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Draw } from '../jobs/allocation.ts';
 import { assignedMg } from '../jobs/reservations.ts';
 import type { Job, Printer, Spool } from '../model.ts';
 import type { SpoolWithFilament } from '../printers/slot-states.ts';
-import { sumOf } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Blocker } from './blockers.ts';
 import type { ShopFacts } from './facts.ts';
@@ -50,7 +50,7 @@ export class Amounts {
     if (aheadMg > 0) return tooLittle(Math.min(leftMg, weightMg - aheadMg));
     const blockers: Blocker[] = [];
     // A heavier file for this printer has no choice but to take the difference from later jobs.
-    const extraMg = Math.max(0, sumOf(this.#requirements.variant.materials, 'weightMg') - this.#job.weightMg);
+    const extraMg = Math.max(0, sumBy(this.#requirements.variant.materials, 'weightMg') - this.#job.weightMg);
     if (totalMg > extraMg && totalMg > this.#losses([]).totalMg)
       blockers.push({ code: 'neededLater', spool: spool.id });
     const manual = parts.find((part, position) => position > 0 && !this.#isBackup(need, part.spool, spool));
@@ -76,7 +76,7 @@ export class Amounts {
       .sort((a, b) => rank(a) - rank(b));
     const parts = [{ spool: first, mg: this.#leftOn(first) }];
     for (const spool of others.slice(0, MAX_NEXT_SPOOLS)) {
-      const mg = entry.weightMg - sumOf(parts, 'mg');
+      const mg = entry.weightMg - sumBy(parts, 'mg');
       if (mg <= this.#leftOn(spool)) return [...parts, { spool, mg }];
       if (canUseUp(spool)) parts.push({ spool, mg: this.#leftOn(spool) });
     }
@@ -116,4 +116,4 @@ export class Amounts {
 }
 
 const takenFrom = (parts: readonly Part[], { id }: Spool) =>
-  parts.reduce((sum, { spool, mg }) => sum + (spool.id === id ? mg : 0), 0);
+  sumBy(parts, ({ spool, mg }) => (spool.id === id ? mg : 0));

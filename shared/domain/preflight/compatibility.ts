@@ -1,4 +1,5 @@
 /** Whether a plate suits a printer, whatever it is doing and whatever is loaded. A fact that either side leaves unstated blocks nothing. */
+import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
 import type { Job, Printer } from '../model.ts';
 import { uploadFormat } from '../printers/connection.ts';
@@ -6,7 +7,7 @@ import type { Machine } from '../printers/machine.ts';
 import { isGenericModel, isSameModel, matchModel } from '../printers/models.ts';
 import { isSamePlate } from '../printers/plates.ts';
 import { slotCount } from '../printers/slot-states.ts';
-import { sameText, unique } from '../text.ts';
+import { sameText } from '../text.ts';
 import { type Blocker, isHard } from './blockers.ts';
 import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
 import { fitsModel, fitsNozzle } from './sliced-for.ts';
@@ -48,7 +49,7 @@ function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer
   const blockers: Blocker[] = [];
   // The job's copy of the model can be edited, so a print that is sent asks the file too.
   if (!fitsModel(variant.printerModel, printer)) {
-    const wants = unique([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
+    const wants = distinct([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
     blockers.push({ code: 'model', wants, has });
   } else if (isSent && file?.printerModel && !fitsModel(file.printerModel, printer))
     blockers.push({ code: 'model', wants: [file.printerModel], has });
@@ -87,7 +88,7 @@ function nozzleBlockers(requirements: Requirements, printer: Printer, machine: M
   for (const need of requirements.tools) {
     const wantsUm = nozzleFor(requirements, need);
     const reported = reportedNozzles(requirements, need, printer, machine);
-    const hasUm = [...new Set(reported ?? recordedNozzles(requirements, need, printer))];
+    const hasUm = distinct(reported ?? recordedNozzles(requirements, need, printer));
     const key = `${wantsUm} ${hasUm.join()}`;
     if (wantsUm === null || fitsNozzle(wantsUm, hasUm) || blockers.has(key)) continue;
     const isPerTool = machine.nozzles.length > 1 || requirements.tools.length > 1;

@@ -1,4 +1,5 @@
 /** Chooses the slot and spool for each tool of a plate, among the options that `options.ts` checks. */
+import { distinctBy } from '../../lib/arrays.ts';
 import { colourDistance } from '../filaments/matching.ts';
 import type { Job, Print, Printer } from '../model.ts';
 import { contentOf, type SlotState, type SpoolWithFilament } from '../printers/slot-states.ts';
@@ -349,7 +350,7 @@ class Mapper {
     });
     const shortfalls = isLacking ? this.#facts.allocation.shortfalls(this.#job) : [];
     blockers.unshift(...shortfalls.map((shortfall) => ({ code: 'shortfall' as const, ...shortfall })));
-    return { mapping, changes: toLoad.size, otherColours, blockers: distinct(blockers) };
+    return { mapping, changes: toLoad.size, otherColours, blockers: distinctBlockers(blockers) };
   }
 
   /** Explains why a tool does not get its filament, although the records have that in one of its slots. */
@@ -383,5 +384,5 @@ function slotToLoad(need: ToolNeed, slots: readonly SlotState[], found: SpoolWit
 const strictness = ({ entry: { colour, colourRequired } }: ToolNeed) =>
   colourRequired ? 2 : colour === null ? 0 : 1;
 
-const distinct = (blockers: readonly Blocker[]) =>
-  blockers.length < 2 ? blockers : [...new Map(blockers.map((one) => [JSON.stringify(one), one])).values()];
+const distinctBlockers = (blockers: readonly Blocker[]) =>
+  blockers.length < 2 ? blockers : distinctBy(blockers, (one) => JSON.stringify(one));

@@ -1,4 +1,5 @@
 /** Checks one slot or spool for one tool. `mapping.ts` chooses among the results. */
+import { sumBy } from '../../lib/arrays.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Filament, Printer } from '../model.ts';
 import {
@@ -33,7 +34,7 @@ export const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => H
 export function costOf({ blockers }: Option): number {
   const cost = (blocker: Blocker) =>
     HARMLESS.has(blocker.code) ? 2 : isHard(blocker) ? 100 : blocker.code === 'material' ? 20 : 10;
-  return blockers.reduce((sum, blocker) => sum + cost(blocker), 0);
+  return sumBy(blockers, cost);
 }
 
 export class OptionChecker {

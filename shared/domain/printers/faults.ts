@@ -1,5 +1,6 @@
 /** Holds a printer after a heater or firmware fault, until a person releases it. See docs/development/dispatch.md. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { Count } from '../quantities.ts';
 import { Id } from '../text.ts';
@@ -18,7 +19,7 @@ const bothKeys = ({ code, text }: PrinterFault) => [
 ];
 
 const remember = (old: readonly string[], more: readonly string[]) =>
-  [...new Set([...old, ...more])].slice(-MAX_KNOWN_FAULTS);
+  distinct([...old, ...more]).slice(-MAX_KNOWN_FAULTS);
 
 export const FaultSighting = z.object({
   printer: Id,

@@ -1,5 +1,6 @@
 /** Tells printers apart. An address is no evidence, and a cloned SD card copies a server's id. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { reportedText } from './machine.ts';
 
 const MAX_MACS = 8;
@@ -38,7 +39,7 @@ export const looksAlike = (one: Description, other: Description): boolean =>
 export const mergeMarks = (pinned: Marks, reported: Marks = NO_MARKS): Marks => ({
   name: reported.name ?? pinned.name,
   board: reported.board ?? pinned.board,
-  macs: [...new Set([...pinned.macs, ...reported.macs])].slice(-MAX_MACS),
+  macs: distinct([...pinned.macs, ...reported.macs]).slice(-MAX_MACS),
   instance: reported.instance ?? pinned.instance,
 });
 

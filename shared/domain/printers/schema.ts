@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { printerEjectionFields } from '../ejection/schema.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { UnclaimedReport } from '../prints/figures.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
-import { line, Note, requiredLine, Tags, unique } from '../text.ts';
+import { line, Note, requiredLine, Tags } from '../text.ts';
 import { Connection } from './connection.ts';
 import { PrinterFault } from './machine.ts';
 
@@ -12,8 +13,8 @@ import { PrinterFault } from './machine.ts';
 const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;
 
 const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
-const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(unique);
-const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(unique);
+const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(distinct);
+const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(distinct);
 
 export const printerFields = {
   id: managed(z.string(), { csv: ['ID', 'printer', 'printer id', 'printer_id'] }),

@@ -1,4 +1,5 @@
 /** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
+import { distinct } from '../../lib/arrays.ts';
 import { colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
@@ -7,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
 import { NO_LINK } from '../spools/schema.ts';
-import { byId, type Id, unique } from '../text.ts';
+import { byId, type Id } from '../text.ts';
 import { editConnection } from './connected.ts';
 import { type TrayFacts, UNKNOWN_MACHINE } from './machine.ts';
 import {
@@ -97,7 +98,7 @@ export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated =
   );
   const loadedAt = { ...Object.fromEntries(others), [id]: draft.at };
   const unordered = target.connection?.unorderedLoads?.filter((one) => one in loadedAt) ?? [];
-  editConnection(draft, printer, { loadedAt, unorderedLoads: unique([...unordered, id]) });
+  editConnection(draft, printer, { loadedAt, unorderedLoads: distinct([...unordered, id]) });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
   const wasVacated = forgetVacated(draft, printer, tray);
@@ -141,7 +142,7 @@ export function unload(draft: Draft, id: Id, location: string): void {
     draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
     const vacated = printer.connection?.vacated ?? [];
     if (tray !== undefined && !inDoubt)
-      editConnection(draft, printer.id, { vacated: unique([...vacated, tray.label]) });
+      editConnection(draft, printer.id, { vacated: distinct([...vacated, tray.label]) });
   }
   // A tag describes its spool in the same way in every tray.
   const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };

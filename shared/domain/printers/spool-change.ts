@@ -1,12 +1,13 @@
 /** Replaces the spool in a slot in one step, with or without a print. */
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
 import { unassignSpools } from '../jobs/handlers.ts';
 import { releaseWaiting, reserveWaiting, waitingReservations } from '../jobs/reservations.ts';
 import type { Print, Printer, PrintMaterial } from '../model.ts';
 import { continueMaterial, MAX_SPOOL_CHANGES } from '../prints/change-spool.ts';
 import { split } from '../prints/usage.ts';
-import { Mg, Slots, sumOf } from '../quantities.ts';
+import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
 import type { Draft } from '../state/draft.ts';
@@ -130,7 +131,7 @@ function continuePrint(
   );
   materials.forEach((material, position) => {
     const metered = print.reading?.usage.filter(({ tool }) => tool === material.tool) ?? [];
-    const soFarMg = Math.max(0, sumOf(metered, 'usedMg') - sumOf(material.earlier, 'usedMg'));
+    const soFarMg = Math.max(0, sumBy(metered, 'usedMg') - sumBy(material.earlier, 'usedMg'));
     const stated = usedMg === undefined ? undefined : shares[position];
     continueMaterial(draft, draft.get('prints', print.id) ?? print, material, {
       spool,

@@ -1,7 +1,7 @@
 /** Divides what an ending print's tools have used between its spools, one material after another. */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { slotOf } from '../printers/slots.ts';
-import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { type Figure, isUncertain, type Source, worstSource } from './figures.ts';
@@ -19,7 +19,7 @@ function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[])
   const earlier = material.earlier.map((one) =>
     one.isMetered ? { ...one, usedMg: mgOn(metered, one.spool || null) } : one,
   );
-  return { ...material, earlier, usedMg: weighedMg(material) + sumOf(earlier, 'usedMg') };
+  return { ...material, earlier, usedMg: weighedMg(material) + sumBy(earlier, 'usedMg') };
 }
 
 /** Add each material once its reservations are released. */
@@ -51,12 +51,12 @@ export class Allocation {
     const { earlier, usedMg, spool } = material;
     const isAsPlanned = metered.every((one) => one.spool === (spool || null));
     if (earlier.length > 0 || isAsPlanned || (usedMg > 0 && !metered.some((one) => one.spool === spool))) {
-      this.#spread(material, sumOf(metered, 'usedMg') - sumOf(earlier, 'usedMg'), worstSource(metered), true);
+      this.#spread(material, sumBy(metered, 'usedMg') - sumBy(earlier, 'usedMg'), worstSource(metered), true);
       return;
     }
     // A weighing has shown that at least `usedMg` came from the print's own spool.
     const own = metered.filter((one) => one.spool === spool);
-    const missingMg = Math.max(0, usedMg - sumOf(own, 'usedMg'));
+    const missingMg = Math.max(0, usedMg - sumBy(own, 'usedMg'));
     this.figures.push(
       ...metered.map((one) =>
         one === own[0] && missingMg > 0

@@ -1,11 +1,12 @@
 /** Counts an outside print as a copy of a job. Its usage is booked in the same way with or without one. */
+import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { expectedParts, finishedOutcome } from '../jobs/parts.ts';
 import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id, unique } from '../text.ts';
+import { Id } from '../text.ts';
 import { findPrint, lastPrintOf } from './lookup.ts';
 import { replan, SKIPPED } from './rejects.ts';
 
@@ -65,7 +66,7 @@ export function checkCopy(draft: Draft, print: Print, next: Print): CommandResul
 export function recountJobs(draft: Draft, before: Print, changed: Print): Print {
   const after = withSkippedParts(changed);
   draft.put('prints', after);
-  for (const id of unique([before.job, after.job].filter((job) => job !== null))) {
+  for (const id of distinct([before.job, after.job].filter((job) => job !== null))) {
     const job = draft.get('jobs', id);
     if (job === undefined) continue;
     const added = (outcome: Print['outcome']) =>

@@ -1,6 +1,7 @@
 /** Finds the prints that a Spoolman client's report is about. See docs/development/usage.md. */
+import { sumBy } from '../../lib/arrays.ts';
+import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import type { Print, Printer, Spool } from '../model.ts';
-import { sumOf } from '../quantities.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
@@ -22,10 +23,10 @@ import {
 } from './reports.ts';
 
 /** The longest outage after which a report still finds its prints. */
-const RECENT_MS = 21 * 24 * 3_600_000;
+const RECENT_MS = 21 * DAY_MS;
 const MAX_RECENT_PRINTS = 100;
 /** Reports with shorter pauses belong to the same use. */
-export const PAUSE_MS = 10 * 60_000;
+export const PAUSE_MS = 10 * MINUTE_MS;
 
 /** A print that is under way on the printer, which a report may be about. Beside an outside run, an attempt is not. */
 export function printUnderWay(
@@ -171,12 +172,7 @@ function isRepeat(recent: readonly Print[], running: Print | undefined, report: 
   const repeated = recent.filter(
     ({ reports: { last } }) => last?.spool === spool && Math.abs(last.usedMg - usedMg) <= 1,
   );
-  return (
-    isRunningCount &&
-    running === undefined &&
-    repeated.length > 0 &&
-    recent.reduce((mg, print) => mg + owedMg(print), 0) < usedMg / 2
-  );
+  return isRunningCount && running === undefined && repeated.length > 0 && sumBy(recent, owedMg) < usedMg / 2;
 }
 
 /** The ended prints that the report may settle. */
@@ -195,7 +191,7 @@ function settledBy(
     const [latest] = cutOff;
     if (latest === undefined) return [];
     // Shops repeat a part, so the running print's weight decides only where the spool does not.
-    const isWhole = isMatch(usedMg, sumOf(running.materials, 'weightMg')) && !hasCharged(latest, spool);
+    const isWhole = isMatch(usedMg, sumBy(running.materials, 'weightMg')) && !hasCharged(latest, spool);
     const isLate = usedMg >= 0.9 * owedMg(latest) && !isWhole;
     return isLate && isRunningCount && deductedMg(running, spool) === 0 ? cutOff : [];
   }

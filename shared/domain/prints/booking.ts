@@ -1,12 +1,11 @@
 /** The only place that charges an ended print to spools and to its printer's hours. See docs/development/usage.md. */
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { settingsIn } from '../printers/connected.ts';
-import { sumOf } from '../quantities.ts';
 import { isWeighedSince, redateWeighing } from '../spools/weighed-at.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { unique } from '../text.ts';
 import { recountJobs } from './assignment.ts';
 import { charge } from './charge.ts';
 import { claimLeftovers, claimReports, unclaimedOn } from './claims.ts';
@@ -36,7 +35,7 @@ export function book(
 ): Print {
   if (before !== undefined && before.outcome !== 'running') return store(draft, before, next, figures);
   const named = [...figures, ...next.reports.spools, ...unclaimedOn(draft, next.printer)];
-  for (const spool of unique(named.flatMap((one) => one.spool ?? []))) redateWeighing(draft, spool);
+  for (const spool of distinct(named.flatMap((one) => one.spool ?? []))) redateWeighing(draft, spool);
   return bookWithReports(draft, before, claimReports(draft, next, figures), figures);
 }
 
@@ -57,9 +56,9 @@ export function bookWithReports(
 function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
   const usage = figures.map((figure) => priced(draft, figure, [...next.usage, ...(before?.usage ?? [])]));
   const charged = before === undefined ? [] : usageBySpool(before);
-  for (const spool of unique([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
+  for (const spool of distinct([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
     const mgIn = (list: readonly Pick<Figure, 'spool' | 'usedMg'>[]) =>
-      sumOf(
+      sumBy(
         list.filter((one) => one.spool === spool),
         'usedMg',
       );
@@ -94,7 +93,7 @@ const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
 
 /** Repeats the figures by tool. A tool that used nothing keeps the spool that was planned. */
 function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure[]): PrintMaterial[] {
-  const tools = [...new Set([...planned, ...usage].map(({ tool }) => tool))].sort((a, b) => a - b);
+  const tools = distinct([...planned, ...usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   return tools.map((tool) => {
     const { weightMg, ...plan } = planned.find((one) => one.tool === tool) ?? UNPLANNED;
     const figures = usage.filter((one) => one.tool === tool);
@@ -105,7 +104,7 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
       slot,
       weightMg,
       plannedMg: 0,
-      usedMg: sumOf(figures, 'usedMg'),
+      usedMg: sumBy(figures, 'usedMg'),
       next: [],
       earlier: figures.slice(0, -1).map((one) => ({ spool: one.spool ?? '', usedMg: one.usedMg })),
     };
@@ -116,9 +115,7 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 export function improve(draft: Draft, stored: Print, reading: Reading): void {
   const own = ownFigures(stored);
   const print = { ...stored, usage: own ?? stored.usage };
-  const tools = [...new Set([...print.usage, ...reading.usage].map(({ tool }) => tool))].sort(
-    (a, b) => a - b,
-  );
+  const tools = distinct([...print.usage, ...reading.usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   const figures = tools.flatMap((tool) => {
     const old = print.usage.filter((one) => one.tool === tool);
     const offered = reading.usage.filter((one) => one.tool === tool);
@@ -152,7 +149,7 @@ function improveTool(
       const better = offered[n] ?? one;
       return isStated(one) ? one : { ...one, ...better, spool: one.spoolChosen ? one.spool : better.spool };
     });
-  const restMg = Math.max(0, sumOf(offered, 'usedMg') - sumOf(old.filter(isStated), 'usedMg'));
+  const restMg = Math.max(0, sumBy(offered, 'usedMg') - sumBy(old.filter(isStated), 'usedMg'));
   return shareOut(old, (one) => !isStated(one), restMg, source);
 }
 

@@ -1,4 +1,5 @@
 /** Continues one material of a running print from another spool. */
+import { sumBy } from '../../lib/arrays.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { accept, command, isResult, notFound, refuse, retired } from '../handler.ts';
@@ -16,7 +17,7 @@ import { deductedMg, materialsAsPlanned, withReport } from './reports.ts';
 import { ByPrint, runningPrint } from './handlers.ts';
 import type { SpoolReservation } from './schema.ts';
 import { expectedUsageMg, reservationsOf, summarise, weighedMg } from './usage.ts';
-import { Mg, sumOf } from '../quantities.ts';
+import { Mg } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
 import { isSubstitute, SpoolFinder } from '../spools/spool-finder.ts';
 import { Id } from '../text.ts';
@@ -106,11 +107,11 @@ export function continueMaterial(draft: Draft, running: Print, material: PrintMa
   const isUnknown = old.spool === '';
   const addedMg = unrecordedMg < 0 || isUnknown ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
   const fromOldMg = weighedMg(old) + addedMg;
-  const expectedMg = isUnknown ? old.weightMg - sumOf(old.earlier, 'usedMg') : expectedUsageMg(planned);
+  const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(planned);
   const remainderMg = Math.max(0, expectedMg - fromOldMg);
   const freeMg = freeOn(draft.get('spools', to.spool) ?? { remainingMg: 0, reservedMg: 0 });
   const reservations = spread(draft, remainderMg, new Set([to.spool, ...old.next.map(({ spool }) => spool)]));
-  const shortMg = remainderMg - sumOf(reservations, 'plannedMg');
+  const shortMg = remainderMg - sumBy(reservations, 'plannedMg');
   const changed: PrintMaterial = {
     ...old,
     spool: to.spool,

@@ -1,19 +1,19 @@
 /** Matches a print that is ending with the reports that came before it ended. See docs/development/usage.md. */
+import { sumBy } from '../../lib/arrays.ts';
+import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import { edit } from '../handler.ts';
 import type { Print } from '../model.ts';
-import { sumOf } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { charge } from './charge.ts';
 import type { Figure, SpoolReport, UnclaimedReport } from './figures.ts';
 import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
-import { MINUTE_MS } from '../../lib/time.ts';
 
 /** A report trails the extrusion by a few seconds. */
 export const REPORT_DELAY_MS = MINUTE_MS;
 /** How long before its recorded start an outside print may have begun, and a print that a person records. */
 const EARLY_MS = 10 * MINUTE_MS;
-const RECORDED_LATE_MS = 24 * 60 * MINUTE_MS;
+const RECORDED_LATE_MS = DAY_MS;
 const MAX_UNCLAIMED = 20;
 
 export const unclaimedOn = (draft: Draft, printer: Id): readonly UnclaimedReport[] =>
@@ -97,7 +97,7 @@ function releaseExcess(draft: Draft, printer: Id): void {
   const last = print?.reports.spools.toSorted((a, b) => a.at - b.at).at(-1);
   if (!print?.attempt || last === undefined) return;
   const reportedMg = totalMg(print.reports.spools);
-  const plannedMg = sumOf(print.materials, 'weightMg');
+  const plannedMg = sumBy(print.materials, 'weightMg');
   if (reportedMg < plannedMg || isMatch(reportedMg, plannedMg)) return;
   const mg = Math.min(reportedMg - plannedMg, last.deductedMg);
   draft.put('prints', withReport(print, { ...last, usedMg: -mg, deductedMg: -mg }));

@@ -3,6 +3,7 @@
  * `start.ts` for starting one.
  */
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { takePlate } from '../ejection/handlers.ts';
@@ -10,7 +11,7 @@ import { closeJob, jobForTransition, unassignSpools } from '../jobs/handlers.ts'
 import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, Print } from '../model.ts';
 import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
-import { Mg, sumOf } from '../quantities.ts';
+import { Mg } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { markUsed } from '../printers/slots.ts';
 import { Id } from '../text.ts';
@@ -77,7 +78,7 @@ function usageByTool(
   if (unknown) return refuse({ code: 'noSuchTool', params: { job: print.job ?? '', tool: unknown.tool } });
   const usage = new Map(listed.map((material) => [material.tool, material.usedMg]));
   const others = print.materials.filter(({ tool }) => !usage.has(tool));
-  const restMg = usedMg === undefined ? 0 : usedMg - sumOf(listed, 'usedMg');
+  const restMg = usedMg === undefined ? 0 : usedMg - sumBy(listed, 'usedMg');
   if (restMg < 0 || (restMg > 0 && others.length === 0))
     return refuse({ code: 'materialsConflict', params: { field: 'usedMg' } });
   const expected = others.map(expectedUsageMg);

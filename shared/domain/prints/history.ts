@@ -1,5 +1,6 @@
 /** Keeps the place up to which a printer's own history has been recorded. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound } from '../handler.ts';
 import { editConnection, printerAt, STALE_REPORT } from '../printers/connected.ts';
 import type { Connection } from '../printers/connection.ts';
@@ -7,7 +8,7 @@ import { reportedText } from '../printers/machine.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id, unique } from '../text.ts';
+import { Id } from '../text.ts';
 import { DAY_MS } from '../../lib/time.ts';
 
 /** Several, because a printer may forget a run when its file is deleted or printed again. */
@@ -21,7 +22,9 @@ function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['hist
 /** New entries are recorded from the oldest on, and imported ones from the newest on. */
 export function advanceHistory(draft: Draft, printer: Id, key: string, isImported: boolean): void {
   const keys = draft.get('printers', printer)?.connection?.history.keys ?? [];
-  const fields = isImported ? { importedKey: key } : { keys: unique([key, ...keys]).slice(0, HISTORY_KEYS) };
+  const fields = isImported
+    ? { importedKey: key }
+    : { keys: distinct([key, ...keys]).slice(0, HISTORY_KEYS) };
   editHistory(draft, printer, fields);
 }
 

@@ -1,5 +1,6 @@
 /** Prints that PrintRaft did not start: from a slicer, the printer's own web page or its panel. */
 import { z } from 'zod';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
@@ -11,7 +12,7 @@ import {
   printerAt,
   STALE_REPORT,
 } from '../printers/connected.ts';
-import { Count, sumOf } from '../quantities.ts';
+import { Count } from '../quantities.ts';
 import { isSameValue } from '../state/canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
@@ -300,7 +301,7 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
   if (!details || print.outside === null) return print;
   const { weights, estimateSeconds, parts, fileId, plateIndex } = details;
   const unused = { spool: '', slot: null, plannedMg: 0, usedMg: 0, earlier: [], next: [] };
-  const tools = [...new Set([...weights, ...print.materials].map(({ tool }) => tool))].sort((a, b) => a - b);
+  const tools = distinct([...weights, ...print.materials].map(({ tool }) => tool)).sort((a, b) => a - b);
   const materials = tools.flatMap((tool) => {
     const old = print.materials.find((one) => one.tool === tool);
     const weightMg = weights.find((one) => one.tool === tool)?.weightMg;
@@ -359,7 +360,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
       edit(draft, 'prints', print.id, { reading: { ...last, track, provisional: true } });
     return;
   }
-  if (!isBookedProvisionally(print) || sumOf(reading.usage, 'usedMg') === 0)
+  if (!isBookedProvisionally(print) || sumBy(reading.usage, 'usedMg') === 0)
     return improve(draft, print, reading);
   const isTimed = isBetter(print.duration?.source ?? 'unknown', reading.duration?.source ?? 'unknown');
   bookWithReports(

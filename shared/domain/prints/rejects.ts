@@ -1,5 +1,6 @@
 /** Records bad parts and queues the plates that replace them. The filament they used stays deducted. */
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { withoutDeletedFiles } from '../jobs/files.ts';
 import { matchColours, releaseColours } from '../jobs/colours.ts';
@@ -99,7 +100,7 @@ function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at:
   const sources = prints
     .filter(({ id, outcome }) => outcome === 'done' && (print === undefined || id === print))
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id));
-  const goodParts = sources.reduce((sum, source) => sum + goodPartsOn(source), 0);
+  const goodParts = sumBy(sources, goodPartsOn);
   const [latest] = sources;
   if (latest === undefined || (parts ?? 0) > goodParts)
     return refuse({ code: 'tooManyRejects', params: { job: job.id, goodParts } });

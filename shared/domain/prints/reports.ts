@@ -2,8 +2,8 @@
  * Weighs what Spoolman clients have reported for a print against the print's own figures, which come from its reading, a
  * person or the plan. See docs/development/usage.md.
  */
-import { sumOf } from '../quantities.ts';
-import { type Id, unique } from '../text.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
+import { type Id } from '../text.ts';
 import {
   type BookedFigure,
   type Figure,
@@ -29,7 +29,7 @@ const MIN_CONFIRMING = 0.75;
 
 type Amount = Readonly<{ spool: Id | null; usedMg: number }>;
 
-export const totalMg = (amounts: readonly Amount[]): number => sumOf(amounts, 'usedMg');
+export const totalMg = (amounts: readonly Amount[]): number => sumBy(amounts, 'usedMg');
 export const mgOn = (amounts: readonly Amount[], spool: Id | null): number =>
   totalMg(amounts.filter((one) => one.spool === spool));
 
@@ -48,7 +48,7 @@ export const hasGuess = (print: Print, own: readonly Figure[]) =>
 
 /** The most that reports can plausibly say about the print. */
 function maxPlausibleMg(print: Print, own: readonly Figure[]): number {
-  const plannedMg = sumOf(print.materials, 'weightMg');
+  const plannedMg = sumBy(print.materials, 'weightMg');
   const isBlind = plannedMg === 0 && own.every(({ source }) => source === 'unknown');
   const share = print.reading?.usage.length && plannedMg > 0 ? MAX_SURPLUS : MAX_PLAUSIBLE;
   return isBlind ? Infinity : Math.round(share * Math.max(plannedMg, totalMg(own)));
@@ -75,7 +75,7 @@ export function resolve(print: Print, own: readonly Figure[]): readonly Figure[]
   const source = isConfirmed && !hasVanished ? 'measured' : 'estimated';
   const sized = isReplaced ? scaled(open, Math.min(reportedMg, maxPlausibleMg(print, own)), source) : open;
   // Unless a filament changer sets the active spool, Moonraker stays on one through every change of slot or spool.
-  const feeds = unique(
+  const feeds = distinct(
     sized.filter(({ usedMg }) => usedMg > 0).map((one) => String([one.tool, one.slot, one.spool])),
   );
   const placed = reports.length < feeds.length ? sized : place(sized, bySpool(sized, reports));
@@ -105,7 +105,7 @@ function bySpool(figures: readonly Figure[], reports: readonly Amount[]): readon
   // Some were lost or doubled, so they only show that another spool fed in place of one that they do not confirm.
   const others = reports.filter(({ spool }) => mgOn(figures, spool) === 0);
   if (others.length === 0) return figures;
-  const spools = [...new Set(figures.map(({ spool }) => spool))];
+  const spools = distinct(figures.map(({ spool }) => spool));
   const own = spools.map((spool) => ({ spool, usedMg: mgOn(figures, spool) }));
   const reported = own.filter(({ spool }) => mgOn(reports, spool) > 0);
   if (totalMg(reported) < mg) return [...reported, ...share(mg - totalMg(reported), others)];
@@ -206,7 +206,7 @@ export const deductedMg = ({ reports }: Pick<Print, 'reports'>, spool: Id): numb
 export function materialsAsPlanned(print: Print): Print['materials'] {
   return print.materials.map((material) => {
     const { spool, weightMg, usedMg, plannedMg, next } = material;
-    const releasedMg = Math.max(0, weightMg - usedMg - plannedMg - sumOf(next, 'plannedMg'));
+    const releasedMg = Math.max(0, weightMg - usedMg - plannedMg - sumBy(next, 'plannedMg'));
     return { ...material, plannedMg: plannedMg + Math.min(releasedMg, deductedMg(print, spool)) };
   });
 }

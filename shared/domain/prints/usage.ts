@@ -1,5 +1,5 @@
 /** What a print has used, and has yet to use, of each material and spool. */
-import { sumOf } from '../quantities.ts';
+import { sum, sumBy } from '../../lib/arrays.ts';
 import type { Print, PrintMaterial, SpoolReservation, SpoolUsage } from './schema.ts';
 
 type WithMaterials = Pick<Print, 'materials'>;
@@ -9,17 +9,17 @@ export const summarise = (materials: readonly PrintMaterial[]) => ({
   materials,
   spool: materials[0]?.spool ?? '',
   earlier: materials[0]?.earlier ?? [],
-  plannedMg: sumOf(reservationsOf({ materials }), 'plannedMg'),
-  usedMg: sumOf(materials, 'usedMg'),
+  plannedMg: sumBy(reservationsOf({ materials }), 'plannedMg'),
+  usedMg: sumBy(materials, 'usedMg'),
 });
 
 /** What has been deducted from the current spool. While the print runs, only weighings and estimates do. */
 export const weighedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
-  usedMg - sumOf(earlier, 'usedMg');
+  usedMg - sumBy(earlier, 'usedMg');
 
 /** A material's expected usage from its current spool and the ones that follow. */
 export const expectedUsageMg = (material: PrintMaterial) =>
-  weighedMg(material) + material.plannedMg + sumOf(material.next, 'plannedMg');
+  weighedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
 
 /** What has been deducted from each spool, by material and then in order of use. */
 export const usageBySpool = ({ materials }: WithMaterials): readonly SpoolUsage[] =>
@@ -35,7 +35,7 @@ export const reservationsOf = ({ materials }: WithMaterials): readonly SpoolRese
 /** Splits exactly `mg` into whole shares in proportion to `weights`. If all are zero, the first gets it all. */
 export function split(mg: number, weights: readonly number[]): number[] {
   let leftMg = mg;
-  let total = weights.reduce((sum, weight) => sum + weight, 0);
+  let total = sum(weights);
   return weights.map((weight) => {
     const share = weight === total ? leftMg : Math.round((leftMg * weight) / total);
     leftMg -= share;

@@ -1,6 +1,6 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Print, Spool } from '../model.ts';
-import { sumOf } from '../quantities.ts';
 import { isWeighedSince } from '../spools/weighed-at.ts';
 import type { Draft } from '../state/draft.ts';
 import { book, shareOut } from './booking.ts';
@@ -28,7 +28,7 @@ export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: 
   );
   if (print === undefined || other !== undefined || (print.endedAt ?? at) >= at) return;
   const open = print.usage.filter(isOpen);
-  const mg = sumOf(open, 'usedMg') + lostMg;
+  const mg = sumBy(open, 'usedMg') + lostMg;
   const [minMg, maxMg] = plausibleRange(print, open);
   if (mg < minMg - TOLERANCE_MG || mg > maxMg + TOLERANCE_MG) return;
   // A spool that has lost nothing may not be the one that fed.
@@ -55,8 +55,8 @@ function plausibleRange(
   { materials, outcome, duration, usage }: Print,
   open: readonly Figure[],
 ): [number, number] {
-  const bookedMg = sumOf(open, 'usedMg');
-  const plannedMg = sumOf(
+  const bookedMg = sumBy(open, 'usedMg');
+  const plannedMg = sumBy(
     materials.filter(({ tool }) => open.some((one) => one.tool === tool)),
     'weightMg',
   );
@@ -65,7 +65,7 @@ function plausibleRange(
   const otherSpools = usage.filter(
     (one) => !open.includes(one) && open.some(({ tool }) => tool === one.tool),
   );
-  if (plannedMg > 0) return [minMg, 1.25 * Math.max(plannedMg - sumOf(otherSpools, 'usedMg'), bookedMg)];
+  if (plannedMg > 0) return [minMg, 1.25 * Math.max(plannedMg - sumBy(otherSpools, 'usedMg'), bookedMg)];
   if (!isGuess) return [minMg, 2 * bookedMg];
   const isTimed = duration !== null && duration.source !== 'unknown';
   return [minMg, Math.max(2 * bookedMg, isTimed ? duration.seconds * MAX_MG_PER_SECOND : LARGE_PRINT_MG)];

@@ -1,4 +1,5 @@
 /** Attributes the weight that a spool has lost to the print that used it. */
+import { sumBy } from '../../lib/arrays.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
@@ -8,7 +9,6 @@ import { supersedeReports } from '../prints/claims.ts';
 import { deductedMg, mgOn } from '../prints/reports.ts';
 import { summarise, usageBySpool, weighedMg } from '../prints/usage.ts';
 import { settleByWeight } from '../prints/weighed.ts';
-import { sumOf } from '../quantities.ts';
 import { byId, type Id } from '../text.ts';
 import { balanceOf } from './schema.ts';
 import { dateWeighing } from './weighed-at.ts';
@@ -77,7 +77,7 @@ function recordOutsideUsage(draft: Draft, print: Print, spool: Id, lostMg: numbe
   const materials = listed.map((material) => {
     const others = material.earlier.filter((one) => one.spool !== spool);
     const earlier = material.tool === tool ? [...others, { spool, usedMg }] : others;
-    return { ...material, earlier, usedMg: sumOf(earlier, 'usedMg') };
+    return { ...material, earlier, usedMg: sumBy(earlier, 'usedMg') };
   });
   setMaterials(
     draft,

@@ -8,9 +8,9 @@ import type { Order, State } from '../../domain/model.ts';
 import { byExternalId } from '../../domain/orders/keys.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
-import { sumOf } from '../../domain/quantities.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { sameText } from '../../domain/text.ts';
+import { sumBy } from '../../lib/arrays.ts';
 import { firstRow } from '../detect-format.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
 import {
@@ -144,10 +144,10 @@ class OrderPlanner {
 
   /** The order may have been edited since, or a second shop may have used the same number. */
   #compare(order: FileOrder, wanted: readonly OrderFileRow[], existing: Order): void {
-    const quantity = wanted.reduce((sum, { given }) => sum + (given.quantity ?? 0), 0);
+    const quantity = sumBy(wanted, ({ given }) => given.quantity ?? 0);
     const isSame =
       sameText(existing.customer, this.#customerOf(order)) &&
-      (!isActive(existing) || sumOf(existing.lines, 'quantity') === quantity);
+      (!isActive(existing) || sumBy(existing.lines, 'quantity') === quantity);
     const params = { number: order.number, id: existing.id };
     if (!isSame) this.#warn(order.rows[0], null, fileMessage('orderDiffers', params));
     else if (existing.state === 'cancelled')

@@ -2,6 +2,7 @@
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { DateOrder } from '../../contract/import-export.ts';
 import { type DayEdge, parseZonedTime } from '../../i18n/zoned-time.ts';
+import { distinct } from '../../lib/arrays.ts';
 import { type CellFormat, type CellResult, fail, ok } from './cell-format.ts';
 
 /** Formats epoch milliseconds as `2026-01-31T09:05:00Z`, including milliseconds only if non-zero. */
@@ -76,7 +77,7 @@ function readings(date: string, columnOrder: DateOrder | undefined): readonly st
     const dates = { dmy: isoDate(year, second, first), mdy: isoDate(year, first, second) };
     // Countries that write dates with dots put the day first.
     const order = columnOrder ?? provenOrder(date) ?? (date.includes('.') ? 'dmy' : undefined);
-    return order === undefined ? [...new Set(Object.values(dates))] : [dates[order]];
+    return order === undefined ? distinct(Object.values(dates)) : [dates[order]];
   }
   return NAMED_MONTH.flatMap((pattern) => {
     const parts = pattern.exec(date)?.groups;

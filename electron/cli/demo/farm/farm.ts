@@ -1,6 +1,7 @@
 /** `npm run demo -- --farm`: a shop of 40 printers in the middle of a day on which several things have gone wrong. */
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { performAction } from '../../../printers/simulator/actions.ts';
 import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { callApi, type Target, uploadFile } from '../demo-api.ts';
@@ -57,7 +58,7 @@ export async function openFarm(target: Target, machines: readonly DemoPrinter[])
     const printer = machines.find((machine) => machine.id === id)?.printer;
     if (printer === undefined || IDLE.includes(id)) return [];
     const { printMs } = printer.settings;
-    return { id, printer, printMs, job: openingJob(n), durationMs: slice.part.minutes * 60_000 };
+    return { id, printer, printMs, job: openingJob(n), durationMs: slice.part.minutes * MINUTE_MS };
   });
   const ids = busy.map(({ id }) => id);
 

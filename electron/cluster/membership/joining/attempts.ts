@@ -1,3 +1,5 @@
+import { HOUR_MS } from '#shared/lib/time.ts';
+
 /**
  * Exponential backoff for join attempts.
  *
@@ -13,7 +15,7 @@ export type JoinMethod = 'digits' | 'secret';
 /** Failures before the first wait. */
 export const FREE_ATTEMPTS = 5;
 export const FIRST_WAIT_MS = 60_000;
-export const MAX_WAIT_MS = 3_600_000;
+export const MAX_WAIT_MS = HOUR_MS;
 /** The count resets after this long without a failure. */
 const RESET_AFTER_MS = 2 * MAX_WAIT_MS;
 /** Beyond this, the least recently seen source is evicted. */

@@ -11,6 +11,7 @@
  */
 import { z } from 'zod';
 import { Id, requiredLine } from '#shared/domain/text.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { RejectionReason } from './rejection.ts';
 
 export const PROTOCOL = 'printraft-join';
@@ -103,7 +104,7 @@ const RejectionFrame = z.object({
   type: z.literal('refusal'),
   // Newer versions may add codes.
   code: RejectionReason.catch('failed'),
-  waitMs: z.number().nonnegative().max(86_400_000).optional(),
+  waitMs: z.number().nonnegative().max(DAY_MS).optional(),
 });
 
 const Frame = z.discriminatedUnion('type', [

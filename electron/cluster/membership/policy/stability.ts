@@ -1,4 +1,5 @@
 /** Tracks a peer's uptime and disconnects. Pure; times are monotonic ms. */
+import { HOUR_MS } from '#shared/lib/time.ts';
 import type { PolicyRules } from './types.ts';
 
 /** One peer's connection, as one node sees it. */
@@ -11,7 +12,7 @@ export type Stability = Readonly<{
 }>;
 
 /** How long a disconnect counts, so that shutting down overnight is not flapping. */
-const FLAP_WINDOW_MS = 3_600_000;
+const FLAP_WINDOW_MS = HOUR_MS;
 /** More would make no difference, since the backoff is capped. */
 const MAX_LOSSES = 16;
 

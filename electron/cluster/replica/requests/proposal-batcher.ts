@@ -3,6 +3,7 @@
  * proposal is uncommitted, become one proposal and share messages and an fsync (dissertation §10.2.2). A
  * proposal's cost barely depends on its size.
  */
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import type { Index, NodeId } from '../../raft/types.ts';
 import type { Proposal } from '../state-machine/envelope.ts';
 
@@ -38,7 +39,7 @@ export class ProposalBatcher {
 
   /** Number of queued bodies. */
   get waiting(): number {
-    return this.#queue.reduce((sum, { bodies }) => sum + bodies.length, 0);
+    return sumBy(this.#queue, ({ bodies }) => bodies.length);
   }
 
   /**
@@ -105,7 +106,7 @@ export class ProposalBatcher {
     this.#propose(
       ref,
       batch.flatMap(({ bodies }) => bodies),
-      [...new Set(batch.map(({ submitter }) => submitter))].filter((submitter) => submitter !== null),
+      distinct(batch.map(({ submitter }) => submitter)).filter((submitter) => submitter !== null),
     );
   }
 }

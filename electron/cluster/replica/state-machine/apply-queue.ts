@@ -3,13 +3,13 @@
  * large snapshot never blocks the event loop.
  */
 import { setImmediate as turn } from 'node:timers/promises';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { entryBytes } from '../../raft/log.ts';
 import type { Entry, SnapshotMeta } from '../../raft/types.ts';
 
 type Work = Readonly<{ entries: readonly Entry[] }> | Readonly<{ snapshot: SnapshotMeta }>;
 
-const bytesOf = (work: Work) =>
-  'entries' in work ? work.entries.reduce((bytes, entry) => bytes + entryBytes(entry), 0) : 0;
+const bytesOf = (work: Work) => ('entries' in work ? sumBy(work.entries, entryBytes) : 0);
 
 const SLICE_MS = 2;
 

@@ -4,6 +4,7 @@
  * than only the last sequence number.
  */
 import { canonical } from '#shared/domain/state/canonical.ts';
+import { DAY_MS } from '#shared/lib/time.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import type { LogResult } from './envelope.ts';
 
@@ -21,7 +22,7 @@ export const WINDOW = 1_024;
 /** Maximum number of sessions. The least recently used is evicted first. */
 export const MAX_SESSIONS = 256;
 /** Log age after which keys and unused sessions expire (24 h). */
-export const EXPIRY_AGE = 24 * 3_600_000;
+export const EXPIRY_AGE = DAY_MS;
 /** Last use is recorded coarsely, to avoid an update per command. */
 const LAST_USE_RESOLUTION_MS = 60_000;
 

@@ -9,6 +9,7 @@ import type { Print, Spool } from '#shared/domain/model.ts';
 import { printUnderWay } from '#shared/domain/prints/attribution.ts';
 import { balanceOf } from '#shared/domain/spools/schema.ts';
 import { NG_PER_MG } from '#shared/domain/spoolman/schema.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
 import { Unavailable, UnknownOutcome, type Workstation } from '../../../api/workstation-interface.ts';
 import { type Resource, SPOOLS } from './views.ts';
@@ -102,9 +103,10 @@ export class HeldReports {
   }
 
   #deductedFrom(spool: Spool): Spool {
-    const mg = this.#held
-      .filter((one) => one.spool === spool.id && one.weighedAt === spool.weighedAt && this.#isRunning(one))
-      .reduce((sum, one) => sum + one.sinceWeighingMg, 0);
+    const reports = this.#held.filter(
+      (one) => one.spool === spool.id && one.weighedAt === spool.weighedAt && this.#isRunning(one),
+    );
+    const mg = sumBy(reports, 'sinceWeighingMg');
     if (mg === 0) return spool;
     const exactMg = mg + spool.spoolman.remainderNg / NG_PER_MG;
     const balanceMg = balanceOf(spool) - Math.round(exactMg);

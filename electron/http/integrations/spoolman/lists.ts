@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { Shop } from '#shared/domain/model.ts';
 import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { HttpError } from '../../errors.ts';
 import { fieldsOf, plainSpoolField } from './extra-fields.ts';
 import { parse } from './validation.ts';
@@ -101,7 +102,7 @@ function summarise(group_by: string, key: Value, spools: readonly View[]) {
     key: key?.toString(),
     spool_count: spools.length,
     in_use_count: spools.filter((spool) => spool.used_weight !== 0).length,
-    total_remaining_weight: spools.reduce((sum, spool) => sum + Number(spool.remaining_weight ?? 0), 0),
+    total_remaining_weight: sumBy(spools, (spool) => Number(spool.remaining_weight ?? 0)),
     last_used: spools
       .flatMap((spool) => valueAt(spool, 'last_used') ?? [])
       .sort()

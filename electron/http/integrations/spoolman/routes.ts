@@ -10,7 +10,7 @@ import type { Shop } from '#shared/domain/model.ts';
 import type { Accepted, RefusalCode } from '#shared/domain/results.ts';
 import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
 import { FieldEntity, FieldKey } from '#shared/domain/spoolman/schema.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Unavailable, UnknownOutcome } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';
 import { toHttpError } from '../../error-handler.ts';
@@ -190,7 +190,7 @@ function registerRoutes(app: FastifyInstance, held: HeldReports): void {
 
   const listValues = <R>(path: string, resource: Resource<R>, field: string) =>
     app.get(path, async ({ workstation: { shop } }) =>
-      distinct((await viewsOf(resource, shop)).map((view) => String(valueAt(view, field) ?? ''))),
+      sortedNames((await viewsOf(resource, shop)).map((view) => String(valueAt(view, field) ?? ''))),
     );
   listValues('/material', FILAMENTS, 'material');
   listValues('/article-number', FILAMENTS, 'article_number');
@@ -211,7 +211,7 @@ function registerRoutes(app: FastifyInstance, held: HeldReports): void {
 }
 
 const nameIn = ({ params }: FastifyRequest) => parse(ByName, params, 'path').name;
-const distinct = (values: readonly string[]) => unique(values).filter(Boolean).sort();
+const sortedNames = (values: readonly string[]) => distinct(values).filter(Boolean).sort();
 
 function registerSettings(app: FastifyInstance): void {
   for (const path of ['/setting', '/setting/'])
@@ -248,7 +248,7 @@ function registerFields(app: FastifyInstance): void {
       filament: () => viewsOf(FILAMENTS, shop),
       spool: () => viewsOf(SPOOLS, shop),
     };
-    return distinct(
+    return sortedNames(
       (await views[entity]()).map((view) => {
         const json = extraAt(view, key) ?? '';
         const value = parseValue(json);

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { colourHex } from '#shared/domain/filaments/matching.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { colourDistance } from './colours.ts';
 import { fieldsOf } from './extra-fields.ts';
 import { parse } from './validation.ts';
@@ -76,7 +76,7 @@ function colourIn(text: string): string | null {
 export function search(shop: Shop, views: Readonly<Record<ResourceName, readonly View[]>>, input: unknown) {
   const query = parse(Query, input, 'query');
   const text = query.q.trim().toLowerCase();
-  const terms = unique(text.match(/\S+/g) ?? []).slice(0, MAX_TERMS);
+  const terms = distinct(text.match(/\S+/g) ?? []).slice(0, MAX_TERMS);
   const spools = views.spool.filter(({ archived }) => query.allow_archived || archived !== true);
   const colour = colourIn(text);
   const inColour = (

@@ -1,5 +1,6 @@
 /** Describes `print_error` and HMS (health management system) codes, which printers send without any text. */
 import type { PrinterFault } from '#shared/contract/printer-status.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { hasBit, type Print } from './messages.ts';
 
 const MAX_FAULTS = 8;
@@ -82,8 +83,10 @@ export const codesOf = (status: Print): Code[] => [
 /** Lists each group in turn, with its most serious code first. */
 export function faultsOf(...groups: (readonly Code[])[]): PrinterFault[] {
   const sorted = groups.flatMap((group) => group.toSorted((a, b) => a.severity - b.severity));
-  return [...new Set(sorted.map(({ code }) => code))].slice(0, MAX_FAULTS).map((code) => {
-    const [, kind = 'other', text = ''] = DESCRIPTIONS.find(([pattern]) => pattern.test(code)) ?? [];
-    return { kind, code, text };
-  });
+  return distinct(sorted.map(({ code }) => code))
+    .slice(0, MAX_FAULTS)
+    .map((code) => {
+      const [, kind = 'other', text = ''] = DESCRIPTIONS.find(([pattern]) => pattern.test(code)) ?? [];
+      return { kind, code, text };
+    });
 }

@@ -1,4 +1,5 @@
 /** Works out where on the memory card a run's file is. The layouts are those that ha-bambulab and Bambuddy have seen. */
+import { distinct } from '#shared/lib/arrays.ts';
 import { hasBit, type Print } from './messages.ts';
 import { baseName, type Run } from './run.ts';
 
@@ -43,7 +44,7 @@ export function placesOf(
   const stems = /\.3mf$/i.test(gcode_file)
     ? [baseName(gcode_file)]
     : [name, name.replace(/[ <>[\]:/\\|?*"]/g, '_')].filter((stem) => !stem.includes('/'));
-  return [...new Set(stems)].flatMap((stem) => {
+  return distinct(stems).flatMap((stem) => {
     const names = PRINTABLE.test(stem) ? [stem] : [`${stem}.gcode.3mf`, `${stem}.3mf`];
     const groups = within(isCloud ? CLOUD_FOLDERS : LOCAL_FOLDERS, names);
     // Bambu Studio adds its extension even to a name that looks like a file's.

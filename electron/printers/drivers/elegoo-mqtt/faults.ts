@@ -1,5 +1,6 @@
 /** The codes in `exception_status`, as runnane/elegoo-web lists them. */
 import type { PrinterFault } from '#shared/contract/printer-status.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
 /** Also raised for a moment during each ordinary change of filament. */
 const CANVAS_RUNOUT = 1211;
@@ -23,7 +24,7 @@ const FAULTS: readonly (readonly [PrinterFault['kind'], string, ...number[]])[] 
 ];
 
 export function faultsOf(codes: readonly number[], isPaused: boolean): PrinterFault[] {
-  const current = [...new Set(codes)].filter((code) => isPaused || code !== CANVAS_RUNOUT);
+  const current = distinct(codes).filter((code) => isPaused || code !== CANVAS_RUNOUT);
   const known = FAULTS.flatMap(([kind, text, ...own]) =>
     own.filter((code) => current.includes(code)).map((code) => ({ kind, code: String(code), text })),
   );

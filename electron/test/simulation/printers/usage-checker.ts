@@ -5,6 +5,7 @@
 import type { LiveState, Print } from '#shared/domain/model.ts';
 import { isUncertain } from '#shared/domain/prints/figures.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
+import { sum } from '#shared/lib/arrays.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { ESTIMATE_SECONDS, MG_PER_MM, type Reel, SPOOL_MG } from './catalogue.ts';
@@ -23,7 +24,6 @@ const TOLERANCE_SECONDS = 5;
 /** A weighing cannot tell which print took what is missing. */
 const WEIGHED = "unknowable: weighed with another print's error";
 
-const sum = (values: readonly number[]) => values.reduce((total, one) => total + one, 0);
 const grams = (mg: number) => `${(mg / 1_000).toFixed(1)} g`;
 
 export const fileOf = ({ attempt, outside }: Print): string | null =>

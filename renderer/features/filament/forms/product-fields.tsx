@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react';
 import { MATERIALS } from '#shared/domain/model.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { materialsOf } from '../selectors.ts';
@@ -34,7 +35,7 @@ export function ProductFields({ material = true }: Readonly<{ material?: boolean
 /** Free-text material. Suggests common materials and those already in the shop. */
 export function MaterialField(field: Omit<ComponentProps<typeof SuggestField>, 'suggestions'>) {
   const known = useReplica(({ tables }) => materialsOf(tables.filaments));
-  const suggestions = [...new Set<string>([...MATERIALS, ...known])];
+  const suggestions = distinct<string>([...MATERIALS, ...known]);
   return <SuggestField {...field} suggestions={suggestions} />;
 }
 

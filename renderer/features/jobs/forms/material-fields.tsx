@@ -5,7 +5,7 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
 import { MATERIALS } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { CheckboxField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { materialValues, parseTools, toolField } from '../../../components/forms/schemas/material-list.ts';
@@ -102,7 +102,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
             name={name('material')}
             label={t('forms.fields.material')}
             width={3}
-            suggestions={unique([...fullMaterialsOf(filaments), ...MATERIALS])}
+            suggestions={distinct([...fullMaterialsOf(filaments), ...MATERIALS])}
           />
           <SuggestField
             name={name('colour')}

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { expectedUsageMg, reservationsOf } from '#shared/domain/prints/usage.ts';
 import { readingWhenEnded } from '#shared/domain/prints/checkpoint.ts';
-import { sumOf } from '#shared/domain/quantities.ts';
 import type { Job, Print, PrintMaterial } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -70,7 +70,7 @@ function useEndingUsage(job: Job, isDone: boolean) {
       const text = (mg: number) => formatNumberInput(mg, decimal, 1_000);
       const valueOf = (material: PrintMaterial, name: string) => {
         const figures = metered(print, material.tool);
-        const mg = Math.max(0, sumOf(figures, 'usedMg') - sumOf(material.earlier, 'usedMg'));
+        const mg = Math.max(0, sumBy(figures, 'usedMg') - sumBy(material.earlier, 'usedMg'));
         if (isDone && figures.length === 0) return text(expectedUsageMg(material));
         return isMetered(print) ? text(Math.round(mg / 100) * 100) : (estimates[name] ?? '');
       };

@@ -5,8 +5,8 @@ import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/planner.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
-import { unique } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
@@ -164,7 +164,7 @@ function Waits({ job }: JobProps) {
   );
   const notes =
     blockers.length > 0
-      ? unique(blockers.map((blocker) => `${formatFix(translator, blocker)}.`))
+      ? distinct(blockers.map((blocker) => `${formatFix(translator, blocker)}.`))
       : [
           tone === 'quiet' &&
             next &&

@@ -6,6 +6,7 @@ import type { Plate } from '#shared/domain/files/metadata.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { MiddleCut } from '../../../components/middle-cut.tsx';
@@ -109,7 +110,7 @@ function PlateFacts({ line, plate }: PlateProps) {
   const perPlate = plate.objectCount ?? 1;
   const plates = Math.ceil(Number(useValue(lineField(line, 'quantity'))) / perPlate);
   return joinFacts(
-    [...new Set(plate.filaments.flatMap(({ material }) => material ?? []))].join(', '),
+    distinct(plate.filaments.flatMap(({ material }) => material ?? [])).join(', '),
     t('orderScreens.form.perPlate', { number: number(perPlate) }),
     plates > 0 && t('orderScreens.form.plates', { count: plates }),
   );

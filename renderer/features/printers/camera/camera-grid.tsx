@@ -1,6 +1,7 @@
 import { VideoOff } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { distinct } from '#shared/lib/arrays.ts';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -18,7 +19,7 @@ export function CameraGrid({ ids, filter }: CameraGridProps) {
   const [ordered, handlers] = useSteadyOrder(ids, filter);
   const shown = useLive(useShallow(({ statuses }) => ordered.filter((id) => statuses.get(id)?.camera)));
   const obstacles = useLive(useShallow(({ statuses }) => ids.map((id) => statuses.get(id)?.cameraObstacle)));
-  const kinds = [...new Set(obstacles.flatMap((obstacle) => obstacle ?? []))].sort();
+  const kinds = distinct(obstacles.flatMap((obstacle) => obstacle ?? [])).sort();
   if (shown.length + kinds.length === 0)
     return (
       <EmptyState icon={<VideoOff aria-hidden size={32} />} title={t('cameras.noneTitle')}>

@@ -5,6 +5,7 @@ import type { FilamentUnit, Limits, PrinterStatus } from '#shared/contract/print
 import { materialFamily } from '#shared/domain/filaments/matching.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { isPreheated } from '#shared/domain/printers/preheat.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { LivePrinter } from '../../../store/live/live-state.ts';
 
 const USUAL_SPEEDS = [25, 50, 75, 90, 100, 110, 125, 150, 200];
@@ -71,9 +72,7 @@ export function panelOf(live: LivePrinter): Panel | null {
     webUrl,
     offered,
     units,
-    speeds: [...new Set([...choices, ...(speedPercent === null ? [] : [speedPercent])])].sort(
-      (a, b) => a - b,
-    ),
+    speeds: distinct([...choices, ...(speedPercent === null ? [] : [speedPercent])]).sort((a, b) => a - b),
     skipped: status.outcome === null ? status.skipped.length : 0,
     preheatUntil: isPreheating ? (preheat?.until ?? null) : null,
   };

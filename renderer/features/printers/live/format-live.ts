@@ -10,8 +10,8 @@ import {
 import { faultDetail, type Nozzle, type Temperature, type Tray } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { runName } from '#shared/domain/prints/names.ts';
-import { unique } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { type LivePrinter, runStatusOf } from '../../../store/live/live-state.ts';
 
 /** `Nozzle`, or `Nozzle 2` if there are several. */
@@ -63,7 +63,7 @@ export function formatAlerts(
     if (item.kind === 'question') return formatBusyWith(translator, { kind: 'question', text: item.text });
     return 'problem' in item && item.problem ? formatPrinterProblem(translator, item.problem) : [];
   });
-  return unique([
+  return distinct([
     ...faults.map((fault) => formatPrinterFault(translator, fault)),
     ...(state === 'busy' && busyWith?.kind === 'question' ? [formatBusyWith(translator, busyWith)] : []),
     ...formatReportedProblems(translator, status),

@@ -2,8 +2,8 @@ import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
 import { slotStates } from '#shared/domain/printers/slot-states.ts';
-import { unique } from '#shared/domain/text.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
 /**
  * The filament in each of a printer's slots that has any. The printer's word counts where it contradicts the records.
@@ -26,6 +26,8 @@ export function loadedFilaments(translator: Translator, { printers, spools, fila
     return { slot, material, colour, hex, more: filament?.moreHexes ?? [], name };
   });
   const summary =
-    loaded.length > 1 ? unique(loaded.flatMap(({ material }) => material ?? [])).join(', ') : loaded[0]?.name;
+    loaded.length > 1
+      ? distinct(loaded.flatMap(({ material }) => material ?? [])).join(', ')
+      : loaded[0]?.name;
   return { loaded, summary: summary ?? '' };
 }

@@ -1,6 +1,7 @@
 /** A printer's MQTT messages. Statuses follow captures; deltas and answers follow OpenBambuAPI. */
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { runGcode } from '../../../simulator/console.ts';
 import type { PrinterEvent, Run, SimulatedPrinter } from '../../../simulator/printer.ts';
 import { type ServerOptions, storeUpload } from '../../../simulator/server.ts';
@@ -225,7 +226,7 @@ export class Firmware {
     if (command === 'print_speed') printer.setSpeed(SPEEDS[Number(request.param) - 1] ?? printer.speed);
     if (command === 'ams_filament_drying' && !this.#hardware.isOld && !this.ignoresDrying) {
       const { ams_id, mode, duration } = Drying.parse(request);
-      printer.dry(ams_id, mode * duration * 3_600_000);
+      printer.dry(ams_id, mode * duration * HOUR_MS);
     }
     if (command === 'ams_filament_setting') return this.#setFilament(request) ? '' : 'fail';
     if (command !== 'project_file') return '';
@@ -301,7 +302,7 @@ export class Firmware {
       task_id: job?.id ?? '0',
       print_type: active ? (job?.isCloud ? 'cloud' : 'local') : 'idle',
       mc_percent: shown && !hasStopped ? Math.floor(shown.progress * 100) : 0,
-      mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / 60_000) : 0,
+      mc_remaining_time: run ? Math.ceil((run.file.durationMs - run.elapsedMs) / MINUTE_MS) : 0,
       layer_num: shown && (isOld || !hasStopped) ? shown.layer : 0,
       total_layer_num: shown?.program.layers ?? 0,
       s_obj: [...(shown?.skipped ?? [])].map(Number),

@@ -1,4 +1,6 @@
 /** How each model lays out its trays and nozzles, and reports them. The shapes follow captures of these models. */
+import { sumBy } from '#shared/lib/arrays.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { SimulatedPrinter, Spool } from '../../../simulator/printer.ts';
 
 const AMS_LITE_OF_A2L = 16;
@@ -13,7 +15,7 @@ type Bay = Readonly<{ unit: number; index: number; extruder: number; bit?: numbe
 const four = (unit: number, firstBit: number, firstId: number, extruder = 0): Bay[] =>
   [0, 1, 2, 3].map((index) => ({ unit, index, extruder, bit: firstBit + index, flatId: firstId + index }));
 
-const hex = (bits: readonly number[]) => bits.reduce((sum, bit) => sum + 2 ** bit, 0).toString(16);
+const hex = (bits: readonly number[]) => sumBy(bits, (bit) => 2 ** bit).toString(16);
 
 /** What a tray has when nobody has said more about its filament. Other clients rely on each of these fields. */
 const UNDESCRIBED = {
@@ -119,7 +121,7 @@ export class Hardware {
 
   #dryingMinutes(unit: number): number {
     const { dryingUntil, now } = this.#printer;
-    return Math.max(0, Math.ceil(((dryingUntil.get(unit) ?? now) - now) / 60_000));
+    return Math.max(0, Math.ceil(((dryingUntil.get(unit) ?? now) - now) / MINUTE_MS));
   }
 
   /** The fields of a status that describe filament, nozzles and storage. */

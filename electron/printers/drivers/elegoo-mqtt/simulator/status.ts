@@ -1,5 +1,6 @@
 /** How a Centauri Carbon 2 describes itself. The shapes follow a capture of firmware 01.03.02.51. */
 import type { PrinterFault } from '#shared/contract/printer-status.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import type { Run, SimulatedPrinter, StoredFile } from '../../../simulator/printer.ts';
 
 export const TRAYS_PER_CANVAS = 4;
@@ -132,7 +133,7 @@ export const detailsOf = ({ name, sizeBytes, layers, durationMs, filamentMm, pro
   layer: layers,
   print_time: seconds(durationMs),
   total_filament_used: filamentMm * GRAMS_PER_MM,
-  color_map: [...new Set(program.steps.map(({ tool }) => tool))].map((t) => ({
+  color_map: distinct(program.steps.map(({ tool }) => tool)).map((t) => ({
     t,
     name: 'PLA',
     color: '#FFFFFF',

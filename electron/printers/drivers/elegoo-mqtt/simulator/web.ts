@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { SimulatedPrinter } from '../../../simulator/printer.ts';
 import { HOST, type HttpReply, storeUpload } from '../../../simulator/server.ts';
 import type { Firmware } from './firmware.ts';
@@ -37,7 +38,7 @@ export function createWebServer({ printer, firmware, serial, password, quirks }:
     const [first = 0, last = 0, total = 0] = fields?.['content-range'].match(/\d+/g)?.map(Number) ?? [];
     if (!fields || body.length > MAX_CHUNK_BYTES || body.length !== last - first + 1) return null;
     const chunks = first === 0 ? [] : (uploads.get(socket) ?? []);
-    if (chunks.reduce((sum, { length }) => sum + length, 0) !== first) return failure(9000);
+    if (sumBy(chunks, 'length') !== first) return failure(9000);
     uploads.set(socket, [...chunks, body]);
     if (last + 1 === total) {
       const content = Buffer.concat([...chunks, body], quirks.damage ? total - 1 : total);

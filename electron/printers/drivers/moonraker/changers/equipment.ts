@@ -1,6 +1,7 @@
 /** A Klipper printer's extruders, and the changer that feeds them. They change only when Klipper restarts. */
 import { z } from 'zod';
 import type { PrinterFault, PrinterReport, Temperature, Tray } from '#shared/contract/printer-status.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Degrees, Nozzle, Text } from '../../fields.ts';
 import { type HttpClient, optionalJson } from '../../http.ts';
 import { findFittings, type Fittings, isLit, NO_FITTINGS } from '../fittings.ts';
@@ -78,7 +79,7 @@ export class Equipment {
       ...(light ? [[light.object, [light.field]] as const] : []),
     ];
     const merged: Record<string, string[]> = {};
-    for (const [name, names] of wanted) merged[name] = [...new Set([...(merged[name] ?? []), ...names])];
+    for (const [name, names] of wanted) merged[name] = distinct([...(merged[name] ?? []), ...names]);
     return merged;
   }
 

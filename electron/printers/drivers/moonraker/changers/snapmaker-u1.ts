@@ -1,6 +1,7 @@
 /** The Snapmaker U1, which has a slot for each head. See `klippy/extras/print_task_config.py` in Snapmaker/u1-klipper. */
 import { z } from 'zod';
 import type { BusyWith } from '#shared/contract/printer-status.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Text, orNull } from '../../fields.ts';
 import { type FindChanger, Flag, Integer, hexOf, listOf, pauseFault, trayOf } from './changer.ts';
 
@@ -76,7 +77,9 @@ export const findSnapmakerU1: FindChanger = ({ objects, extruders }) => {
             ({ tool, slot }) => `SET_PRINT_EXTRUDER_MAP CONFIG_EXTRUDER=${tool} MAP_EXTRUDER=${slot - 1}`,
           ),
           // The start macro feeds and heats only these.
-          `SET_PRINT_USED_EXTRUDERS EXTRUDERS=${[...new Set(map.map(({ slot }) => slot - 1))].sort().join()}`,
+          `SET_PRINT_USED_EXTRUDERS EXTRUDERS=${distinct(map.map(({ slot }) => slot - 1))
+            .sort()
+            .join()}`,
         ],
         slotOf(tool) {
           const head = task.extruder_map_table[tool] ?? null;

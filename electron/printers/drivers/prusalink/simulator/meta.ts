@@ -1,4 +1,5 @@
 /** What PrusaLink reads from the comments of plain G-code. */
+import { sum } from '#shared/lib/arrays.ts';
 import type { StoredFile } from '../../../simulator/printer.ts';
 
 const SCANNED_BYTES = 400_000;
@@ -15,8 +16,7 @@ export function metaOf(file: StoredFile): Record<string, unknown> {
   const meta: Record<string, unknown> = { estimated_print_time: Math.round(file.durationMs / 1000) };
   for (const key of ['filament used [mm]', 'filament used [g]']) {
     const amounts = stated.get(key)?.split(', ').map(Number);
-    if (amounts)
-      Object.assign(meta, { [key]: amounts.reduce((a, b) => a + b), [`${key} per tool`]: amounts });
+    if (amounts) Object.assign(meta, { [key]: sum(amounts), [`${key} per tool`]: amounts });
   }
   const types = stated.get('filament_type')?.split(';');
   if (types) meta['filament_type per tool'] = types;
