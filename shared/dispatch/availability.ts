@@ -11,11 +11,11 @@ import type { Id } from '../domain/text.ts';
 import { nextWithin, type Period } from './hours.ts';
 import { HOUR_MS } from '../lib/time.ts';
 
-/** Assumed for a job without an estimate. */
+/** The print time that is assumed for a job without an estimate. */
 export const DEFAULT_PRINT_MS = 2 * HOUR_MS;
-/** From the end of a print until someone has cleared its plate. */
+/** The time from the end of a print until someone has cleared its plate. */
 export const TURNAROUND_MS = 600_000;
-/** From an ejection until the next file is uploaded. */
+/** The time from an ejection until the next file is uploaded. */
 const UPLOAD_MS = 60_000;
 
 export type LiveStatus = MachineStatus & Pick<PrinterStatus, 'stale' | 'remainingSeconds' | 'plug'>;
@@ -28,9 +28,9 @@ export type Surroundings = Readonly<{
 }>;
 
 export type Availability = {
-  /** When it can start a print. Infinity if it is out of service. */
+  /** When the printer can start a print. Infinity if it is out of service. */
   freeAt: number;
-  /** Its last print clears the plate, so nobody has to be there at `freeAt`. */
+  /** Whether the printer's last print clears the plate, so that nobody has to be there at `freeAt`. */
   isUnattended: boolean;
   /** How many more prints may clear the plate from `freeAt` on. */
   left: ReturnType<typeof ejectionsLeft>;

@@ -30,9 +30,9 @@ import {
 } from './model.ts';
 import { DAY_MS } from '../lib/time.ts';
 
-/** Covers the forecast and the prints that start at its end. */
+/** The days of staffed hours to compute: enough for the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;
-/** Slack is also measured for jobs that should have started by now. */
+/** The calendar begins this many days ago, because slack is also measured for jobs that should have started by now. */
 const PAST_DAYS = 3;
 const NO_LIMITS = { cycles: Infinity, plates: Infinity };
 
@@ -154,7 +154,10 @@ const groupKey = (printer: Printer, facts: ShopFacts): string =>
     printer.openJobs > 0 && printer.id,
   ]);
 
-/** Whoever did not want another try has put the job on hold or given up the copy. */
+/**
+ * The job of a stopped print that a person wants retried, or null. A person who did not want a retry has put the job on
+ * hold or given up the copy.
+ */
 function askedAgain(print: Print | undefined): Id | null {
   if (print?.resolution) return print.resolution.retry ? print.job : null;
   return print?.outcome === 'failed' && !isUnresolved(print) ? print.job : null;
@@ -231,7 +234,10 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
     return requirement;
   }
 
-  /** Tools that can share a spool share a need. The one with the fewest spools comes first, so that another does not take its spool. */
+  /**
+   * Tools that can share a spool share a need. The need with the fewest spools comes first, so that no other need takes
+   * its spool.
+   */
   return (tools: readonly ToolNeed[]): Need[] => {
     const needs: Need[] = [];
     for (const sample of tools) {

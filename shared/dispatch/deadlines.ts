@@ -9,12 +9,14 @@ import { HOUR_MS } from '../lib/time.ts';
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
 /** Only one print can use the night in which jobs are due, so it counts for less. */
 const LAST_NIGHT_SHARE = 0.3;
-/** A print may take this much longer than its estimate, and then wait for someone to come by. */
+/** A print may take this factor times its estimate, and then wait `PAUSE_MS` for someone to come by. */
 const OVERRUN = 1.1;
 const PAUSE_MS = 0.4 * HOUR_MS;
 /** Nobody is counted on to start a print later than this before closing time. */
 const LAST_START_MS = 0.5 * HOUR_MS;
-/** Further rounds are taken to last as long as these. */
+/**
+ * The most rounds of copies that are scheduled one by one. Further rounds are assumed to take the same average time.
+ */
 const MAX_ROUNDS = 20;
 
 /** `ms` is the job's share of each printer's time. */
@@ -118,7 +120,7 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   return fit.dates;
 }
 
-/** Whether the waiting copies could be on time if every printer that fits took one as soon as it is free. */
+/** Whether the waiting copies could be on time if every suitable printer took one as soon as it is free. */
 function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState, at: number): boolean {
   let copies = 0;
   for (const { group, ms, ejects } of fits) {

@@ -12,10 +12,10 @@ export type Nearest = Readonly<{ job: Id; printer: Id; blockers: readonly Blocke
 
 const MAX_PAIRS = 4;
 
-/** A question about a slot takes one click, and may unblock other jobs too. */
+/** Whether a blocker only asks which spool a slot holds. That takes one click, and may unblock other jobs too. */
 const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
 
-/** Of the first pairs, the one whose filament is the least trouble. */
+/** Among the first `MAX_PAIRS` pairs, finds the one whose filament blockers are easiest to resolve. */
 export function nearestFilament(
   { facts }: Model,
   pairs: Iterable<readonly [Job, Printer]>,
@@ -36,7 +36,7 @@ export function nearestFilament(
   return nearest;
 }
 
-/** The first pair that is meant for each other by its model, and yet incompatible. */
+/** Finds the first pair of job and printer that is incompatible although the printer's model is right. */
 function nearestIncompatible(
   { facts }: Model,
   pairs: Iterable<readonly [Job, Printer]>,

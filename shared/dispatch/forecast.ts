@@ -29,25 +29,25 @@ const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;
 
 export type TimelineEntry = Readonly<{
-  /** Null for a print that was started at the printer. */
+  /** The print's job. Null for a print that was started at the printer. */
   job: Id | null;
-  /** Null unless a job's print is running. */
+  /** The print's id. Null unless the entry is a job's running print. */
   print: Id | null;
   startAt: number;
   endAt: number;
   late: boolean;
   /** If false, the job has no estimate and `endAt` is a guess. */
   estimated: boolean;
-  /** It is planned, and will start without a person. */
+  /** Whether this is a planned print that will start without a person. */
   automatic: boolean;
   /** The spool changes that must come first. */
   loads: readonly Load[];
 }>;
 
 export type Forecast = Readonly<{
-  /** By printer, in order of time. */
+  /** Each printer's running and planned prints in order of time, by printer id. */
   timelines: ReadonlyMap<Id, readonly TimelineEntry[]>;
-  /** By open job. Every screen and the API take a job's expected finish and lateness from here. */
+  /** The outlook of each open job, by job id. Every screen and the API take expected finish and lateness from here. */
   jobs: ReadonlyMap<Id, Outlook>;
   /** The jobs that are late, earliest due date first. */
   late: readonly (Outlook & Readonly<{ job: Id; dueAt: number }>)[];
@@ -66,7 +66,10 @@ export type SpoolChange = Readonly<{
 }>;
 
 type Tasks = Readonly<{
-  /** Most work first. Make a change before confirming that printer's plate, or another job may start. */
+  /**
+   * The suggested changes, those that unblock the most work first. A change has to be made before that printer's plate
+   * is confirmed, or another job may start.
+   */
   spoolChanges: readonly SpoolChange[];
   /** Jobs that only need a person to start them. */
   starts: readonly Readonly<{ printer: Id; job: Id }>[];
@@ -75,7 +78,7 @@ type Tasks = Readonly<{
 /** `chosen` has the spools that must be loaded first, and the slots whose spool is not known. */
 export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 
-/** `next` is by printer, and leaves out those that get no job. `unfit` has the waiting jobs that fit no printer. */
+/** `next` maps a printer's id to its next job, if it gets one. `unfit` has the waiting jobs that fit no printer. */
 export type Agenda = Tasks & Readonly<{ next: ReadonlyMap<Id, NextJob>; unfit: readonly Id[] }>;
 
 const needsManualStart = ({ printer: { printer }, fit }: Match) =>
@@ -248,7 +251,7 @@ function* summarise(model: Model, timelines: Forecast['timelines'], ending: Endi
   const bookings = new Map<Id, Booking[]>();
   for (const [printer, entries] of timelines) {
     const status = model.statuses.get(printer);
-    // Nobody knows when a print will go on that is paused, unreachable or no longer reported.
+    // The end is unknown for a print that is paused, unreachable or no longer reported.
     const isStalled =
       status !== undefined && !(isObserved(status) && ['printing', 'busy'].includes(status.state));
     let approximate = isStalled && entries.some(({ job, print }) => print !== null || job === null);

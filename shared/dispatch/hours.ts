@@ -52,7 +52,10 @@ export function lastWithin(periods: readonly Period[], at: number, marginMs: num
   return period && previous && period.startAt > at ? previous.endAt - marginMs : at;
 }
 
-/** Reads a clock that stops once a gap between periods has lasted for `gapMs`. Only differences mean anything. */
+/**
+ * Converts `at` to working time, in which each gap between periods counts for at most `gapMs`. Only differences between
+ * two results are meaningful.
+ */
 export function workingTime(periods: readonly Period[], at: number, gapMs: number): number {
   let lostMs = 0;
   let gapAt = Infinity;

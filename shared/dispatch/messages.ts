@@ -50,7 +50,7 @@ export function formatWait(translator: Translator, wait: Wait, now: number): str
 /** Says in a few words why a job has no expected finish: `200 g short of PETG Red`. */
 export function formatObstacle(translator: Translator, obstacle: Obstacle): string {
   const { t, locale } = translator;
-  // The time matters only to other waits.
+  // `now` can be 0, because only other waits show a time.
   if (obstacle.code === 'failedStarts') return formatWait(translator, obstacle, 0);
   if (obstacle.code !== 'blocked') return t(`dispatch.obstacles.${obstacle.code}`);
   const reason = distinct(obstacle.blockers.map((blocker) => formatBlocker(translator, blocker))).join(' · ');

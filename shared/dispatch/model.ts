@@ -20,28 +20,28 @@ export type PlanInput = Readonly<{
   shop: Records;
   statuses: ReadonlyMap<Id, LiveStatus>;
   now: number;
-  /** Why the shop's workstations dispatch nothing at present. */
+  /** Why automatic dispatch is halted for the whole shop, if it is. */
   halt?: 'superseded' | 'clock' | null | undefined;
 }>;
 
 export type SpoolState = {
   readonly id: Id;
   readonly filament: Filament;
-  /** Its RFID tag, or empty. */
+  /** The spool's RFID tag, or empty. */
   readonly tag: string;
   readonly trayColour: string | null;
   leftMg: number;
   holder: PrinterState | null;
 };
 
-/** The spools that suit a material, and whether each has the wanted colour. Equal materials share one. */
+/** The spools that suit a material, each mapped to whether it has the wanted colour. Equal materials share a map. */
 export type Requirement = ReadonlyMap<SpoolState, boolean>;
 export type Need = Readonly<{
   requirement: Requirement;
-  /** 0 for an assigned spool, where the filament is already reserved. */
+  /** The filament that one copy needs. 0 for an assigned spool, where it is already reserved. */
   mg: number;
   tools: readonly number[];
-  /** One of those tools. */
+  /** One of `tools`, which stands for them all. */
   sample: ToolNeed;
   /** The slots that can feed those tools, counted from 1. Null means any. */
   slots: readonly number[] | null;
@@ -49,37 +49,43 @@ export type Need = Readonly<{
 
 /** What the jobs of an order share. A job without an order has its own. */
 export type OrderState = {
-  /** A copy is printed, printing or booked. False without an order. */
+  /** Whether a copy is printed, printing or booked. Always false for a job without an order. */
   isStarted: boolean;
-  /** A person has moved one of its jobs ahead in the queue. */
+  /** Whether a person has moved one of the order's jobs ahead in the queue. */
   isMoved: boolean;
 };
 
 export type JobState = {
-  /** With the colours of the copies that are booked. */
+  /** The job's record, with the colours that its booked copies have decided. */
   job: Job;
-  /** In the queue, from 0 up to 1. */
+  /** The job's relative place in the queue, from 0 (first) up to 1. */
   readonly position: number;
   readonly order: OrderState;
-  /** It makes parts that nobody has ordered, and nobody has raised its priority. */
+  /** Whether the job makes parts that nobody has ordered, and nobody has raised its priority. */
   readonly isStock: boolean;
   readonly fits: Fit[];
-  /** The number of printers that it fits. */
+  /** The number of printers that the job fits. */
   printers: number;
   waiting: number;
-  /** When it was created, or its last copy started. */
+  /** When the job was created, or its last copy started, in epoch ms. */
   waitingSince: number;
 };
 
-/** In working time: staffed hours, and the part of each night that a printer fills on average. */
+/**
+ * How long a job can wait and still be on time. It is in working time: staffed hours, plus the part of each night that
+ * a printer fills on average.
+ */
 type Slack = Readonly<{
-  /** If the job had its printers to itself. */
+  /** The slack if the job had its printers to itself. */
   ownMs: number;
-  /** If all jobs of its priority are to be on time. */
+  /** The slack if all jobs of the same priority are to be on time. */
   sharedMs: number;
 }>;
 
-/** `missed` if its order cannot be on time, and `sacrificed` if that would make smaller orders late. */
+/**
+ * A job's slack, or `missed` if its order cannot be on time, or `sacrificed` if meeting its date would make smaller
+ * orders late.
+ */
 type Urgency = Slack | 'missed' | 'sacrificed';
 
 /** A job's dates in working time, which hold while it has `copies` waiting. */
@@ -92,7 +98,7 @@ export type Fit = Readonly<{
   ms: number;
   estimated: boolean;
   automatic: boolean;
-  /** It clears the plate, within the printer's limits. Only for automatic starts. */
+  /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
   ejects: boolean;
 }> & { needs: readonly Need[]; urgency: Urgency | null; dates: Dates | null };
 
@@ -101,15 +107,15 @@ export const noWork = (): Work => ({ ms: 0, mg: 0, copies: 0 });
 
 /** Printers that fit the same jobs. */
 export type Group = Readonly<{
-  /** One of them. */
+  /** One of the printers, which stands for the group in checks. */
   sample: Printer;
   printers: PrinterState[];
   /** The jobs that have copies waiting, in queue order. */
   fits: Map<JobState, Fit>;
-  /** What those copies add up to, apart from stock. */
+  /** The total work of those copies for each material requirement, leaving out jobs for stock. */
   demand: Map<Requirement, Work & { ejecting: Work }>;
 }> & {
-  /** The time for which the `urgency` of its fits holds. */
+  /** The start time for which the `urgency` of the fits was computed. Null if it must be computed again. */
   measuredAt: number | null;
 };
 
@@ -121,9 +127,9 @@ export type PrinterState = Availability & {
   /** The slots as they are before anything is booked. */
   readonly present: readonly SlotState[];
   busyUntil: number;
-  /** Its last print was chosen for having waited. */
+  /** Whether the printer's last print was chosen because its job had waited too long. */
   servedOldest: boolean;
-  /** The job of its last print, if that stopped early and a person has asked for it again. */
+  /** The job of the printer's last print, if that stopped early and a person has asked for a retry. */
   again: Id | null;
 };
 

@@ -21,7 +21,7 @@ export type OrderChange = Extract<Command, { type: 'order.create' | 'order.edit'
 
 export type EstimateInput = Omit<PlanInput, 'shop'> &
   Readonly<{
-    /** It must not change until the estimate is done. */
+    /** The shop's state, which must not change until the estimate is done. */
     shop: State;
     /** Who would save the order. */
     principal?: Principal | undefined;
@@ -35,7 +35,7 @@ export type Delay = Pick<Outlook, 'finishAt' | 'late' | 'lateMs'> &
 
 export type OrderEstimate = Readonly<{
   ok: true;
-  /** As it would be saved, like `summary` and `outlook`. */
+  /** The order as it would be saved. `summary` and `outlook` describe it. */
   order: Order;
   summary: OrderSummary;
   outlook: OrderOutlook;
@@ -43,13 +43,13 @@ export type OrderEstimate = Readonly<{
   toBuy: readonly Shortfall[];
   /** The outlook if the filament that the order waits for arrived now. Null if it waits for none. */
   onceSupplied: OrderOutlook | null;
-  /** What would be late, at once or with that filament, and is not late now. The earliest due date comes first. */
+  /** The orders and jobs that this order would make late, now or once its filament arrives. Earliest due date first. */
   makesLate: readonly Delay[];
 }>;
 
 export type Estimated = OrderEstimate | Readonly<{ ok: false; refusal: Refusal }>;
 
-/** The log index orders the queue, so this one is beyond any real one. */
+/** The log index for the trial command. The index orders the queue, so this is greater than any real one. */
 const NEXT_INDEX = 2 ** 40;
 
 /** Changes nothing, and yields often so that the caller can run it in time slices. */
@@ -137,7 +137,7 @@ function* newlyLate(
       .map((delay) => [keyOf(delay), delay]),
   );
   late.delete(`order/${order.id}`);
-  // This saves a forecast in a shop that is on time.
+  // If nothing is late with the order, the forecast without it is not needed.
   if (late.size === 0) return [];
   const { shop, now, baseline } = input;
   const before = baseline ? { shop, now, jobs: baseline } : yield* scenarioOf(shop, input);

@@ -69,7 +69,7 @@ export function purchasesFor(order: Id, shop: Shop, shortages: readonly Shortage
     .map(({ material, colour, shortMg, jobs, filament }) => {
       const plateMg = Math.max(1, ...jobs.map((id) => weightOf(shop.jobs.get(id), material)));
       const totalMg = Math.max(MG_PER_KG, plateMg);
-      // The end of a spool is too little for another plate.
+      // What is left at the end of a spool is too little for another plate, so it does not count.
       const count = Math.min(MAX_SPOOLS, Math.ceil(shortMg / (totalMg - (totalMg % plateMg))));
       const hex = colour !== null && isHex(colour) ? colour : null;
       const product = { material, colour: colour ?? 'Black', hex };

@@ -70,7 +70,7 @@ const awaitedJobs = ({ jobs }: Pick<Shop, 'jobs'>, order: Order): Job[] =>
 const earliestFinish = ({ job: { dueAt }, outlook: { finishAt, lateMs } }: Planned) =>
   finishAt ?? (dueAt === null || lateMs === null ? 0 : dueAt + lateMs);
 
-/** What a person can resolve comes first. */
+/** Returns the order's main obstacle, or null. Obstacles that a person can resolve come first. */
 function obstacleOf(order: Order, planned: readonly Planned[]): OrderObstacle | null {
   const skus = distinct(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
   if (skus.length > 0) return { code: 'unknownSku', skus };

@@ -24,15 +24,15 @@ export type Obstacle = Readonly<
 
 /** Times are epoch milliseconds. */
 export type Outlook = Readonly<{
-  /** When its last copy ends. Null if there is an obstacle, or a copy has no print time. */
+  /** When the job's last copy ends. Null if there is an obstacle, or a copy has no print time. */
   finishAt: number | null;
-  /** It depends on a print whose end is a guess, such as a paused one. */
+  /** Whether `finishAt` depends on a print whose end is a guess, such as a paused one. */
   approximate: boolean;
-  /** It misses its due date, or is due within three days and has an obstacle. */
+  /** Whether the job misses its due date, or is due within three days and has an obstacle. */
   late: boolean;
-  /** By how much. Without `finishAt`, this is the least that it can be, and null if it could still be on time. */
+  /** How late the job is. Without `finishAt`, this is a lower bound. Null if the job could still be on time. */
   lateMs: number | null;
-  /** Where and when its next copy starts. `changesSpool` means that a person has to load one first. */
+  /** Where and when the next copy starts. `changesSpool` means that a person has to load a spool first. */
   next: Readonly<{ printer: Id; startAt: number; automatic: boolean; changesSpool: boolean }> | null;
   obstacle: Obstacle | null;
 }>;
@@ -122,7 +122,7 @@ function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstac
   const work = model.jobs.get(job.id);
   const needs = (work && free.group.fits.get(work)?.needs) ?? [];
   const unmet = needs.flatMap((need) => unmetNeed(need, work?.waiting ?? 1, inService));
-  // Preflight judges today's stock, and the forecast what the other jobs leave of it.
+  // Preflight judges today's stock, whereas the forecast judges what the other jobs leave of it.
   return unmet.length > 0 && blockers.length === 0
     ? { code: 'blocked', printer: null, blockers: unmet }
     : blocked(job.printer, blockers, { code: 'noSpool' });

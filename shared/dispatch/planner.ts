@@ -46,13 +46,16 @@ export type Plan = Readonly<{
   starts: readonly Start[];
   /** The printers to switch on, each with the job that it would start. */
   wakes: readonly Pick<Start, 'job' | 'printer'>[];
-  /** Every active printer that gets no start. */
+  /** Why each active printer that gets no start is waiting, by printer id. */
   printers: ReadonlyMap<Id, Wait>;
-  /** Every job that still has waiting copies afterwards. */
+  /** Why each job that still has waiting copies after these starts is waiting, by job id. */
   jobs: ReadonlyMap<Id, Wait>;
 }>;
 
-/** A host that has lost its printer also reports `off`, and would not see a print from the printer's own card. */
+/**
+ * Whether a status shows what the printer is really doing. `off` does not: a host that has lost its printer reports it
+ * too, and would not see a print from the printer's own card.
+ */
 export const isObserved = (status: LiveStatus | undefined): status is LiveStatus =>
   status !== undefined && !status.stale && status.state !== 'offline' && status.state !== 'off';
 
@@ -88,8 +91,9 @@ export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: numbe
 }
 
 /**
- * By printer, until when it waits for a spool change although it could start. A printer that clears its own plate would
- * otherwise never stand still for one. It waits only in staffed hours, and a person's confirmation ends the wait.
+ * Maps each printer that could start, but waits for a spool change, to the time at which that wait ends. A printer that
+ * clears its own plate would otherwise never stand still for a change. It waits only in staffed hours, and a person's
+ * confirmation ends the wait.
  */
 export function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<Id, number>> {
   const { shop, staffed, now } = model;
@@ -127,7 +131,7 @@ export function* planStarts(input: PlanInput): Generator<undefined, Pick<Plan, '
   return yield* assignStarts(yield* buildModel(input));
 }
 
-/** Its waits are only those that delay a chosen start. */
+/** Chooses the starts. The plan's waits cover only what delays a chosen start; `explainWaits` adds the rest. */
 function* assignStarts(model: Model): Generator<undefined, Plan> {
   const { now, settings } = model;
   const awaited = yield* awaitingSpool(model);
@@ -201,7 +205,10 @@ function* explainWaits(model: Model, plan: Plan): Generator<undefined, Plan> {
   return { ...plan, printers, jobs };
 }
 
-/** Gives the copies that are left to printers on standby. Those that are coming up go first, so that one copy wakes one printer. */
+/**
+ * Gives the remaining copies to printers on standby. Printers that are already being switched on go first, so that one
+ * copy wakes only one printer.
+ */
 function* assignStandby(model: Model, round: Round) {
   const standby = model.printers.filter(({ printer }) => canWake(model, printer));
   const assigned: (Pick<Start, 'job' | 'printer'> & { isComingUp: boolean })[] = [];

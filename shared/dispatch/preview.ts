@@ -9,7 +9,7 @@ import { hasOtherColour, type Match } from './supply.ts';
 export type Preview = Pick<Start, 'job' | 'decision'> & Readonly<{ otherColour: boolean }>;
 
 /**
- * By printer, the job that each automatic printer without a print would start if it alone stopped waiting now. Two
+ * Maps each automatic printer without a print to the job that it would start if it alone stopped waiting now. Two
  * unconfirmed printers can therefore name the same copy.
  */
 export function* previewStarts(input: PlanInput): Generator<undefined, ReadonlyMap<Id, Preview>> {

@@ -51,7 +51,7 @@ export class Round {
   readonly #at: number;
   readonly #scorer: Scorer;
   readonly #isStaffed: boolean;
-  /** Whether a job that is not for stock could use a printer with a person's help. */
+  /** Caches, for each printer, whether a job that is not for stock could use it with a person's help. */
   readonly #isWanted = new Map<PrinterState, boolean>();
 
   constructor(model: Model, mode: Mode, at: number) {
@@ -64,7 +64,7 @@ export class Round {
 
   /**
    * Pairs printers with jobs so that neither has a better partner left.
-   * @param accept must `book` the match
+   * @param accept called with each match, which it must `book`
    */
   *assign(printers: Iterable<PrinterState>, accept: (match: Match) => void): Generator<undefined, void> {
     const free = new Set(printers);
@@ -119,7 +119,7 @@ export class Round {
     return loads;
   }
 
-  /** Does to the model what starting the copy will do to its job. */
+  /** Fixes the job's colours in the model, as starting the copy will in the records. */
   #keepColours({ printer: { printer }, fit: { work }, supplies, unknown }: Match): void {
     const { facts } = this.#model;
     const { job } = work;
@@ -253,7 +253,10 @@ export class Round {
     );
   }
 
-  /** Nothing is fetched for a filament that a slot reports, unless that gains the preferred colour. */
+  /**
+   * Finds a slot that reports the needed filament but has no known spool. Such a slot is used instead of fetching a
+   * spool, unless that spool has the preferred colour.
+   */
   #unknownSlot(printer: PrinterState, need: Need, supplies: readonly Supply[], taken: readonly Unknown[]) {
     if (this.#mode !== 'prepare' || !hasUnlinkedSlot(printer)) return undefined;
     const slots = printer.present.filter(

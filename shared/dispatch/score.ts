@@ -1,4 +1,7 @@
-/** How much a job deserves a printer. A point is worth about an hour of printing. See docs/development/dispatch.md. */
+/**
+ * Scores how well a job suits a printer now. A point is worth about an hour of printing. See
+ * docs/development/dispatch.md.
+ */
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { measureSlack } from './deadlines.ts';
 import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
@@ -7,28 +10,28 @@ import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 export const POINTS = {
   again: 200_000,
-  /** Outranks every priority. */
+  /** For a job that has waited longer than `MAX_WAIT_MS`. It outranks every priority. */
   waited: 100_000,
   priority: 1_000,
   /** The job has to start now. */
   urgent: 60,
-  /** Its printers have no time for anything but the jobs that are due. */
+  /** The job's printers have no time for anything but the jobs that are due. */
   crowded: 40,
   dueSoon: 14,
-  /** It will be late in any case. It yields to urgent jobs, but not to those that have time. */
+  /** The job will be late in any case. It yields to urgent jobs, but not to jobs that have time. */
   late: 15,
   startedOrder: 6,
   queueOrder: 1,
-  /** Per staffed hour of a print that would fill a night. */
+  /** The cost per staffed hour of a long print that could have filled a night instead. */
   longByDay: 0.2,
   otherColour: 8,
   usesUpSpool: 1.5,
   spoolChange: 20,
   /** Taken off `spoolChange` if the spool has a day's work ahead of it. */
   lastingChange: 12,
-  /** Instead of `spoolChange`, before a self-clearing printer's night. Its idle hours are counted separately. */
+  /** Replaces `spoolChange` before a self-clearing printer's night. The printer's idle hours are counted separately. */
   nightChange: 8,
-  /** Against a print that ejects its part, in staffed hours, when the printer could do those that need a person. */
+  /** The cost of a self-ejecting print in staffed hours, when the printer could run prints that need a person. */
   ejectsByDay: 3,
   /** An automatic printer is free for a manual start only when it has nothing else to do. */
   manual: -1_000_000,
@@ -147,7 +150,10 @@ export class Scorer {
     return !fit.work.isStock && (fit.work.job.id === printer.again || this.#hasWaited(fit, printer));
   }
 
-  /** Such jobs get every other print, so that a long backlog does not block urgent work. */
+  /**
+   * Whether the job has waited too long. Such jobs get only every other print, so that a long backlog does not block
+   * urgent work.
+   */
   #hasWaited({ work }: Fit, { servedOldest }: PrinterState): boolean {
     return !servedOldest && this.#at - work.waitingSince > MAX_WAIT_MS;
   }

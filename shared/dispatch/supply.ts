@@ -28,7 +28,7 @@ export const isUsable = (
   taken: readonly Pick<Supply, 'spool'>[],
 ) => !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
 
-/** What is in the slots that can feed a need. */
+/** The spools in the slots that can feed a need. */
 export const feeding = ({ slots }: PrinterState, need: Need) =>
   need.slots === null ? slots : need.slots.map((slot) => slots[slot - 1]);
 

@@ -61,7 +61,7 @@ export const observePrinters = command(
       const confirmation = draft.get('printers', id)?.connection?.confirmation;
       if (confirmation?.voided !== null) continue;
       if (hasLapsed(confirmation, meta.at)) recordGap(draft, id, 'unobserved');
-      // The command may have been delayed, so its own time counts.
+      // The command may have been delayed, so the time of the observation is used, not that of the log entry.
       else editConfirmation(draft, id, { observedAt: Math.min(at, meta.at), observedBy });
     }
     for (const id of ejecting) {
@@ -80,14 +80,15 @@ export const observePrinters = command(
   },
 );
 
-/** A restart stays true when the owner changes, so it names no generation. */
+/** Records that a printer has restarted. That stays true when the owner changes, so the command names no generation. */
 export const recordRestart = command(
   { permission: null },
   z.object({ printer: Id }),
   (draft, { printer }) => {
     const record = draft.get('printers', printer);
     const phase = record && shutdownOf(record)?.phase;
-    // Without power, it has printed nothing that a restart could hide. `printer.power` tells if someone switched it on.
+    // A printer without power has printed nothing that a restart could hide. `printer.power` records it if someone
+    // switched the printer on.
     if (phase === 'off' || phase === 'switchingOn') doubtIdentity(draft, printer);
     else recordGap(draft, printer, 'restarted');
     return accept(printer);

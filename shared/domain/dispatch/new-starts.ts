@@ -23,7 +23,7 @@ export function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer
   const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
   const before = factsIn(draft.unchanged());
   const after = factsIn(draft);
-  // Every workstation must name the same one.
+  // Every workstation must return the same start.
   for (const list of [printers, jobs]) list.sort((a, b) => byId(a.id, b.id));
   for (const job of jobs)
     for (const printer of printers)

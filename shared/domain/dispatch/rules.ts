@@ -8,7 +8,7 @@ import type { Confirmation } from './schema.ts';
 
 export const MAX_UNOBSERVED_MS = 60_000;
 
-/** A clock that was set back also counts, since the length of the gap is then unknown. */
+/** Whether a confirmation is too old. A clock that was set back also counts, since the gap's length is then unknown. */
 export const hasLapsed = ({ observedAt }: Confirmation, now: number): boolean =>
   Math.abs(now - observedAt) > MAX_UNOBSERVED_MS;
 
@@ -63,7 +63,7 @@ export function printerBlock(
   print: Id | null = null,
 ): PrinterBlock | null {
   const { connection } = printer;
-  // It also stops a start by hand, and outlasts the other reasons.
+  // A fault comes first, because it also blocks a start by hand and outlasts the other reasons.
   if (printer.fault !== null) return { code: 'fault', fault: printer.fault };
   if (needsTrialPrint(printer)) return { code: 'onTrial' };
   if (!printer.autoDispatch) return { code: 'manual' };

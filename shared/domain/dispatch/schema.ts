@@ -38,7 +38,10 @@ export type Decision = z.output<typeof Decision>;
 /** A workstation and its computer's uptime, which unlike its clock is never set. */
 export const ObservedBy = z.strictObject({ workstation: z.string().max(64), uptimeMs: z.number() });
 
-/** That the plate is clear, from `printer.clear`, `job.start` or a print that ejected its part. It is a lease on one start. */
+/**
+ * A confirmation that the plate is clear, from `printer.clear`, `job.start` or a print that ejected its part. It is a
+ * lease that permits one start.
+ */
 export const Confirmation = z.strictObject({
   observedAt: z.number().meta({ description: 'When the printer was last seen, in epoch milliseconds.' }),
   observedBy: ObservedBy.nullable().meta({ description: 'Who saw it then. Null until the first renewal.' }),
@@ -55,7 +58,7 @@ export const newConfirmation = (at: number, usedBy: string | null): Confirmation
   voided: null,
 });
 
-/** That a print from PrintRaft has succeeded on a printer with an experimental driver. */
+/** The record that a print from PrintRaft has succeeded on a printer with an experimental driver. */
 export const Trial = z.strictObject({
   identity: z
     .string()

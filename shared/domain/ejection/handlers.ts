@@ -58,12 +58,15 @@ export function followEjectionSettings(draft: Draft, before: Printer): void {
   reviewNextStart(draft, id);
 }
 
-/** A start that has not been sent follows today's settings and marks. If it cannot, a person has to confirm the plate. */
+/**
+ * Applies the current ejection settings and file marks to a start that has not been sent. If that is not possible, a
+ * person has to confirm the plate.
+ */
 function reviewNextStart(draft: Draft, id: Id): void {
   const printer = draft.get('printers', id);
   if (printer === undefined) return;
   const last = draft.get('prints', printer.connection?.lastPrint ?? '');
-  // Its own ending is in both counts already.
+  // The last print's own ending is already in both counts, so it is added back.
   const left = { cycles: printer.maxCycles - printer.cycles + 1, plates: 1 };
   const isVoid = last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
   if (isVoid || !printer.selfClearing) withdrawConfirmation(draft, id);
@@ -154,7 +157,7 @@ export function reviewEjections(draft: Draft): void {
   }
 }
 
-/** A person's own confirmation stays, and so does one whose start may have been sent. */
+/** Withdraws a confirmation that came from an ejection, unless its start may have been sent. A person's stays. */
 function withdrawConfirmation(draft: Draft, id: Id): void {
   const confirmation = draft.get('printers', id)?.connection?.confirmation;
   const state = draft.get('prints', confirmation?.usedBy ?? '')?.attempt?.state ?? 'uploading';

@@ -44,7 +44,7 @@ const limitReached = ({ cycles, plates }: ReturnType<typeof ejectionsLeft>) =>
 /** Returns what a new attempt stores, or undefined if ejection has nothing to do with it. */
 export function planEjection(printer: Printer, subject: FilePlate): Ejection | undefined {
   const obstacle = ejectionObstacle(printer, subject);
-  // A marked file moves the printer, and takes a plate, whether or not that counts.
+  // A marked file runs its ejection, and takes a plate, even if that does not count as clearing the plate.
   if (subject.file?.ejects) return { source: 'file', addedText: '', obstacle, cleared: false };
   if (obstacle === 'off') return undefined;
   if (obstacle !== null) return { source: null, addedText: '', obstacle, cleared: false };

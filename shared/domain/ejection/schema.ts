@@ -48,11 +48,11 @@ export const Obstacle = z.enum([
 ]);
 export type Obstacle = z.output<typeof Obstacle>;
 
-/** Decided when a print starts, so that every owner uploads the same bytes. */
+/** How a print ejects its part. It is decided when the print starts, so that every owner uploads the same bytes. */
 export const Ejection = z.strictObject({
   source: z.enum(['file', 'snippet']).nullable().meta({ description: 'What ejects the part, if anything.' }),
   addedText: z.string().meta({ description: 'What is added to the upload. Emptied when the print ends.' }),
-  /** Never null again, so a setting that is changed in mid-print cannot make the print count. */
+  /** Once set, this is never cleared, so a setting that is changed in mid-print cannot make the ejection count. */
   obstacle: Obstacle.nullable().meta({ description: 'Why a person has to clear the plate.' }),
   cleared: z.boolean().meta({ description: 'Its ending has counted as a confirmation of the plate.' }),
 });

@@ -4,7 +4,7 @@ import { z } from 'zod';
 const MAX_SNIPPET = 8_000;
 /** `{max_layer_z}` is the part's height in mm, as in slicers. `{max_layer_z + 5}` adds to it. */
 const HEIGHT = /\{ *max_layer_z *(?:\+ *(\d{1,4}(?:\.\d{1,3})?) *)?\}/g;
-/** A slicer would have filled these in, and a printer would misread them. */
+/** Matches placeholders that a slicer would have filled in, and that a printer would misread. */
 const PLACEHOLDER = /[{}]|\[[a-z_]+\]/;
 const CONTROLS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]/u;
 

@@ -41,7 +41,7 @@ export class Allocation {
   /** The colours by which printers describe each filament. */
   readonly #trayColours = new Map<Id, Set<string>>();
   readonly #requirements = new Map<string, Requirement>();
-  /** In queue order. */
+  /** The claims of all jobs, in queue order. */
   readonly #claims: Claim[] = [];
   readonly #claimsByJob = new Map<Id, readonly Claim[]>();
   readonly #pool: StockPool;

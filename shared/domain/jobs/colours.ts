@@ -83,7 +83,7 @@ export function resolveColours(
   };
   if (request.anyColour === undefined) return fields;
   const allowsAny = request.anyColour ?? settingsIn(draft).anyColour;
-  // Only an explicit yes gives up the colour of the first copy.
+  // Only an explicit `anyColour: true` releases the colours that the first copy fixed.
   const isReleased = request.anyColour === true;
   const isAffected = ({ tool, colour }: JobMaterial) =>
     request.anyColour !== null ||

@@ -68,7 +68,7 @@ const JobEdit = editSchema(jobFields).extend({
   }),
 });
 
-/** Fields that can follow from a file or from other fields have no default, to tell whether they were given. */
+/** Fields that can follow from a file or from other fields have no default, so that we can tell if they were given. */
 const NewJob = createSchema(jobFields)
   .extend(
     JobEdit.pick({

@@ -76,7 +76,7 @@ export function resolveMaterials(
   const list = body.materials ?? (job && job.materials.length > 1 ? job.materials : expand(body, job));
   if (list === null) return { code: 'noWeight', params: {} };
   const fields = withMaterials(list);
-  // In a create command, null is only the default.
+  // In a create command, null is the default, so it does not count as given.
   const isGiven = (value: unknown) => value !== undefined && (value !== null || job !== undefined);
   const field = SHORTHAND.find((name) => isGiven(body[name]) && body[name] !== fields[name]);
   if (field !== undefined) return { code: 'materialsConflict', params: { field } };

@@ -55,7 +55,7 @@ export function releaseWaiting(draft: Draft, job: Job): void {
   for (const [spool, mg] of waitingReservations(job)) adjust(draft, spool, -mg);
 }
 
-/** Reserves what a print has yet to use, even if that overbooks a spool. */
+/** Reserves the filament that a print has yet to use, even if that overbooks a spool. */
 export function reservePrint(draft: Draft, print: Pick<Print, 'materials'>): void {
   for (const { spool, plannedMg } of reservationsOf(print)) adjust(draft, spool, plannedMg, plannedMg);
 }
@@ -65,7 +65,7 @@ export function releasePrint(draft: Draft, print: Pick<Print, 'materials'>): voi
 }
 
 type ReserveOptions = Readonly<{
-  /** What the job held until now, by spool. It can keep that much even on an overbooked spool. */
+  /** The mg that the job had reserved until now, by spool id. It can keep that much even on an overbooked spool. */
   released?: ReadonlyMap<Id, number>;
   /** Allows taking stock that is allocated to jobs ahead. */
   anyway?: boolean;

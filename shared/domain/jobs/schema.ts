@@ -223,7 +223,7 @@ export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.co
 export const holdsStock = (job: Job) =>
   job.completedAt === null && waitingCopies(job) > 0 && !awaitsApproval(job);
 
-/** Whether those copies need a material without an assigned spool. */
+/** Whether a job has waiting copies that need a material without an assigned spool. */
 export const needsAllocation = (job: Job) =>
   holdsStock(job) && job.materials.some(({ spool }) => spool === null);
 

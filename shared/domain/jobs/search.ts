@@ -4,7 +4,7 @@ import type { PrinterNames } from '../printers/names.ts';
 
 export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
 
-/** Equal for spellings of one customer that differ only in case, spacing or punctuation. */
+/** A key that is equal for spellings of a customer's name that differ only in case, spacing or punctuation. */
 export const customerKey = (name: string): string => name.toLowerCase().replace(/[\s.,'’-]/g, '');
 
 type SearchableJob = Pick<Job, 'id' | 'file' | 'printer' | 'note' | 'customer' | 'materials' | 'print'>;

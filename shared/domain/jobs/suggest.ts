@@ -25,7 +25,7 @@ export type Placement = Readonly<{
   changes: number;
   /** Number of materials that do not get their preferred colour. */
   otherColours: number;
-  /** Empty if the job can start now. */
+  /** The blockers of this placement. Empty if the job can start now. */
   obstacles: readonly Blocker[];
   /** What prevents only an automatic start. */
   manual: readonly Blocker[];

@@ -33,7 +33,7 @@ export function variantWithFile(
   return alternate === undefined ? { ...job, fileId, plateIndex } : variantOf(job, alternate);
 }
 
-/** The job supplies whatever the file does not state. */
+/** Builds the variant for an alternate file. The job supplies whatever the file does not state. */
 function variantOf(job: Job, { filaments, objectCount, ...file }: AlternateFile): Variant {
   const materials = materialsOf(filaments, job);
   return {

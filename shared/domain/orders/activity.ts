@@ -1,11 +1,11 @@
-/** Reads the activities of commands for orders, products and parts. They also list the jobs that those queued. */
+/** Reads the activities of commands on orders, products and parts, which also list the jobs that a command queued. */
 import { type ActivityChange, getField, valuesAfter } from '../activity/activity.ts';
 import type { Activity } from '../model.ts';
 import { isSameValue } from '../state/canonical.ts';
 
 const TABLES = new Map(Object.entries({ order: 'orders', product: 'products', part: 'parts' } as const));
 
-/** The table of the record that the command acts on, if it is one of these three. */
+/** The table that an action is about, if it is `orders`, `products` or `parts`. */
 export const orderTableOf = (action: string) => TABLES.get(action.split('.')[0] ?? '');
 
 /**

@@ -21,7 +21,7 @@ export const addCost = (a: BookedCost, b: BookedCost, sign: 1 | -1 = 1): BookedC
 /** The share of `count` parts in what `of` parts cost. */
 export function shareOf({ millicents, gaps }: BookedCost, count: number, of: number): BookedCost {
   if (count === 0) return NO_COST;
-  // Parts that were only ever counted have no known cost.
+  // Parts that entered stock only through a stock count have no known cost.
   return of === 0 ? { millicents: 0, gaps: 1 } : { millicents: Math.round((millicents * count) / of), gaps };
 }
 

@@ -1,4 +1,4 @@
-/** Checks what a line or a product wants printed, and finds the part that is the same. */
+/** Validates the design that a line or a product wants printed, and finds the part with the same design. */
 import { z } from 'zod';
 import { MaterialName } from '../filaments/schema.ts';
 import { resolveFiles } from '../jobs/files.ts';

@@ -56,9 +56,9 @@ export function balanceItem(draft: Draft, order: Order, given: OrderItem, meta: 
 }
 
 type SupplyOptions = Readonly<{
-  /** Parts to leave missing, because a person has cancelled them. */
+  /** The number of parts to leave missing, because a person has cancelled them. */
   except?: number;
-  /** The jobs are those of the order's sender, who needs approval. */
+  /** Whether new jobs need approval, because the order's sender does. */
   isPending?: boolean;
 }>;
 
@@ -106,7 +106,7 @@ function requestFor(order: Order, item: OrderItem, isPending: boolean): JobReque
   };
 }
 
-/** Further parts must match those that the order has. */
+/** Gives a new job the colours in which the item's earlier parts were printed. */
 function keepColours(draft: Draft, item: OrderItem, job: Id): void {
   const original = item.jobs
     .map((id) => findOwnedJob(draft, id))

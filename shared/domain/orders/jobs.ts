@@ -15,7 +15,7 @@ import type { Id } from '../text.ts';
 import { jobInputsOf } from './designs.ts';
 import type { Design } from './schema.ts';
 
-/** For what the shop does by itself, whoever's command has led to it. */
+/** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
 export const asShop = (meta: Meta): Meta => ({
   ...meta,
   actor: { operator: meta.actor.operator, workstation: meta.actor.workstation },
@@ -35,7 +35,7 @@ export const comingParts = (draft: Draft, jobs: readonly Job[]) =>
 export const printingParts = (draft: Draft, jobs: readonly Job[]) =>
   sumBy(jobs, (job) => sumBy(runningPrints(draft, job), 'parts'));
 
-/** The parts that a job will go on printing until it has them. */
+/** The good parts that a job still has to print. */
 const owedParts = (draft: Draft, job: Job) =>
   job.parts === null ? comingParts(draft, [job]) : Math.max(0, job.parts - job.goodParts);
 

@@ -4,9 +4,9 @@ import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
 import { hasUnknownSku, isActive, type Order } from './schema.ts';
 
-/** Finds the order that has it, in any state. */
+/** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
-/** Finds the live product that has it, and the open orders that wait for one. */
+/** The key of the live product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, live products and open stock jobs. */
 export const byPart = (part: Id) => `part/${part}`;

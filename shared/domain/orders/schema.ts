@@ -12,9 +12,9 @@ export const MAX_ORDER_LINES = 100;
 export const MAX_PRODUCT_PARTS = 20;
 export const MAX_SKU = 80;
 
-/** Compared without regard to letter case. */
+/** A stock-keeping unit. SKUs are compared without regard to letter case. */
 export const Sku = requiredLine(MAX_SKU);
-/** Has room for a file's name with its plate. */
+/** A name, long enough for a file's name with its plate number. */
 export const Name = requiredLine(300);
 export const Colour = requiredLine(80);
 export const PartsPerProduct = Parts.max(10_000, 'must be at most 10000');

@@ -57,7 +57,7 @@ function touchedIds(draft: Draft, table: 'orders' | 'parts', ids: Set<Id>): Set<
 function bookCosts(draft: Draft, touched: readonly Touched[]): void {
   for (const { table, id, before } of touched) if (table === 'prints') bookCost(draft, id, before);
   if (!touched.some(({ table }) => table === 'firstPrices')) return;
-  // A first price also applies to earlier prints.
+  // A price that is set for the first time also applies to earlier prints.
   const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
   for (const print of booked.sort((a, b) => byId(a.id, b.id))) bookCost(draft, print.id, print);
 }

@@ -7,7 +7,7 @@ import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
 import { byPart } from './keys.ts';
 import type { Part, Product } from './schema.ts';
 
-/** The lowest there is, so that stock is printed only when a printer has nothing else to do. */
+/** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;
 /** Keeps a job within the limit on plates. The rest is queued when the stock next falls. */
 const MAX_STOCK_JOB_PARTS = 10_000;
@@ -32,8 +32,8 @@ export const stockJobsOf = (draft: Draft, part: Id) =>
   );
 
 /**
- * Queues what a part lacks for its minimum. Only a fall in stock, a count or a change to a product calls this, so a
- * stock job that a person cancels stays away until then.
+ * Queues the parts that are missing from a minimum stock. Only a fall in stock, a count or a change to a product calls
+ * this, so a stock job that a person cancels is not recreated until then.
  */
 export function restock(draft: Draft, id: Id, meta: Meta): void {
   const part = draft.get('parts', id);
@@ -48,7 +48,7 @@ export function shrinkStockJobs(draft: Draft, id: Id): void {
   if (part !== undefined) shrinkJobs(draft, stockJobsOf(draft, id), shortfallOf(draft, part));
 }
 
-/** Does nothing for a null part, which is not stocked. */
+/** Adds parts to the stock. Does nothing for a null part, which is not stocked. */
 export function addStock(draft: Draft, part: Id | null, count: number): void {
   if (part !== null) edit(draft, 'parts', part, { stock: stockOf(draft, part) + count });
 }

@@ -9,36 +9,40 @@ import type { Order, OrderItem, OrderLine } from './schema.ts';
 
 type Records = Pick<Shop, 'jobs' | 'spools' | 'filaments' | 'printers' | 'settings'>;
 
-/** In whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if there is none. */
+/** An amount in whole cents, as in reports. If it is not `complete`, `cents` is the known share, or null if none is. */
 export type Amount = Readonly<{ cents: number | null; complete: boolean }>;
 
 export type PartCounts = Readonly<{
   wanted: number;
-  /** Printed or taken from stock. Never more than `wanted`. */
+  /** The parts that were printed or taken from stock. Never more than `wanted`. */
   good: number;
-  /** Included in `good`. */
+  /** How many of the `good` parts came from stock. */
   fromStock: number;
-  /** Neither good nor in a job, because someone cancelled or shrank one. `order.requeue` queues them. */
+  /**
+   * Parts that are neither good nor in a job, because someone cancelled or shrank a job. `order.requeue` queues them.
+   */
   missing: number;
 }>;
 
 export type LineSummary = PartCounts &
   Readonly<{
     line: OrderLine;
-    /** Empty while its SKU is unknown. */
+    /** The line's items. Empty while its SKU is unknown. */
     items: readonly OrderItem[];
-    /** For the whole quantity. Null if it is not known. */
+    /** The price of the whole quantity. Null if it is not known. */
     totalCents: number | null;
   }>;
 
 export type OrderSummary = PartCounts &
   Readonly<{
     lines: readonly LineSummary[];
-    /** Their parts are in none of the counts. Empty for a cancelled order. */
+    /** The SKUs that no product has. Their parts are in none of the counts. Empty for a cancelled order. */
     unknownSkus: readonly string[];
     /** The jobs that are queued or printing. */
     openJobs: readonly Job[];
-    /** Ended prints, including failed ones, and parts from stock. Spares take their share with them to stock. */
+    /**
+     * The cost of ended prints, including failed ones, and of parts from stock. Spares take their share to the stock.
+     */
     cost: Amount;
     /** `cost`, and the remaining plates at today's prices. */
     expectedCost: Amount;

@@ -9,11 +9,11 @@ import { AtPlug, plugAt } from './handlers.ts';
 import type { Meter } from './schema.ts';
 import { HOUR_MS } from '../../lib/time.ts';
 
-/** A reading that is this long after a print's start or end would leave out or add too much. */
+/** The longest delay between a print's start or end and a reading. A later reading would miss or add too much. */
 const MAX_DELAY_MS = 120_000;
 /** Heating up and pauses may be missing from a print's duration. */
 const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
-/** Less than any printer's electronics draw, and more than a 16 A plug carries. */
+/** The range of plausible average power: from less than any printer's electronics draw to a 16 A plug's limit. */
 const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };
 
 /** The print whose energy is being used now, or null. An upload is not printing. */
@@ -22,15 +22,15 @@ export function meteredPrint(printer: Printer, find: (id: Id) => Print | undefin
   return print === undefined || print.attempt?.state === 'uploading' ? null : print;
 }
 
-/** A counter that has dropped was reset at an unknown value. */
+/** The meter's total Wh at a new counter value. Null if it is unknown, as after a reset of the counter. */
 const sumAt = ({ counterWh: last, usedWh }: Meter, counterWh: number | null) =>
   usedWh === null || counterWh === null || counterWh < last ? null : usedWh + counterWh - last;
 
-/** Null unless the sum, read at `at`, covers just the print. */
+/** A print's energy in Wh. Null unless the sum, read at `at`, plausibly covers just the print. */
 function energyOf(print: Print, usedWh: number | null, at: number): number | null {
   if (usedWh === null || print.endedAt === null || Math.abs(at - print.endedAt) > MAX_DELAY_MS) return null;
   const ms = at - printingSince(print);
-  // Its ending may have been recorded long after the printer stopped.
+  // The print's ending may have been recorded long after the printer stopped.
   if (ms > (print.duration?.seconds ?? 0) * 1_000 * MAX_OVERRUN.factor + MAX_OVERRUN.ms) return null;
   const watts = (usedWh * HOUR_MS) / ms;
   return watts >= PLAUSIBLE_WATTS.min && watts <= PLAUSIBLE_WATTS.max ? Math.round(usedWh) : null;
@@ -39,8 +39,8 @@ function energyOf(print: Print, usedWh: number | null, at: number): number | nul
 const Counter = z.number().nonnegative();
 
 /**
- * Records a reading that was taken while `print` ran, or none did. It finishes the sum of an earlier print.
- * `beforeWh` is what it had counted up to this reading: `counterWh`, or the last value before a reset. It is null if the
+ * Records a reading that was taken while `print` ran, or none did. It finishes the sum of an earlier print. `beforeWh`
+ * is what the plug had counted up to this reading: `counterWh`, or the last value before a reset. It is null if the
  * counter was reset at an unknown value.
  */
 export const recordEnergy = command(

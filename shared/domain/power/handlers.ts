@@ -132,7 +132,7 @@ export const recordPower = command(
     if (to === 'switchingOff' && mustStayOn(printer)) return STALE_REPORT;
     const hadNoEffect = plug.hadNoEffect || event === 'noEffect';
     enter(draft, printer.id, { ...plug, hadNoEffect }, to, by, meta);
-    // Whoever switched it on may have printed, too.
+    // Whoever switched the printer on may have printed, too.
     if (event === 'foundOn' || (to === 'on' && phase === 'off')) recordGap(draft, printer.id, 'restarted');
     if (event === 'off' && phase === 'switchingOff' && by === 'auto')
       draft.event = { action: 'printer.switchOff', printer: printer.id, note: '' };

@@ -15,7 +15,7 @@ export type AutoOff = Readonly<z.output<typeof AutoOff>>;
 /** Klipper and Marlin stop the hot end's fan at 50 °C. */
 export const DEFAULT_AUTO_OFF: AutoOff = { idleMinutes: 10, belowC: 50 };
 
-/** Lasts from the decision to switch a printer off until it is up again. Nothing starts meanwhile. */
+/** The state of a printer from the decision to switch it off until it is up again. Nothing starts meanwhile. */
 const Shutdown = z.strictObject({
   phase: z.enum(['switchingOff', 'off', 'switchingOn', 'notUp']).meta({
     description:

@@ -15,7 +15,7 @@ import type { Id } from '../text.ts';
 import type { BlockerOf, Unavailability } from './blockers.ts';
 
 /**
- * What the records have against a print.
+ * The blockers that follow from the printer's record.
  * @param print a print that already holds the printer, to check it again
  */
 export function recordBlockers(printer: Printer, print: Id | null = null): Unavailability[] {
@@ -46,12 +46,12 @@ export function stateBlocker(status: MachineStatus | undefined): StateBlocker | 
   return state === 'error' ? { code: 'notReady' } : null;
 }
 
-/** What a connected printer's live status has against a print. */
+/** The blockers that follow from a connected printer's live status. */
 export function statusBlockers(
   { connection, fault }: Printer,
   status: MachineStatus | undefined,
 ): Unavailability[] {
-  // The records already say that it is switched off.
+  // The records already say if the printer is switched off.
   if (connection === null || shutdownOf({ connection })) return [];
   const blocker = stateBlocker(status);
   if (blocker !== null) return [blocker];
@@ -61,7 +61,7 @@ export function statusBlockers(
     (one) => (one.target ?? 0) > 0 && !isPreheated(connection.preheat, one),
   );
   if (hot) blockers.push({ code: 'heaters', heater: hot.heater, target: hot.target ?? 0 });
-  // `apply` would judge a start by facts that no longer hold.
+  // `apply` would judge a start by committed facts that no longer hold.
   if (isRebuilt(reportedMachine(status) ?? connection.machine, connection.machine))
     blockers.push({ code: 'settling' });
   return blockers;

@@ -27,7 +27,7 @@ const Difference = {
 export const Blocker = z.discriminatedUnion('code', [
   // The printer cannot take any print now.
   z.object({ code: z.enum(['busy', 'plate', 'maintenance', 'retired']) }),
-  /** It cannot be told from another printer, and they may have swapped addresses. */
+  /** The printer cannot be told from another, and they may have swapped addresses. */
   of('identityInDoubt', {}),
   of('fault', { fault: PrinterFault }),
   z.object({ code: z.enum(['switchedOff', 'inUse', 'noStorage', 'faultReported']) }),
@@ -185,7 +185,7 @@ export const needsSlicing = ({ code }: Blocker): boolean => SLICED_IN.has(code);
 
 /** Identifies what a person accepted, so that the same blocker with other values is not taken for it. */
 export function acceptanceKey(blocker: Blocker): string {
-  // A person who accepts hot heaters does not mean one temperature.
+  // Accepting hot heaters covers any temperature.
   if (blocker.code === 'heaters') return blocker.code;
   // A spool from the shelf has no slot yet.
   if (blocker.code === 'material' || blocker.code === 'colour')

@@ -47,7 +47,7 @@ export function compatibilityBlockers(
 function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer: Printer): Blocker[] {
   const { connection, model: has } = printer;
   const blockers: Blocker[] = [];
-  // The job's copy of the model can be edited, so a print that is sent asks the file too.
+  // The job's `printerModel` can be edited, so a print that is sent is checked against the file's too.
   if (!fitsModel(variant.printerModel, printer)) {
     const wants = distinct([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
     blockers.push({ code: 'model', wants, has });

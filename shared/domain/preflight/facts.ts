@@ -23,12 +23,12 @@ export type Records = Inventory & Readonly<{ files: Readonly<{ get: (id: Id) => 
 export type Statuses = Pick<ReadonlyMap<Id, MachineStatus>, 'get'>;
 
 export type PrinterFacts = Readonly<{
-  /** What the printer reports now, or else what its owner last committed. */
+  /** The nozzles and trays that the printer reports now, or else those that its owner last committed. */
   machine: Machine;
   slots: readonly SlotState[];
-  /** Equal for printers that suit the same plates. */
+  /** A key that is equal for printers that suit the same plates. */
   profile: string;
-  /** Empty if the live statuses are not known. */
+  /** The blockers from the printer's live status. Empty if the live statuses are not known. */
   statusBlockers: readonly Blocker[];
   unsettled: readonly TrayFacts[];
 }>;

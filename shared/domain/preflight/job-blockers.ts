@@ -6,7 +6,7 @@ import { type Blocker, needsSlicing } from './blockers.ts';
 import type { ShopFacts } from './facts.ts';
 import type { Requirements } from './requirements.ts';
 
-/** `job.start` refuses each of these with a code of its own. */
+/** The job's own blockers. `job.start` refuses each of them with a code of its own. */
 export function jobBlockers(job: Job, { isSent }: Requirements, { printerControl }: Settings): Blocker[] {
   const blockers: Blocker[] = [];
   if (job.completedAt !== null || waitingCopies(job) === 0) blockers.push({ code: 'noCopies' });

@@ -17,9 +17,9 @@ import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 export type MappedMaterial = Readonly<{
   tool: number;
   weightMg: number;
-  /** The spool to charge. Null if none is suitable, or if `slot` has no spool that can be trusted. */
+  /** The spool to charge. Null if no spool is suitable, or if `slot` has no spool that can be trusted. */
   spool: Id | null;
-  /** Null if the filament is not in this printer yet. */
+  /** The slot that holds the filament. Null if it is not in this printer yet. */
   slot: number | null;
   /** Where the spool has to be put first. Null if it is in place, or if no slot can take it. */
   loadInto: number | null;
@@ -30,7 +30,7 @@ export type MappedMaterial = Readonly<{
 }>;
 
 export type Mapping = Readonly<{
-  /** In tool order. */
+  /** One entry for each material, in tool order. */
   mapping: readonly MappedMaterial[];
   /** Number of spools to load or move first. */
   changes: number;
@@ -43,7 +43,7 @@ export type Mapping = Readonly<{
 export type Choice = Readonly<{ tool: number; spool?: Id | undefined; slot?: number | undefined }>;
 
 export type MappingOptions = Readonly<{
-  /** Other materials get their assigned spool, or else what is loaded. */
+  /** A person's choices. Other materials get their assigned spool, or else what is loaded. */
   chosen?: readonly Choice[];
   /** Also considers spools that would have to be loaded first. */
   shelf?: boolean;
@@ -195,7 +195,7 @@ class Mapper {
     const best = this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
     const onlyAsks = ({ code }: Blocker) => code === 'unlinked' || code === 'slotInDoubt';
     if (best?.blockers.every(onlyAsks) && !this.#isShared(best)) return best;
-    // What a fixed tool holds is what it prints, so only the queue suggests another spool.
+    // A tool with a fixed slot prints whatever that slot holds, so only the queue suggests another spool.
     if (best === undefined || !isFixed || shelf) {
       const other = this.#bestOf(need, shelf && hasStock ? misplaced.concat(this.#inShop(need)) : misplaced);
       if (other && (best === undefined || (isUsable(other) && this.#cost(other) < this.#cost(best))))
@@ -232,7 +232,7 @@ class Mapper {
       const option = this.#checker.fromSpool(need, found);
       // A spool that another tool prints from cannot be moved.
       if (option.slot && this.#isReserved(option.slot, need)) continue;
-      // One that has to make way can be moved, but cannot feed from where it is.
+      // A spool that has to make way for another can be moved, but cannot feed from where it is.
       if (option.slot && this.#isReloaded(option.slot) && canFeed(need, option.slot)) continue;
       options.push(option);
       if (this.#cost(option) === 0 || !isAllowed(this.#printer, found.filament)) break;

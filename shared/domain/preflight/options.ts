@@ -26,7 +26,7 @@ export type Option = Readonly<{
   blockers: readonly Blocker[];
 }>;
 
-/** These leave no doubt that the filament is the right one and that there is enough. */
+/** The blockers that leave no doubt that the filament is the right one and that there is enough. */
 const HARMLESS: ReadonlySet<BlockerCode> = new Set(['runsOut', 'neededLater', 'unlinked']);
 export const isUsable = ({ blockers }: Option) => blockers.every(({ code }) => HARMLESS.has(code));
 
@@ -69,7 +69,7 @@ export class OptionChecker {
     const { linked, content, inDoubt, tray } = slot;
     const { tool, colour, spool: assigned } = need.entry;
     const { label } = slot;
-    // A holder's sensor may sit behind the extruder, so a person may know better.
+    // A holder's sensor may sit behind the extruder, so a holder with a linked spool does not count as empty.
     if (slot.empty && !(tray?.external && linked))
       return { need, slot, content, parts: [], blockers: [{ code: 'slotEmpty', tool, slot: label }] };
     const blockers: Blocker[] = [];
@@ -109,7 +109,7 @@ export class OptionChecker {
     return { need, slot, content, parts: this.#draw(need, found, blockers), blockers };
   }
 
-  /** Plans to print from a spool, and adds what is against that to `blockers`. */
+  /** Plans to print from a spool, and adds any resulting blockers to `blockers`. */
   #draw(need: ToolNeed, found: SpoolWithFilament, blockers: Blocker[]): readonly Part[] {
     const { spool, filament } = found;
     if (!isAllowed(this.#printer, filament))
@@ -120,7 +120,9 @@ export class OptionChecker {
     return supply.parts;
   }
 
-  /** Adds what is against a filament that has to be put into `loadInto` first. That is undefined if no slot can take it. */
+  /**
+   * Adds the blockers of a filament that must first be put into `loadInto`, which is undefined if no slot can take it.
+   */
   loadedInto(option: Option, loadInto: SlotState | undefined, found: SpoolWithFilament | undefined): Option {
     const { need, slot, content, parts, blockers } = option;
     const { isSent } = this.#requirements;

@@ -19,9 +19,9 @@ export type Requirements = Readonly<{
   variant: Variant;
   file: LibraryFile | undefined;
   plate: Plate | undefined;
-  /** PrintRaft sends the file and starts it. Otherwise the print is only recorded. */
+  /** Whether PrintRaft sends the file and starts it. Otherwise the print is only recorded. */
   isSent: boolean;
-  /** Tool n feeds from slot n + 1. */
+  /** Whether tools have fixed slots: tool n feeds from slot n + 1. */
   isFixed: boolean;
   tools: readonly ToolNeed[];
 }>;

@@ -1,4 +1,4 @@
-/** What the handlers for connections and attempts share. */
+/** Helpers that the handlers for connections and attempts share. */
 import type { Confirmation } from '../dispatch/schema.ts';
 import { willEject } from '../ejection/rules.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
@@ -64,7 +64,10 @@ export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Pri
   if (last?.outcome === 'done') editConnection(draft, id, { failures: 0 });
 }
 
-/** Maintenance takes precedence. On a connected printer, ending it leaves the plate occupied. */
+/**
+ * Marks the plate as occupied, unless the printer is in maintenance. On a connected printer, ending maintenance leaves
+ * the plate occupied.
+ */
 export function occupyPlate(draft: Draft, id: Id, lastPrint: Id | null): void {
   editConnection(draft, id, { lastPrint, confirmation: null });
   if (draft.get('printers', id)?.state === 'ready') edit(draft, 'printers', id, { state: 'plate' });

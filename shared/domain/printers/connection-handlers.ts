@@ -26,13 +26,15 @@ export const ConnectionSettings = ById.extend({
   traits: Traits,
   url: requiredLine(MAX_ADDRESS),
   serial: requiredLine(64).nullish(),
-  /** Null removes it. If omitted, it is kept. */
+  /** The camera's address. Null removes it; if omitted, the stored address is kept. */
   cameraUrl: requiredLine(MAX_ADDRESS).nullish(),
   /** Changes only the options that it names. Null restores the default of one, or of all. */
   startOptions: z.record(requiredLine(64), requiredLine(64).nullable()).nullish(),
   /** Forgets the pinned identity and certificate, for a printer that was replaced or reset. */
   retrust: z.boolean().optional(),
-  /** The connection's `revision` whose printer has proved that it is at `url`. The key and all that is known stay. */
+  /**
+   * The connection's `revision` at which the printer proved that it is at `url`. The key and all pins are then kept.
+   */
   provenAt: Count.optional(),
 });
 export type ConnectionSettings = z.output<typeof ConnectionSettings>;
@@ -64,7 +66,7 @@ const NEW_CONNECTION = {
   faultRuns: [],
 };
 
-/** Follows the log index, so that a generation is not reused after the printer was disconnected. */
+/** The next generation follows the log index, so that none is reused after a printer was disconnected. */
 const nextGeneration = (generation: number, { index }: Meta) => Math.max(generation + 1, index);
 
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
@@ -116,7 +118,10 @@ export const connectPrinter = command(
   },
 );
 
-/** A new address must lead to the same machine in mid-print, or if another printer still has it, so the pins stay. */
+/**
+ * Returns the connection with new settings. The pins are kept in mid-print, and while another printer still has the new
+ * address, because the address must then lead to the same machine.
+ */
 function revise(
   old: Connection | null,
   settings: ConnectionSettings,
@@ -154,7 +159,9 @@ function revise(
   return { connection, isNewMachine };
 }
 
-/** At a new address, it counts again once the printer has reported the same serial number. */
+/**
+ * Keeps the record of a trial print. At a new address, it counts again once the printer reports the same serial number.
+ */
 const keptTrial = (trial: NonNullable<Connection['trial']>, traits: Traits, isNewMachine: boolean) =>
   !isNewMachine || (traits.uniqueIdentity && trial.identity !== null) ? { trial } : {};
 
@@ -257,7 +264,7 @@ const AtGeneration = z.object({ printer: Id, generation: Count });
 export const MAX_ASSIGNMENTS = 500;
 const Assignment = AtGeneration.extend({ owner: z.string().min(1).max(64).nullable() });
 
-/** Skips printers whose generation has changed. The result's `ids` are the others. */
+/** Assigns owners, skipping printers whose generation has changed. The result's `ids` are the printers not skipped. */
 export const assignOwners = command(
   { permission: null },
   z.object({ assignments: z.array(Assignment).max(MAX_ASSIGNMENTS).readonly() }),

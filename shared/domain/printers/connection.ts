@@ -72,7 +72,7 @@ export const PRINTER_PROBLEMS = [
 ] as const;
 export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
 
-/** These do not go away by themselves. */
+/** The problems that do not go away until a person changes a setting. */
 export const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
   'wrongKey',
   'keyMissing',

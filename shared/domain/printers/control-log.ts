@@ -11,9 +11,9 @@ export const SentControl = z.object({
   action: z.string().max(40),
   /** The print's name for a pause, resume or cancel, and otherwise the control's values. It may be empty. */
   name: reportedText(),
-  /** When it was sent, in epoch ms. */
+  /** When the control was sent, in epoch ms. */
   at: z.number(),
-  /** The sender is part of the command, because it stays true when they have lost their role since. */
+  /** The sender is part of the command, so that it is still logged if they have since lost their role. */
   operator: z.string().max(80),
   principal: Principal.optional(),
   /** The print for which `job.stop` was also submitted, without an answer. */
@@ -34,7 +34,7 @@ export const logControl = command({ permission: null }, SentControl, (draft, sen
     entity: {
       action: isNamed ? `printer.${action}` : 'printer.control',
       at: Math.min(sent.at, meta.at),
-      // An empty change puts it in the printer's history.
+      // An empty change makes the activity appear in the printer's history.
       changes: [{ after: {}, before: {}, id: printer, table: 'printers' }],
       id: String(draft.archiveLength('activity') + 1),
       note: isNamed ? sent.name : `${action} ${sent.name}`.trimEnd(),

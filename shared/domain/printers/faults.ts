@@ -27,8 +27,8 @@ export const FaultSighting = z.object({
   /** The printer's id for the run that the fault ended, if any. */
   run: reportedText().nullable(),
   /**
-   * `onset` is a fault that the report before did not have. `history` is an entry in the printer's history, and `baseline`
-   * one from before it was first connected.
+   * `onset` is a fault that the previous report did not have. `history` is an entry in the printer's history, and
+   * `baseline` such an entry from before the printer was first connected.
    */
   source: z.enum(['onset', 'report', 'history', 'baseline']),
 });
@@ -58,8 +58,8 @@ export function endedFaults(
 }
 
 /**
- * Any workstation may report a fault, so it names no generation. A held printer keeps its first fault, unless
- * that only says that the firmware stopped, which is all that a history may tell.
+ * Holds a printer for a fault. Any workstation may report one, so the command names no generation. A held printer keeps
+ * its first fault, unless that only says that the firmware stopped, which is all that a history may tell.
  */
 export const latchFault = command({ permission: null }, FaultSighting, (draft, sighting) => {
   const { printer: id, run, source } = sighting;

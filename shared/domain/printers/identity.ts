@@ -57,7 +57,7 @@ export function recognise(
   const { same, changed } = compareMarks(pinned.marks, reported.marks);
   if (changed.length === 0)
     return !fitsAnother ? 'same' : pinned.identity === reported.identity ? 'unclear' : 'other';
-  // The hardware vouches for a new name or another network interface. Some boards share a serial number, so not for both.
+  // Matching hardware excuses a new name or a new network interface, but not both: some boards share a serial number.
   const isVouchedFor = same.includes('board') || same.includes('macs');
   const isMinor = changed.length === 1 && (changed[0] === 'name' || changed[0] === 'macs');
   return isVouchedFor && isMinor && !fitsAnother ? 'same' : 'other';

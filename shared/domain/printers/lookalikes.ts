@@ -34,7 +34,7 @@ function withLookalikes(draft: Draft, printer: Printer): Printer[] {
   return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort((a, b) => byId(a.id, b.id));
 }
 
-/** @param recognisedAt null puts them in doubt */
+/** @param recognisedAt when a person recognised the printers, in epoch ms. Null puts their identity in doubt. */
 function setDoubt(draft: Draft, printers: readonly Printer[], recognisedAt: number | null): void {
   const fields = recognisedAt === null ? { identityInDoubt: true } : { identityInDoubt: false, recognisedAt };
   for (const { id, connection } of printers)
@@ -48,7 +48,10 @@ export function doubtIdentity(draft: Draft, id: Id): void {
   if (printer?.connection?.lookalikes.length) setDoubt(draft, withLookalikes(draft, printer), null);
 }
 
-/** Clearing the plate does not do this: after a swap, a person looks at one machine while its card talks to another. */
+/**
+ * Confirms a printer's identity. Clearing the plate does not: after an address swap, a person may be looking at one
+ * machine while its card on the screen shows another.
+ */
 export const confirmIdentity = command(
   {
     permission: 'prints.control',

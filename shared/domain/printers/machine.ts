@@ -61,7 +61,9 @@ const FAULT_KINDS = [
   'other',
 ] as const;
 
-/** An error that the printer reports. Clients translate `kind`; `code` and `text` are the printer's, or empty. */
+/**
+ * An error that the printer reports. Clients translate `kind`; `code` and `text` come from the printer, or are empty.
+ */
 export const PrinterFault = z.object({
   kind: z.enum(FAULT_KINDS),
   code: Text,
@@ -76,7 +78,7 @@ export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 
     ({ kind }, index) => kind === 'temperature' || kind === 'firmware' || (state === 'error' && index === 0),
   );
 
-/** The first such fault that is not over. */
+/** The first latching fault that is not over. */
 export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
   latchingFaults(status).find(({ past }) => !past);
 
@@ -91,7 +93,7 @@ export type MachineStatus = Machine &
     temperatures: readonly Readonly<{ heater: 'nozzle' | 'bed' | 'chamber'; target: number | null }>[];
   }>;
 
-/** Returns the slow facts in a status, or null if the printer is in no state to tell them. */
+/** Returns the nozzles, trays and tool mapping in a status, or null if the printer's state makes them unreliable. */
 export function reportedMachine(status: MachineStatus | undefined): Machine | null {
   if (status === undefined || status.stale || ['offline', 'off', 'error'].includes(status.state)) return null;
   const { nozzles, toolMapping } = status;

@@ -14,7 +14,7 @@ export const isPreheated = (
   { heater, target }: Readonly<{ heater: string; target: number | null }>,
 ): boolean => preheat?.targets.some((one) => one.heater === heater && one.target === target) ?? false;
 
-/** Earlier targets are kept, because the new ones may never reach the printer. */
+/** Records a preheat. Earlier targets are kept, because the new ones may never reach the printer. */
 export const startPreheat = command(
   { permission: null },
   z.object({ printer: Id, targets: z.array(HeaterTarget).min(1).max(2).readonly() }),

@@ -73,7 +73,7 @@ export const printerFields = {
     derived: true,
   }),
   print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
-  /** Not part of the connection, so that it outlasts one. */
+  /** The fault is not part of the connection, so that removing the connection does not release the printer. */
   fault: managed(PrinterFault.nullable().default(null), {
     description: 'A heater or firmware fault. It holds the printer until a person releases it.',
     derived: true,

@@ -24,7 +24,7 @@ export const linkSpool = command(
     const replaced = spoolIn(draft, printer, slot)?.id ?? id;
     const placed = placeSpool(draft, { id, printer, slot, location: '', replace: true });
     if (!placed.ok) return placed;
-    // That the two have changed places is only a guess, until a tag or a person confirms the other slot too.
+    // It is only a guess that the two spools have changed places, until a tag or a person confirms the other slot too.
     if (replaced !== id && slotOf(draft, replaced, printer) !== null)
       edit(draft, 'spools', replaced, { doubt: 'changed', link: NO_LINK });
     return confirmSpool(draft, id);

@@ -73,7 +73,7 @@ function followTag(draft: Draft, printer: Id, tray: TrayFacts, found: Set<Id>): 
   if (spool === undefined || found.has(spool.id)) return;
   const isLinked = spool.printer === printer && spool.slot === tray.slot;
   if (!isLinked) {
-    // It cannot have left a printer that is printing from it and still reads its tag.
+    // A spool cannot have left a printer that is printing from it and still reads its tag.
     if (spool.printingMg > 0 && trayOf(draft, spool)?.tag === tray.tag) return;
     const occupant = spoolIn(draft, printer, tray.slot);
     if (occupant !== undefined) continueOn(draft, occupant, spool.id);
@@ -96,9 +96,9 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
       link: { ...NO_LINK, accepted: spool.tag === '' ? null : link.accepted },
     });
   if (tray.loaded === false) {
-    // A holder's sensor may sit behind the extruder.
+    // An external holder may read empty with a spool on it, because its sensor may sit behind the extruder.
     if (link.expected || tray.external || before?.loaded !== true) return;
-    // Its tag will find it again.
+    // A spool with a tag can be unloaded, because the tag will link it again when it is put back.
     if (spool.printingMg === 0 && spoolWithTag(draft, before)?.id === id) unload(draft, id, '');
     else latch();
     return;
@@ -127,7 +127,7 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
     doubt: settled,
     link: {
       expected: link.expected && !(hasArrived && agrees),
-      // Whoever has described the tray since the load has the last word.
+      // If someone has described the tray at the printer since the load, PrintRaft does not overwrite that.
       setsTray: !isDescribed && tray.tag === null && (link.setsTray || hasArrived),
       accepted:
         isDescribed && spool.tag === '' && link.accepted !== descriptionOf(tray) ? null : link.accepted,
@@ -137,8 +137,8 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
 }
 
 /**
- * A tag has left one printer, and another reported it earlier. That report was stale, unless the spool has gone back.
- * Forgetting the tag makes it news if the printer reports it again.
+ * Call when a tag has left one printer. If another printer reported the tag earlier, that report was stale, unless the
+ * spool has gone back. The tag is forgotten there, so that it counts as a change if it is reported again.
  */
 function askAgainFor(draft: Draft, tag: string): void {
   for (const { id, connection, loaded } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {

@@ -26,11 +26,13 @@ export type SlotState = Readonly<{
   label: string;
   tray: TrayFacts | undefined;
   linked: SpoolWithFilament | undefined;
-  /** The linked spool may not be what the slot holds. It is not dispatched on or charged. */
+  /** Whether the linked spool may not be what the slot holds. If so, it is neither dispatched on nor charged. */
   inDoubt: boolean;
   /** The printer says that there is no filament, or that the slot's unit is gone. */
   empty: boolean;
-  /** The printer's word where it contradicts the linked spool. Null if neither describes a filament. */
+  /**
+   * The slot's filament: the linked spool's, or the printer's report if that contradicts it. Null if neither is known.
+   */
   content: Content | null;
 }>;
 
@@ -40,7 +42,7 @@ export const contentOf = (filament: Filament): Content => ({
   hex: filament.hex,
 });
 
-/** Null if the tray is empty or describes nothing. */
+/** The filament that a tray reports. Null if the tray is empty or describes nothing. */
 export function reportedContent(tray: TrayFacts | undefined): Content | null {
   if (tray === undefined || tray.loaded === false) return null;
   // A bare number is a code that the driver could not look up.
@@ -82,11 +84,14 @@ export function contradicts(tray: TrayFacts | undefined, filament: Filament): bo
 /** A tray's tag, unless it is only a Spoolman id that someone has entered. */
 export const rfidOf = ({ tag }: TrayFacts): string | null => (tag?.startsWith('spoolman:') ? null : tag);
 
-/** @param tag a spool's, which is empty if it is not known */
+/**
+ * Whether the tray reads an RFID tag other than the spool's.
+ * @param tag the spool's tag, which is empty if it is not known
+ */
 export const hasOtherTag = (tray: TrayFacts | undefined, tag: string): boolean =>
   tray !== undefined && tag !== '' && (rfidOf(tray) ?? tag) !== tag;
 
-/** Equal for reports that describe the same filament. */
+/** A key that is equal for reports that describe the same filament. */
 export const descriptionOf = (tray: TrayFacts | undefined): string =>
   JSON.stringify([tray?.material, tray?.colourHex, tray?.profileId, tray?.tag]);
 
@@ -97,7 +102,10 @@ export function disagrees(tray: TrayFacts, { spool, filament }: SpoolWithFilamen
   return hasOtherTag(tray, spool.tag) || contradicts(tray, filament);
 }
 
-/** A printer forgets a tray's filament when its spool is taken out, which may be the only sign of a quick swap. */
+/**
+ * Whether a tray has lost its description. A printer forgets it when the spool is taken out, which may be the only sign
+ * of a quick swap.
+ */
 export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): boolean =>
   before?.label === tray.label &&
   tray.loaded !== false &&
@@ -108,7 +116,7 @@ export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): bo
 export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
   tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
 
-/** A printer that lists its slots knows better than its record. */
+/** The number of slots. If the printer lists its trays, that overrides its record. */
 export const slotCount = (printer: Printer, { trays }: Machine): number =>
   trays.length === 0 ? printer.slots : Math.max(...trays.map(({ slot }) => slot));
 

@@ -62,7 +62,7 @@ export function teachTag(draft: Draft, id: Id, tray: TrayFacts): void {
   if (tag !== null && tray.loaded !== false) setTag(draft, id, tag);
 }
 
-/** A tag names one spool, so any other loses it. An empty tag is none. */
+/** Sets a spool's tag, and removes it from any other spool. An empty string means no tag. */
 export function setTag(draft: Draft, id: Id, tag: string): void {
   if (draft.get('spools', id)?.tag === tag) return;
   const others = [...draft.all('spools')].flatMap((spool) =>
@@ -72,7 +72,10 @@ export function setTag(draft: Draft, id: Id, tag: string): void {
   for (const other of others.sort(byId)) edit(draft, 'spools', other, { tag: '' });
 }
 
-/** A tray with a tag describes itself. One that is right already may have a profile that someone has calibrated. */
+/**
+ * Whether the printer should be told what a tray holds. A tray with a tag describes itself, and one that is already
+ * right may have a profile that someone has calibrated.
+ */
 function needsSetting(tray: TrayFacts, filament: Filament): boolean {
   const { material = null, hex = null } = reportedContent(tray) ?? {};
   return (
@@ -167,7 +170,7 @@ export function relocate(draft: Draft, id: Id, numbers: ReadonlyMap<number, numb
   draft.put('printers', printer);
 }
 
-/** A spool that a print has drawn on is no longer on its way. */
+/** Records that a print has used a spool, which shows that it is no longer merely expected in its slot. */
 export function markUsed(draft: Draft, id: Id): void {
   const link = draft.get('spools', id)?.link;
   if (link?.expected) edit(draft, 'spools', id, { link: { ...link, expected: false } });

@@ -151,7 +151,7 @@ function putInSlot(draft: Draft, id: Id, printer: Id, slot: number): CommandResu
   return placeSpool(draft, { id, printer, slot, location: '' });
 }
 
-/** Waiting copies that name the spool ask for its material and colour instead. */
+/** Unassigns a spool from waiting copies, which then ask for its material and colour instead. */
 function releaseFromJobs(draft: Draft, spool: Id): void {
   const jobs = [...draft.openJobs()].filter((job) => (waitingReservations(job).get(spool) ?? 0) > 0);
   for (const job of jobs.sort((a, b) => byId(a.id, b.id))) {

@@ -70,7 +70,7 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
     const other = draft.get('prints', printer.print);
     return refuse({ code: 'printerBusy', params: { printer: printer.id, job: other?.job ?? '' } });
   }
-  // The printer has run another print since, or may have if it is connected.
+  // The printer has run another print since, or may have done so if it is connected.
   if (
     printer.connection !== null ||
     printer.state === 'plate' ||

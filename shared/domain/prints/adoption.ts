@@ -39,7 +39,10 @@ export function continueOn(draft: Draft, old: Spool, next: Id): void {
   });
 }
 
-/** @param numbers the new number of each slot that has one */
+/**
+ * Updates the slots of the running print's materials.
+ * @param numbers maps each old slot number that has changed to the new one
+ */
 export function renumberPrint(draft: Draft, printer: Id, numbers: ReadonlyMap<number, number>): void {
   editMaterials(draft, printer, (material) => {
     const slot = numbers.get(material.slot ?? 0);

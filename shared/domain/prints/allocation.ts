@@ -8,10 +8,10 @@ import { type Figure, isUncertain, type Source, worstSource } from './figures.ts
 import { mgOn } from './reports.ts';
 import { weighedMg } from './usage.ts';
 
-/** The source of a figure that a weighing in mid-print has raised. The rest of a guess remains one. */
+/** The source of a figure that a weighing in mid-print has raised. An uncertain figure stays uncertain. */
 const sourceAfterWeighing = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
 
-/** Puts each spool change that nobody gave a figure for where the meter saw it, if it saw every spool once. */
+/** Fills in the amounts of spool changes that nobody gave a figure for from the meter, if it saw each spool once. */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
   const spools = [...material.earlier, material].map(({ spool }) => spool || null);
   const isSeen = (spool: Id | null) => metered.some((one) => one.spool === spool);
@@ -22,12 +22,12 @@ function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[])
   return { ...material, earlier, usedMg: weighedMg(material) + sumBy(earlier, 'usedMg') };
 }
 
-/** Add each material once its reservations are released. */
+/** Collects an ending print's figures. Add each material after its reservations have been released. */
 export class Allocation {
   readonly figures: Figure[] = [];
   readonly #draft: Draft;
   readonly #printer: Id;
-  /** By spool, what earlier materials have taken. */
+  /** The mg that earlier materials have taken, by spool id. */
   readonly #takenMg = new Map<Id, number>();
 
   constructor(draft: Draft, { printer, reports }: Print) {
@@ -38,14 +38,14 @@ export class Allocation {
   }
 
   /**
-   * For an amount from a person or the plan. It takes no more than the spools hold.
-   * @param mg since the last spool change, including what a weighing has deducted
+   * Adds an amount from a person or the plan. It takes no more than the spools hold.
+   * @param mg the usage since the last spool change, including what a weighing has deducted
    */
   addStated(material: PrintMaterial, mg: number, source: Source): void {
     this.#spread(material, mg, source, false);
   }
 
-  /** The meter knows a tool's total, but not of a spool change that the printer did not show. */
+  /** Adds metered figures. The meter knows a tool's total, but not a spool change that the printer did not show. */
   addMetered(planned: PrintMaterial, metered: readonly Figure[]): void {
     const material = withMeteredChanges(planned, metered);
     const { earlier, usedMg, spool } = material;

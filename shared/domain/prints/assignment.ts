@@ -74,7 +74,7 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
       Number(before.job === id && before.outcome === outcome);
     const others = [...draft.printsOf(id)].filter((print) => print.id !== after.id);
     const losesParts = after.job === id && after.outcome === 'done' && after.rejects.length > 0;
-    // As with our own prints, a person decides whether to print it again.
+    // As with our own prints, a stopped run puts the job on hold until a person decides whether to print it again.
     const hasStopped = before.outcome === 'running' && !isCopy(after);
     const counted: Job = {
       ...job,
@@ -85,7 +85,7 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
       held: job.held || hasStopped,
       print: lastPrintOf(draft, id)?.id ?? null,
     };
-    // The printer may tell late that a print finished, when its copy has been printed again.
+    // The printer may report a finished print late, after its copy has been printed again.
     const copies = Math.max(job.copies, counted.done + counted.running);
     replan(draft, job, { ...counted, copies }, draft.at);
   }

@@ -133,7 +133,7 @@ export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
   requeueCopy(draft, job, print, draft.at);
 }
 
-/** These are no fault of the printer. */
+/** The reasons for a release that do not count as the printer's failure. */
 const WITHDRAWN: readonly AttemptReason['code'][] = [
   'controlOff',
   'dispatchStopped',
@@ -145,7 +145,10 @@ const WITHDRAWN: readonly AttemptReason['code'][] = [
   'preflight',
 ];
 
-/** Returns the job, which is put on hold before it uses up one printer's plate confirmation after another. */
+/**
+ * Counts a failed start and returns the job. After too many, the job is put on hold, so that it does not use up one
+ * printer's plate confirmation after another.
+ */
 function countFailedStart(draft: Draft, job: Job, printer: Id, reason: AttemptReason): Job {
   const settings = settingsIn(draft);
   // Further copies may have been under way. Their printers are not to blame.
@@ -155,7 +158,7 @@ function countFailedStart(draft: Draft, job: Job, printer: Id, reason: AttemptRe
   return { ...counted, held: job.held || failsToStart(counted, settings) };
 }
 
-/** The print certainly did not start. Nothing is deducted, and the reason stays on the printer. */
+/** Releases an attempt that certainly did not start. Nothing is deducted, and the reason stays on the printer. */
 export const releaseAttempt = command(
   { permission: null },
   Report.extend({ from: State, reason: AttemptReason }),
@@ -166,7 +169,7 @@ export const releaseAttempt = command(
     const { print, printer, job } = subject;
     if (!print.attempt.cancelRequested)
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
-    // Nothing was sent, so the plate is as clear as it was. A person's Start permits no other.
+    // Nothing was sent, so the confirmation can be used again. A person's Start, however, permitted only this print.
     if (print.decision !== null && from === 'uploading' && reason.code === 'preflight')
       editConfirmation(draft, printer.id, { usedBy: null });
     const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
@@ -177,16 +180,16 @@ export const releaseAttempt = command(
   },
 );
 
-/** A stopped or failed print puts its job on hold, so that it is not printed again until a person asks. */
+/** Ends an attempt. A stopped or failed print puts its job on hold, so that it is not reprinted until a person asks. */
 export const endAttempt = command(
   { permission: null },
   Report.extend({
     outcome: z.enum(['done', 'cancelled', 'failed']),
-    /** If omitted, the last checkpoint stands, or else the plan. */
+    /** The final figures. If omitted, the last checkpoint is used, or else the plan. */
     reading: Reading.nullish(),
     /** The printer's message about a failure. */
     fault: reportedText().optional(),
-    /** Epoch ms, for an ending that could not be committed when it was seen. */
+    /** When the print ended, in epoch ms. It is given if the ending could not be committed when it was seen. */
     endedAt: z.number().optional(),
     run: RunKey.nullish(),
   }),
@@ -240,7 +243,10 @@ export const endAttempt = command(
   },
 );
 
-/** Call when a printer's owner is replaced. It may still be uploading, which must not damage its successor's file. */
+/**
+ * Gives the upload a new name when the printer's owner is replaced. The old owner may still be uploading, which must
+ * not damage its successor's file.
+ */
 export function renameUpload(draft: Draft, printer: Printer, { at, index }: Meta): void {
   const print = attemptOn(draft, printer);
   if (print?.attempt.state !== 'uploading') return;
@@ -250,7 +256,7 @@ export function renameUpload(draft: Draft, printer: Printer, { at, index }: Meta
   oweFile(draft, printer.id, fileName);
 }
 
-/** For a printer that is being disconnected. A person must settle a print that may have started. */
+/** Gives up the attempt of a printer that is being disconnected. A person must settle a print that may have started. */
 export function abandonAttempt(draft: Draft, print: AttemptedPrint, meta: Meta): void {
   const job = draft.get('jobs', print.job);
   if (job !== undefined && print.attempt.state === 'uploading') release(draft, job, print, meta);

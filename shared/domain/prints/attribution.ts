@@ -28,7 +28,7 @@ const MAX_RECENT_PRINTS = 100;
 /** Reports with shorter pauses belong to the same use. */
 export const PAUSE_MS = 10 * MINUTE_MS;
 
-/** A print that is under way on the printer, which a report may be about. Beside an outside run, an attempt is not. */
+/** The printer's running print that a report may be about. An outside run takes precedence over an attempt. */
 export function printUnderWay(
   printer: Printer | undefined,
   printOf: (id: Id) => Print | undefined,
@@ -46,7 +46,7 @@ export function printUnderWay(
 const hasCharged = (print: Print, spool: Id) =>
   [...print.usage, ...print.reports.own].some((figure) => hasFed(figure, spool));
 
-/** Such a print, like an imported one, would take a report without any spool being charged for it. */
+/** Whether no spool will ever be charged for a print. Like an imported print, it would absorb a report unpaid. */
 const staysUncharged = (print: Print) =>
   print.usage.every(({ spool }) => spool === null) && ownFigures(print) === null;
 
@@ -55,14 +55,14 @@ const wasPrinted = (print: Print) =>
   (print.endedAt ?? -Infinity) > print.startedAt ||
   (print.attempt === null && print.outside === null && !isUndoneStart(print));
 
-/** Newest first, since a client that restarts forgets the oldest. */
+/** The recently ended prints, newest first, since a client that restarts forgets the oldest usage. */
 const endedPrints = (draft: Draft, at: number, belongs: (print: Print) => boolean) =>
   [...draft.all('prints')]
     .filter((print) => belongs(print) && (print.endedAt ?? -Infinity) > at - RECENT_MS && wasPrinted(print))
     .sort((a, b) => (b.endedAt ?? 0) - (a.endedAt ?? 0) || byId(b.id, a.id))
     .slice(0, MAX_RECENT_PRINTS);
 
-/** A client goes on naming a spool that was replaced in mid-print. */
+/** The printer whose running print has replaced this spool. A client goes on naming the old spool after a change. */
 const printerThatReplaced = (draft: Draft, spool: Id) =>
   [...draft.all('prints')]
     .filter(
@@ -132,7 +132,7 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
       print.printer === printer && hasCharged(print, spool) && dueMg(print, figuresOf(print), left) > 0;
     left = settle(draft, endedPrints(draft, at, isOwing), left, false);
   }
-  // Moonraker sends all that it has kept at once, so nothing more will come for these.
+  // Moonraker sends its whole backlog at once, so no more reports will come for these prints.
   for (const { id } of isRunningCount ? recent : []) {
     const print = draft.get('prints', id);
     if (print?.reports.closesAt === null)
@@ -153,7 +153,9 @@ const continues = (draft: Draft, earlier: UnclaimedReport, { spool, at, isRunnin
 const figuresOf = (print: Print) => ownFigures(print) ?? print.usage;
 const owedMg = (print: Print) => unreportedMg(print, figuresOf(print));
 
-/** Whether its reports stopped early enough to explain what is missing. If they did not, that part was lost for good. */
+/**
+ * Whether a print's reports stopped early enough to explain the missing amount. If not, that amount is lost for good.
+ */
 function isCutOff(print: Print): boolean {
   const { startedAt, endedAt, reports } = print;
   const lastAt = Math.max(...reports.spools.map(({ at }) => at));
@@ -230,7 +232,7 @@ function settle(
   return left;
 }
 
-/** For a report, already deducted, whose print is known. */
+/** Adds a report, already deducted from its spool, to a known print. */
 export function addToPrint(draft: Draft, print: Print, report: SpoolReport): void {
   (print.outcome === 'running' ? addToRunning : addToEnded)(draft, print, report);
 }
@@ -243,7 +245,7 @@ function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
   else bookWithReports(draft, print, next, own);
 }
 
-/** What has left the spool is no longer reserved on it. */
+/** Adds a report to a running print, and reduces its reservation by what has left the spool. */
 function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
   if (report.usedMg === 0) return;
   const next = withReport({ ...print, reports: { ...print.reports, cameWhileRunning: true } }, report);

@@ -39,7 +39,7 @@ export function book(
   return bookWithReports(draft, before, claimReports(draft, next, figures), figures);
 }
 
-/** Books the print's own figures, or its reports where those know better. */
+/** Books the print's own figures, or the amounts that Spoolman clients reported where those are more reliable. */
 export function bookWithReports(
   draft: Draft,
   before: Print | undefined,
@@ -62,7 +62,7 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
         list.filter((one) => one.spool === spool),
         'usedMg',
       );
-    // A weighing since the end has already found the truth.
+    // A weighing since the print ended already includes its usage.
     if (!isWeighedSince(draft.get('spools', spool), next)) charge(draft, spool, mgIn(usage) - mgIn(charged));
   }
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), settingsIn(draft));
@@ -78,7 +78,7 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
   return print;
 }
 
-/** A spool keeps the price and material with which the print first charged it. */
+/** Adds a price and material to a figure. A spool keeps those with which the print first charged it. */
 function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool ?? '');
   const filament = draft.get('filaments', spool?.filament ?? '');
@@ -91,7 +91,7 @@ function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): 
 
 const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
 
-/** Repeats the figures by tool. A tool that used nothing keeps the spool that was planned. */
+/** Converts the figures to materials, one for each tool. A tool that used nothing keeps its planned spool. */
 function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure[]): PrintMaterial[] {
   const tools = distinct([...planned, ...usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   return tools.map((tool) => {

@@ -45,7 +45,7 @@ export const changeSpool = command(
     if (isResult(print)) return print;
     const old = chooseMaterial(draft, print, body.spool, body.tool);
     if (isResult(old)) return old;
-    // Nothing says that the slot ever held another spool.
+    // The slot's spool was unknown, so this only links it: nothing says that the slot ever held another spool.
     if (old.spool === '' && old.slot !== null) {
       const linked = linkSpool.handle(
         draft,

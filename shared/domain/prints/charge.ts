@@ -5,7 +5,10 @@ import { balanceOf } from '../spools/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 
-/** What a spool cannot cover is kept as overdrawn, so that a later correction gives back no more than it took. */
+/**
+ * Deducts `mg` from a spool, or refunds it if negative. What the spool cannot cover is kept as overdrawn, so that a
+ * later correction gives back no more than was taken.
+ */
 export function charge(draft: Draft, id: Id, mg: number): void {
   const spool = draft.get('spools', id);
   if (spool === undefined || mg === 0) return;

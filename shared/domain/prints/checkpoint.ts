@@ -1,4 +1,4 @@
-/** What a print's last checkpoint is worth when a person ends the print before its printer has. */
+/** Turns a print's last checkpoint into final figures, when a person ends the print before its printer has. */
 import type { Print } from '../model.ts';
 import { isUncertain, type Reading, worstSource } from './figures.ts';
 

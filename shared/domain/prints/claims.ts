@@ -9,7 +9,7 @@ import { charge } from './charge.ts';
 import type { Figure, SpoolReport, UnclaimedReport } from './figures.ts';
 import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
 
-/** A report trails the extrusion by a few seconds. */
+/** How long a Spoolman report may trail the extrusion that it counts. */
 export const REPORT_DELAY_MS = MINUTE_MS;
 /** How long before its recorded start an outside print may have begun, and a print that a person records. */
 const EARLY_MS = 10 * MINUTE_MS;
@@ -25,7 +25,10 @@ export function setUnclaimed(draft: Draft, printer: Id, reports: readonly Unclai
     edit(draft, 'printers', printer, { unclaimed });
 }
 
-/** A weighing replaces what reports have deducted, so only a print that is using the spool may give that back. */
+/**
+ * Call after a weighing, which replaces what reports have deducted. Only a print that is using the spool may still
+ * refund those deductions.
+ */
 export function supersedeReports(draft: Draft, spool: Id): void {
   const isOther = (one: SpoolReport) => one.spool !== spool;
   for (const { id, unclaimed, print, connection } of [...draft.all('printers')]) {
@@ -53,7 +56,7 @@ export const without = <R extends SpoolReport>(report: R, mg: number): R => ({
 /** Reverses a report's deduction, because `book` charges the print instead. */
 function refund(draft: Draft, { endedAt }: Print, { spool, deductedMg, at }: SpoolReport): void {
   const weighedAt = draft.get('spools', spool)?.weighedAt ?? -Infinity;
-  // A weighing after both has replaced the deduction, and `book` then charges nothing.
+  // A weighing after both the report and the print's end has replaced the deduction, and `book` charges nothing.
   if (weighedAt <= Math.max(at, endedAt ?? Infinity)) charge(draft, spool, -deductedMg);
 }
 
@@ -66,7 +69,7 @@ export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]
   const { printer, reports, outside } = ending;
   if (outside?.imported) return ending;
   if (outside !== null) releaseExcess(draft, printer);
-  // These came while only the records had it running, so they may cover what happened afterwards.
+  // These reports came after the print had really ended, so they may cover what happened afterwards.
   const isLate = ({ at }: SpoolReport) => at > (ending.endedAt ?? Infinity) + REPORT_DELAY_MS;
   const { unclaimed, ...claimed } = claim(
     { ...ending, reports: { ...reports, spools: reports.spools.filter((one) => !isLate(one)) } },
@@ -81,17 +84,17 @@ export function claimReports(draft: Draft, ending: Print, own: readonly Figure[]
   const [largest] = print.reports.spools.toSorted((a, b) => b.usedMg - a.usedMg);
   const mg = Math.min(excessMg(print, own), largest?.usedMg ?? 0);
   if (largest !== undefined && mg > 0) {
-    // Beside a count or a person's figure, it may as well be a repeated report as real use.
+    // If the print has a count or a person's figure, the excess may as well be a repeated report as real use.
     const deductedMg = hasGuess(print, own) ? Math.min(mg, largest.deductedMg) : 0;
     if (deductedMg > 0) print = withReport(print, { ...largest, usedMg: -mg, deductedMg: -deductedMg });
-    // It may be the sum of this print and later ones, which the printer's history has yet to show.
+    // The excess may belong to later prints, which the printer's history has yet to show.
     if (deductedMg > 0 || mg > 0.1 * totalMg(own))
       unclaimed.push({ ...largest, usedMg: mg, deductedMg, isRunningCount: true });
   }
   return settleClaims(draft, print, unclaimed);
 }
 
-/** A job's print that was over before anyone noticed has been given the next run's reports too. */
+/** Takes excess reports from the printer's attempt. If it ended unnoticed, it was given the next run's reports too. */
 function releaseExcess(draft: Draft, printer: Id): void {
   const print = draft.get('prints', draft.get('printers', printer)?.print ?? '');
   const last = print?.reports.spools.toSorted((a, b) => a.at - b.at).at(-1);
@@ -105,7 +108,7 @@ function releaseExcess(draft: Draft, printer: Id): void {
   setUnclaimed(draft, printer, [...unclaimedOn(draft, printer), excess]);
 }
 
-/** For an ended print whose own figures have grown: what its reports left over may be the difference. */
+/** Claims leftover reports for an ended print whose own figures have grown, since they may be the difference. */
 export function claimLeftovers(draft: Draft, ended: Print, own: readonly Figure[]): Print {
   const isLeftover = ({ spool, at }: SpoolReport) =>
     ended.reports.spools.some((one) => one.spool === spool && one.at === at);

@@ -5,12 +5,13 @@ import type { Duration } from './figures.ts';
 const MAX_OVERRUN = 1.5;
 const WARM_UP_SECONDS = 1_800;
 
-/** Epoch ms. An upload is not printing. */
+/** When printing began, in epoch ms. The upload does not count. */
 export const printingSince = ({ attempt, startedAt }: Print): number => attempt?.sentAt ?? startedAt;
 
 /**
- * For a print that nobody has timed. A person may record an ending days late, and a printer's report waits while the
- * workstations are off, so a time that is implausibly long is replaced by the estimate.
+ * The duration of a print that nobody has timed, from its timestamps. A person may record an ending days late, and a
+ * printer's report waits while the workstations are off, so a time that is implausibly long is replaced by the
+ * estimate.
  * @param until epoch ms
  */
 export function durationByClock(print: Print, job: Job | undefined, until: number): Duration {

@@ -1,6 +1,6 @@
 /**
- * Deducts the last checkpoint of a job's print while nobody knows how it ended, which may be for days. Whatever is known
- * better then takes the estimate's place: the print's ending, a weighing or a Spoolman report.
+ * Deducts the last checkpoint of a job's print while nobody knows how it ended, which may be for days. Better
+ * information later replaces that estimate: the print's ending, a weighing or a Spoolman report.
  */
 import type { Print, PrintMaterial } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';

@@ -19,7 +19,7 @@ export const isBetter = (one: Source, other: Source): boolean =>
 /** Whether a person should check a figure from this source. */
 export const isUncertain = (source: Source): boolean => isBetter('computed', source);
 
-/** `unknown` if there are no figures. */
+/** The least reliable source among the figures, or `unknown` if there are none. */
 export const worstSource = (figures: readonly Readonly<{ source: Source }>[]): Source =>
   SOURCES.findLast((source) => figures.some((figure) => figure.source === source)) ?? 'unknown';
 
@@ -49,7 +49,7 @@ export type BookedFigure = Readonly<z.output<typeof BookedFigure>>;
 export const Duration = z.strictObject({ seconds: Count, source: Source });
 export type Duration = Readonly<z.output<typeof Duration>>;
 
-/** What a printer's owner has made of a run so far. */
+/** The usage and duration that a printer's owner has computed for a run so far. */
 export const Reading = z.strictObject({
   usage: Figures,
   duration: Duration.nullable(),

@@ -26,13 +26,13 @@ function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): numb
   return first === undefined ? null : (first.value * MG_PER_KG) / (first.perMg ?? totalMg);
 }
 
-/** In fractional cents. Null if the spool has never had a price, or is not known. */
+/** A figure's price per kg, in fractional cents. Null if the spool has never had a price, or is not known. */
 export function centsPerKgFor(shop: Prices, { spool: id, centsPerKg }: BookedFigure): number | null {
   const spool = centsPerKg === null ? shop.spools.get(id ?? '') : undefined;
   return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : centsPerKg;
 }
 
-/** Null if it has never been set. */
+/** The rate that applies to a print: its own, or else the first that was set later. Null if it has never been set. */
 export const rateFor = (
   { firstPrices }: Prices,
   { rates, printer }: Print,
@@ -59,7 +59,7 @@ export function rememberFirstPrices(draft: Draft, isUndo: boolean): void {
     } else if (table === 'spools' && before) {
       const after = draft.get(table, id) ?? before;
       if (SPOOL_PRICING.every((field) => after[field] === before[field])) continue;
-      // What its prints cost so far may depend on the fields that have changed.
+      // What the spool's prints have cost so far may depend on the fields that have changed.
       const settled = isUndo ? null : firstCentsPerKg(lookUp, before);
       if (settled === null) track(spoolKey(id), priceOf(before), priceOf(after), MG_PER_KG);
       else track(spoolKey(id), null, settled, MG_PER_KG);

@@ -128,7 +128,7 @@ export function endPrint(
 
 const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
   const reading = readingWhenEnded(print, outcome === 'done');
-  // The answer may come days later, and after a weighing.
+  // The person's answer may come days after the print ended, and after a weighing.
   const at = Math.min(meta.at, Math.max(print.startedAt + 1, print.attempt?.overAt ?? meta.at));
   return endPrint(draft, { ...print, reading }, outcome, stated, { ...meta, at });
 };
@@ -144,7 +144,7 @@ export function discardPrint(draft: Draft, running: Print): void {
     earlier: [],
     next: [],
   }));
-  // They were about some other run, which may yet be found.
+  // The print's Spoolman reports were about some other run, which may yet be found.
   const others = print.reports.spools.map((report) => ({ ...report, isRunningCount: true }));
   setUnclaimed(draft, print.printer, [...unclaimedOn(draft, print.printer), ...others]);
   const reports = { ...print.reports, spools: [] };
@@ -157,7 +157,7 @@ export function discardPrint(draft: Draft, running: Print): void {
   });
 }
 
-/** Bounds the record of a printer that refuses every deletion. */
+/** Limits the files awaiting deletion, so that a printer that refuses every deletion cannot grow its record. */
 const MAX_OWED_FILES = 100;
 
 function closePrint(draft: Draft, print: Print): void {
@@ -200,7 +200,7 @@ export function finishCopy(
 ): CommandResult {
   updateJobStatus(draft, { ...job, done: job.done + 1, running: job.running - 1 }, at);
   const skipped = Math.min(print.parts, print.reading?.skippedParts ?? 0);
-  // A person who counts the bad parts has seen the plate.
+  // A person's count of bad parts wins over the skipped parts, because they have seen the plate.
   const counted = bad.badParts === 0 && skipped > 0 ? { badParts: skipped, reason: SKIPPED } : bad;
   const result = finishParts(draft, job, print, counted, at);
   completeCancellation(draft, print, at);

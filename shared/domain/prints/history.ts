@@ -1,4 +1,4 @@
-/** Keeps the place up to which a printer's own history has been recorded. */
+/** Records how far a printer's own history has been read. */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound } from '../handler.ts';
@@ -11,7 +11,10 @@ import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { DAY_MS } from '../../lib/time.ts';
 
-/** Several, because a printer may forget a run when its file is deleted or printed again. */
+/**
+ * The number of recent keys to keep. One is not enough: a printer may forget a run when its file is deleted or printed
+ * again.
+ */
 export const HISTORY_KEYS = 5;
 
 function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['history']>): void {

@@ -9,7 +9,7 @@ export function runningPrints(draft: Draft, job: Job): readonly Print[] {
   return running.sort(compareByStart);
 }
 
-/** Print ids are sequential. */
+/** Sorts prints by start, which their sequential ids reflect. */
 const compareByStart = (a: Print, b: Print) => byId(a.id, b.id);
 
 /** Whether the print's start was undone, which leaves it cancelled with zero duration. */
@@ -29,6 +29,6 @@ export const lastPrintOf = (draft: Draft, job: Id) => lastOf(draft.printsOf(job)
 export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
 
-/** Also searches the archive. */
+/** Finds a print by id, in the archive too. */
 export const findPrint = (draft: Draft, id: Id): Print | undefined =>
   draft.get('prints', id) ?? draft.getArchived('prints', id);

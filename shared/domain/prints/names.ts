@@ -20,11 +20,11 @@ function unescaped(name: string): string {
   }
 }
 
-/** Empty if the printer gave no name and there is no job. */
+/** A print's name. Empty if the printer gave no name and there is no job. */
 export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'file'> | undefined): string =>
   outside?.file ? runName(outside.file) : (job?.file ?? '');
 
-/** Empty if neither the printer nor a recent job names it. */
+/** Like `printName`, but looks up the job and falls back on the library file. Empty if nothing names the print. */
 export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
   printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');
 

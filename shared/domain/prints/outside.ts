@@ -28,7 +28,7 @@ import { summarise } from './usage.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
-/** Witnesses differ by this much about when a run ended. */
+/** Two sightings of one run may differ by this much about when it ended. */
 const SAME_TIME_MS = 60_000;
 
 /** Records what a printer reports now: the start or the end of a run that is no live attempt's. */
@@ -100,7 +100,10 @@ export const recordPastRun = command(
   },
 );
 
-/** A clock that stood still in an outage dates a run too early. It cannot have ended before the last listed one began. */
+/**
+ * Corrects a history entry's times. A clock that stood still in an outage dates a run too early, but the run cannot
+ * have ended before the previous entry's began.
+ */
 function inHistoryOrder(draft: Draft, { id, connection }: Printer, sighting: Sighting, at: number): Sighting {
   const { historyKey, endedAt = at, startedAt = endedAt } = sighting;
   const lastKey = historyKey ? connection?.history.keys?.[0] : undefined;
@@ -119,7 +122,10 @@ function isSplit(draft: Draft, print: Print, { historyKey, runId, file, endedAt 
   return print.outcome === 'unknown' && !historyKey && !runId && othersOn(draft, print).some(isRest);
 }
 
-/** A workstation that never learnt of the print was cut off, and may have missed a change of spool too. */
+/**
+ * Returns the sighting's reading, marked as estimated where its spools look outdated. A workstation that never learnt
+ * of the print was cut off, and may have missed a change of spool too.
+ */
 function checkedReading(
   draft: Draft,
   known: Print,
@@ -129,7 +135,7 @@ function checkedReading(
   const loaded = draft.get('printers', known.printer)?.loaded ?? [];
   const isStale = ({ spool, slot }: Figure) => spool !== null && slot !== null && loaded[slot - 1] !== spool;
   if (!reading.usage.some(isStale)) return reading;
-  // Another workstation has seen it end.
+  // Another workstation has watched the run to its end.
   if (known.reading?.track?.end && !known.reading.track.hasGap) return null;
   const usage = reading.usage.map((figure) =>
     isStale(figure) ? { ...figure, source: worstSource([figure, { source: 'estimated' }]) } : figure,
@@ -145,7 +151,7 @@ const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
 const othersOn = (draft: Draft, { id, printer }: Pick<Print, 'id' | 'printer'>) =>
   [...draft.all('prints')].filter((print) => print.printer === printer && print.id !== id);
 
-/** A start that was only worked out cannot lie before the end of the printer's previous print. */
+/** Limits an estimated start time, which cannot lie before the end of the printer's previous print. */
 function startOf(
   draft: Draft,
   print: Pick<Print, 'id' | 'printer'>,
@@ -179,7 +185,7 @@ function newPrint(draft: Draft, printer: Id, sighting: Sighting, at: number, imp
   return print;
 }
 
-/** Adds what a witness knows of the run's identity. */
+/** Fills in the run's file, id and history key from a sighting. */
 function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sighting): Print {
   const { run, outside } = print;
   return {
@@ -215,7 +221,10 @@ function beginRun(
   if (current === undefined) draft.event = { action: 'printer.runStart', printer, note: file ?? '' };
 }
 
-/** The print of a run that is under way may be one that a person records by hand, or one that was given up for lost. */
+/**
+ * Finds the existing print that a run under way continues: one that a person records by hand, or one that was given up
+ * for lost.
+ */
 function continuedPrint(
   draft: Draft,
   record: ConnectedPrinter,
@@ -232,9 +241,11 @@ function continuedPrint(
     if (print.attempt !== null) {
       const { fileName, reason, runId: attemptId } = print.attempt;
       const isSame = print.id === sighting.print || (Boolean(runId) && runId === attemptId);
-      // So it is once the owner has found the file unused. It stays on a printer that cannot delete it.
+      // The run is also a reprint once the owner has found the file unused. The file stays on a printer that cannot
+      // delete it.
       const isOwed = owedFiles.includes(fileName);
-      // No owner has looked for the file of an earlier connection, but its run must have been under way at this one's start.
+      // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
+      // this connection began.
       const isEarlier = print.startedAt <= history.since && (lastRun === null || startedAt < history.since);
       const mayGoOn = isSame || isOwed || isEarlier;
       return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
@@ -244,7 +255,7 @@ function continuedPrint(
   });
 }
 
-/** Ends the printer's run, if it has one, where nobody can tell how. The last checkpoint stands. */
+/** Ends the printer's outside run, if it has one, with an unknown outcome. The last checkpoint gives its figures. */
 export function endExternal(draft: Draft, printer: Id, at: number): void {
   const print = draft.get('prints', draft.get('printers', printer)?.connection?.external?.print ?? '');
   if (print) endRun(draft, print, { file: null, endedAt: print.reading?.track?.seenAt ?? at }, at);
@@ -252,7 +263,7 @@ export function endExternal(draft: Draft, printer: Id, at: number): void {
     editConnection(draft, printer, { external: null });
 }
 
-/** A later witness may know the outcome, the time or the usage better. */
+/** Ends a run's print, or updates it if a later sighting knows the outcome, the time or the usage better. */
 function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): void {
   const { outcome = null, fault = '', details, seen } = sighting;
   const reading = checkedReading(draft, before, sighting);
@@ -271,7 +282,7 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
     before.outside !== null && (isRunning || (before.outcome === 'unknown' && !before.reviewed));
   const isElsewhen =
     before.run?.seen === 'result' || Math.abs(endedAt - (before.endedAt ?? at)) > SAME_TIME_MS;
-  // A witness that did not know the print may have read its reports late.
+  // A workstation that did not know the print may have read the printer's reports late.
   const isDated = Boolean(sighting.historyKey ?? sighting.print) || before.run?.seen === 'result';
   const isRetimed = !isRunning && before.run?.seen !== 'end' && seen === 'end' && isElsewhen && isDated;
   if ((isUndecided && (isRunning || outcome !== null)) || isRetimed) {
@@ -311,14 +322,17 @@ function withDetails(print: Print, details: FileDetails | null | undefined): Pri
     ...print,
     ...summarise(materials),
     estimateSeconds,
-    // A job has counted its parts.
+    // The parts must not change once a job has counted them.
     parts: print.job === null ? parts : print.parts,
     fileId: print.fileId ?? fileId,
     plateIndex: plateIndex ?? print.plateIndex,
   };
 }
 
-/** Only a live print is recognised when another witness tells of its run, so one that was recorded late stays as long as any. */
+/**
+ * The time by which prints are archived. A later sighting can match only a live print, so a print that was recorded
+ * late stays live as long as any other.
+ */
 const archiveOrder = ({ outside, run, endedAt }: Print) =>
   (outside?.imported ? endedAt : (run?.recordedAt ?? endedAt)) ?? 0;
 
@@ -328,7 +342,7 @@ function archiveOldPrints(draft: Draft): void {
   for (const { id } of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS)) draft.archive('prints', id);
 }
 
-/** Whether a print is charged what its owner read while something was still missing, and nobody has touched that. */
+/** Whether a print is still charged exactly as its owner's incomplete reading said, with no correction by a person. */
 function isBookedProvisionally(print: Print): boolean {
   const charged = ownFigures(print)?.map(({ tool, slot, spool, usedMg, source }) => ({
     tool,
@@ -354,7 +368,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
     reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
   if (isCheckpoint) return;
   if (isOutdated || (isWorse && !isRevised)) {
-    // Its sender lacked the file but saw what the other missed, so the owner reads its track again.
+    // The reading's sender lacked the file but saw the run without a gap, so the owner evaluates its track again.
     const { track } = reading;
     if (reading.provisional && track?.hasGap === false && !track.inDoubt && last.track?.hasGap)
       edit(draft, 'prints', print.id, { reading: { ...last, track, provisional: true } });
@@ -371,7 +385,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   );
 }
 
-/** A checkpoint of a running print, or better figures for one that has ended. */
+/** Records a checkpoint of a running print, or better figures for one that has ended. */
 export const meterPrint = command(
   { permission: null },
   z.object({ print: Id, generation: Count, reading: Reading, details: FileDetails.nullish() }),
@@ -387,7 +401,7 @@ export const meterPrint = command(
   },
 );
 
-/** An outside print's file has been copied into the library. */
+/** Links an outside print to its file, once that has been copied into the library. */
 export const linkFile = command(
   { permission: null },
   z.object({ print: Id, fileId: z.string(), plateIndex: Count.nullable() }),

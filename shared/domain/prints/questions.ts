@@ -10,7 +10,10 @@ import { disputesSpool } from './reports.ts';
 export const USAGE_QUESTIONS = ['amount', 'spool', 'reportedSpool', 'outcome'] as const;
 export type UsageQuestion = (typeof USAGE_QUESTIONS)[number];
 
-/** A print that is recorded by hand was ended by a person, so only a client can put it in doubt. */
+/**
+ * Lists what a person should check. A print that was recorded by hand is questioned only if a Spoolman client disputes
+ * it.
+ */
 export function usageQuestions(print: Print): UsageQuestion[] {
   const { outcome, usage, attempt, outside, reviewed } = print;
   const hasRun = outside !== null || (attempt !== null && usage.length > 0);

@@ -115,7 +115,7 @@ function reject(draft: Draft, job: Job, { print, parts, reason }: Rejection, at:
     draft.put('prints', { ...source, rejects, outcome });
     if (outcome === 'failed' && draft.get('printers', source.printer)?.connection?.lastPrint === source.id)
       countFailure(draft, source.printer);
-    // Plates cannot express the loss of part of one, so from then on the job counts parts.
+    // A count of plates cannot express a partly bad plate, so from now on the job counts parts.
     if (outcome === 'done') next = { ...next, parts: job.parts ?? expectedParts(job, prints) };
     else next = { ...next, done: next.done - 1, failed: next.failed + 1 };
   }

@@ -17,12 +17,12 @@ import {
 import type { Print } from './schema.ts';
 import { split } from './usage.ts';
 
-/** Two counts of the same filament differ by retractions and by the density that each assumes. */
+/** The share by which two counts of the same filament may differ, through retractions and assumed density. */
 const TOLERANCE = 0.05;
 /** Reports outside these shares of a guess are taken to be incomplete, or to cover more than the print. */
 const MIN_PLAUSIBLE = 0.5;
 const MAX_PLAUSIBLE = 1.5;
-/** The same where the printer's owner knows the file. */
+/** Replaces `MAX_PLAUSIBLE` if the printer's owner knows the file. */
 const MAX_SURPLUS = 1.25;
 /** Reports below this share of the plan replace it only as an estimate. */
 const MIN_CONFIRMING = 0.75;
@@ -102,7 +102,7 @@ function bySpool(figures: readonly Figure[], reports: readonly Amount[]): readon
     ).map((usedMg, n) => ({ spool: among[n]?.spool ?? null, usedMg }));
   if (Math.abs(totalMg(reports) - mg) <= TOLERANCE * mg) return share(mg, reports);
 
-  // Some were lost or doubled, so they only show that another spool fed in place of one that they do not confirm.
+  // Some reports were lost or doubled, so they only show that another spool fed in place of an unreported one.
   const others = reports.filter(({ spool }) => mgOn(figures, spool) === 0);
   if (others.length === 0) return figures;
   const spools = distinct(figures.map(({ spool }) => spool));
@@ -149,7 +149,7 @@ export function ownFigures(print: Print): readonly BookedFigure[] | null {
 export const unreportedMg = (print: Print, own: readonly Figure[]): number =>
   Math.max(0, totalMg(own) - totalMg(print.reports.spools));
 
-/** How much of a report of `mg` can be the unreported part of the print. */
+/** How many mg of a report can be the unreported part of the print. */
 export function dueMg(print: Print, own: readonly Figure[], { spool, usedMg }: Amount): number {
   // Reports for another spool may have been an earlier print's.
   const owedMg = Math.max(unreportedMg(print, own), mgOn(own, spool) - mgOn(print.reports.spools, spool));
@@ -160,8 +160,8 @@ export function dueMg(print: Print, own: readonly Figure[], { spool, usedMg }: A
 }
 
 /**
- * How much of what is left of a report still belongs to the print, because its own figures were too low.
- * @param isSettled the same report has just covered them
+ * How much of the rest of a report still belongs to the print, because the print's own figures were too low.
+ * @param isSettled whether the same report has just covered those figures
  */
 export function surplusMg(print: Print, own: readonly Figure[], left: Amount, isSettled: boolean): number {
   const { spools } = print.reports;

@@ -9,7 +9,10 @@ import { isUndoneStart } from './lookup.ts';
 import { BadParts } from './rejects.ts';
 import type { Resolution } from './schema.ts';
 
-/** Whether a printer has reported that the print stopped early, and nobody has answered. Whoever ends one by hand has. */
+/**
+ * Whether a printer has reported that the print stopped early, and nobody has answered. Ending a print by hand counts
+ * as an answer.
+ */
 export function isUnresolved(print: Print): boolean {
   const { outcome, resolution, rejects, outside, attempt } = print;
   if ((outcome !== 'failed' && outcome !== 'cancelled') || resolution !== null || rejects.length > 0)

@@ -51,14 +51,17 @@ const Attempt = z.strictObject({
   runId: z.string().nullable().meta({ description: "The printer's own id for the print." }),
   /** Set once, before the start may be sent. While it is null, no start has been sent. */
   sentAt: z.number().nullable().meta({ description: 'When it entered `starting`, in epoch milliseconds.' }),
-  /** Never reset. Once it is true, the owner cannot release the attempt. False does not prove that nothing ran. */
+  /** Never reset. Once this is true, the owner cannot release the attempt. False does not prove that nothing ran. */
   began: z.boolean().meta({ description: 'The printer has reported the print.' }),
   /** Never changes. Empty for an automatic start. */
   accepted: z
     .array(z.string())
     .readonly()
     .meta({ description: 'Opaque keys of the blockers that a person accepted.' }),
-  /** Never reset. An owner that sees it sends no start, and cancels until the printer has stopped. */
+  /**
+   * Whether a person has asked to stop. Never reset. An owner that sees it sends no start, and cancels until the
+   * printer has stopped.
+   */
   cancelRequested: z.boolean(),
   /** Never reset. Implies `cancelRequested`. */
   cancelsJob: z.boolean().meta({ description: 'The job is cancelled once its prints have stopped.' }),
@@ -89,7 +92,9 @@ const RunIdentity = z.strictObject({
   runId: z.string().nullable(),
   historyKey: z.string().nullable(),
   seen: Seen,
-  /** When its end was recorded, in epoch milliseconds, by the later of the witness's clock and the leader's. */
+  /**
+   * When the run's end was recorded, in epoch ms, by the later of the reporting workstation's clock and the leader's.
+   */
   recordedAt: z.number().nullable(),
 });
 
@@ -114,7 +119,7 @@ export const printFields = {
       'In tool order. `plannedMg` and `usedMg` are totals; `spool` and `earlier` repeat the first.',
   }),
   spool: managed(z.string()),
-  /** Still reserved on all its spools. */
+  /** The filament that is still reserved, on all the print's spools. */
   plannedMg: managed(Count.default(0), { derived: true }),
   earlier: managed(z.array(SpoolUsage).default([])),
   startedAt: managed(z.number(), { unit: 'epochMs' }),
@@ -132,7 +137,7 @@ export const printFields = {
   spoolChanges: managed(z.array(SpoolChange).default([]), {
     description: 'The spools that were replaced with `printer.changeSpool` while it ran, oldest first.',
   }),
-  /** Total deducted from all its spools so far. */
+  /** The total deducted from all the print's spools so far. */
   usedMg: managed(Count.default(0)),
   usage: managed(z.array(BookedFigure).default([]), {
     description:
@@ -188,7 +193,7 @@ export const printFields = {
   decision: managed(Decision.nullable().default(null), {
     description: 'Why automatic dispatch chose the job. Null if a person started it.',
   }),
-  /** Null means the job's estimate. */
+  /** The estimated print time. Null means that the job's estimate applies. */
   estimateSeconds: managed(Count.nullable().default(null)),
   /** The number of parts on the plate, good or bad. */
   parts: managed(Count.default(1)),

@@ -21,24 +21,24 @@ export const FileDetails = z.object({
 });
 export type FileDetails = Readonly<z.output<typeof FileDetails>>;
 
-/** One witness's account of a run. */
+/** An account of a run from one witness: a workstation that saw its reports, or the printer's history. */
 export const Sighting = z.object({
-  /** The print that the witness knew it as. */
+  /** The id of the run's print, if the witness knew it. */
   print: Id.nullish(),
   file: reportedText().nullable(),
   runId: reportedText().nullish(),
-  /** Set if the witness is the printer's history. */
+  /** The entry's key, if the witness is the printer's history. */
   historyKey: reportedText(2_000).nullish(),
   /**
-   * Its place among the runs of its file, from 0, after the last print that the witness knew to have ended. A witness that
-   * was cut off or asleep may be wrong about the time, but not about this.
+   * The run's `index` among the runs of its file, from 0, since print `after`: the last that the witness knew to have
+   * ended. A witness that was cut off or asleep may be wrong about the time, but not about this.
    */
   order: z.object({ after: z.string(), index: Count }).optional(),
   seen: Seen.optional(),
-  /** Epoch ms. Both default to the time of the command. */
+  /** When the run started and ended, in epoch ms. Both default to the time of the command. */
   startedAt: z.number().optional(),
   endedAt: z.number().optional(),
-  /** Of a run that is over. Null if the printer does not tell. */
+  /** How the run ended, if it is over. Null if the printer does not say. */
   outcome: z.enum(['done', 'cancelled', 'failed']).nullish(),
   fault: reportedText().optional(),
   reading: Reading.nullish(),
@@ -46,7 +46,7 @@ export const Sighting = z.object({
 });
 export type Sighting = Readonly<z.output<typeof Sighting>>;
 
-/** A printer dates its history in whole seconds, and is polled. */
+/** The error in a history's times, since a printer dates it in whole seconds and is polled. */
 const HISTORY_TOLERANCE_MS = 5_000;
 /** The workstation that read the history and the one that dated the print may disagree about the time. */
 const CLOCK_TOLERANCE_MS = 300_000;
@@ -111,7 +111,7 @@ export function printOfRun(
     if (!historyKey || fileOf(print) === null) return overlaps(print);
     if (print.endedAt === null)
       return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
-    // Had it been interrupted and repeated so soon, little would be lost by counting it once.
+    // If the run was in fact interrupted and repeated so soon, little is lost by counting it once.
     if (print.outcome === 'unknown' && Math.abs(startedAt - print.startedAt) <= CLOCK_TOLERANCE_MS)
       return true;
     // Where nobody saw the end, the print's own time is only an estimate.
@@ -136,8 +136,8 @@ export function printOfRun(
 }
 
 /**
- * A history is recorded in order, so a run whose end the printer has reported since the last entry has yet to get its own.
- * This holds however a clock has been set in between.
+ * Finds the first print that still awaits its history entry. Entries are recorded in order, so that is a run whose end
+ * the printer has reported since the last entry. This holds however a clock was set in between.
  */
 function nextToBeListed(all: readonly Print[], candidates: readonly Print[], { file, outcome }: Sighting) {
   const last = all.findLastIndex(({ run }) => run?.historyKey);
@@ -148,6 +148,6 @@ function nextToBeListed(all: readonly Print[], candidates: readonly Print[], { f
   });
 }
 
-/** An upload, or a start that was released or undone, has not. */
+/** Whether a print really ran. One that is still uploading, or whose start was released or undone, has not. */
 export const hasRun = ({ attempt, startedAt, endedAt }: Print): boolean =>
   attempt?.state !== 'uploading' && endedAt !== startedAt;

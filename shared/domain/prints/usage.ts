@@ -13,7 +13,7 @@ export const summarise = (materials: readonly PrintMaterial[]) => ({
   usedMg: sumBy(materials, 'usedMg'),
 });
 
-/** What has been deducted from the current spool. While the print runs, only weighings and estimates do. */
+/** The mg deducted from the current spool. While the print runs, only weighings and estimates deduct anything. */
 export const weighedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
   usedMg - sumBy(earlier, 'usedMg');
 

@@ -6,7 +6,7 @@ import type { Draft } from '../state/draft.ts';
 import { book, shareOut } from './booking.ts';
 import { type Figure, isUncertain, worstSource } from './figures.ts';
 
-/** What a kitchen scale, the reel's weight and a purge line can account for. */
+/** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
 const TOLERANCE_MG = 15_000;
 const SCALE_STEP_MG = 1_000;
 /** About 35 mm³/s, which is more than the fastest common hotends average. */
@@ -15,8 +15,8 @@ const MAX_MG_PER_SECOND = 45;
 const LARGE_PRINT_MG = 500_000;
 
 /**
- * Does nothing unless exactly one print since the last weighing can explain the difference. Call it once the spool has
- * its new weight and `weighedAt`, so that it is not charged again.
+ * Corrects a print's figure by a weighing. Does nothing unless exactly one print since the last weighing can explain
+ * the difference. Call it once the spool has its new weight and `weighedAt`, so that it is not charged again.
  * @param before the spool before it was weighed
  * @param lostMg how much lighter it was than the books said
  */
@@ -37,14 +37,17 @@ export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: 
   book(draft, print, print, [...weighed, ...unexplained(print, open, -lostMg)]);
 }
 
-/** A print that finished unwatched on less than its file takes has probably run out, and gone on with another spool. */
+/**
+ * Returns a figure without a spool for the missing amount, if any. A print that finished unwatched on less than its
+ * file takes has probably run out, and gone on with another spool.
+ */
 function unexplained({ outcome, attempt, reading }: Print, open: readonly Figure[], mg: number): Figure[] {
   const isUnwatched = Boolean(attempt?.reason) || reading?.track?.hasGap === true;
   if (outcome !== 'done' || !isUnwatched || mg <= TOLERANCE_MG || worstSource(open) === 'unknown') return [];
   return [{ tool: open.at(-1)?.tool ?? 0, slot: null, spool: null, usedMg: mg, source: 'estimated' }];
 }
 
-/** Whether a running print may have used some of it. */
+/** Whether a running print may have used some of the spool. */
 function isFeeding(draft: Draft, { id, printer }: Spool): boolean {
   const run = draft.get('prints', draft.get('printers', printer ?? '')?.connection?.external?.print ?? '');
   const mayFeed = run !== undefined && (run.reading?.usage.some(({ spool }) => spool === id) ?? true);

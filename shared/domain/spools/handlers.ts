@@ -174,10 +174,10 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
   if (slot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
   const occupant = draft.get('spools', to.loaded[slot - 1] ?? '');
   if (occupant?.id === id) return accept(id);
-  // The activity is about the spool that it lists first.
+  // The spool is touched first, because the activity is about the first spool that it lists.
   draft.put('spools', spool);
   const isGone = slotsIn(draft, printer)[slot - 1]?.inDoubt === true;
-  // The two cannot be changing places if the printer already shows something else where this one was.
+  // The two spools cannot be changing places if the printer already shows something else in this spool's old slot.
   const isReplaced = slotsIn(draft, printer)[(spool.slot ?? 0) - 1]?.inDoubt === true;
   const vacatedSlot = isSamePrinter && !isGone && !isReplaced ? spool.slot : null;
   if (occupant !== undefined) {
@@ -194,7 +194,7 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
   return accept(id);
 }
 
-/** Settles a loaded spool's slot in its favour. */
+/** Confirms that a loaded spool really is in its slot, which ends any doubt. */
 export function confirmSpool(draft: Draft, id: Id): CommandResult {
   const { printer = null, slot } = draft.get('spools', id) ?? {};
   if (printer === null) return accept(id);

@@ -24,13 +24,13 @@ export const spoolFields = {
     unit: 'mg',
     csv: ['Total (g)', 'total', 'total_g', 'initial_weight', 'total_weight_in_grams'],
   }),
-  /** May exceed `totalMg`: makers often wind on more than the label says. */
+  /** The filament that is left. It may exceed `totalMg`: makers often wind on more than the label says. */
   remainingMg: input(Mg, {
     unit: 'mg',
     csv: ['Remaining (g)', 'remaining', 'remaining_g', 'remaining_weight', 'left_g'],
   }),
   printer: managed(z.string().nullable().default(null), { csv: ['Printer', 'printer id', 'printer_id'] }),
-  /** Starts at 1. Null exactly when `printer` is null. */
+  /** The slot in `printer`, counted from 1. Null exactly when `printer` is null. */
   slot: managed(Count.nullable().default(null), { csv: ['Slot'] }),
   location: input(line(80).default(''), { csv: ['Location', 'place', 'shelf'] }),
   lot: input(line(80).default(''), { csv: ['Lot', 'lot_nr', 'lot number', 'batch'] }),
@@ -50,7 +50,7 @@ export const spoolFields = {
   }),
   note: input(Note.default(''), { csv: ['Note', 'comment', 'notes'] }),
 
-  /** Used up, sold or thrown away. */
+  /** Whether the spool was used up, sold or thrown away. */
   retired: managed(z.boolean().default(false), { csv: ['Retired', 'archived'] }),
   reservedMg: managed(Count.default(0), {
     description: 'Reserved for jobs assigned to this spool and for prints running from it.',

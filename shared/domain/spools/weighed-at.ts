@@ -15,13 +15,15 @@ const printsOn = (draft: Draft, spool: Id): Print[] =>
     ({ endedAt, usage }) => endedAt !== null && usage.some((one) => (one.spool ?? spool) === spool),
   );
 
-/** A weighing comes after every print that has ended. */
+/** Records the time of a weighing. It covers every print that has ended, even one whose timestamp is later. */
 export function dateWeighing(draft: Draft, id: Id, at: number): void {
   const later = printsOn(draft, id).filter(({ endedAt }) => (endedAt ?? at) > at);
   edit(draft, 'spools', id, { weighedAt: at, weighedPrints: later.map((print) => print.id).sort(byId) });
 }
 
-/** Call before a spool is used. A weighing in the future must not stop every charge until then. */
+/**
+ * Moves a weighing dated in the future back, since it would stop every charge until then. Call before a spool is used.
+ */
 export function redateWeighing(draft: Draft, id: Id): void {
   const spool = draft.get('spools', id);
   if (spool === undefined || (spool.weighedAt ?? 0) <= draft.at) return;

@@ -30,7 +30,7 @@ export function recordWeighing(draft: Draft, before: Spool, at: number): void {
   if (runs.length === 0) settleByWeight(draft, before, balanceOf(before) - spool.remainingMg, at);
 }
 
-/** What was deducted by estimate is now part of the weight, so it can no longer be given back. */
+/** Makes a print's estimated deduction final: the weighing includes it, so it can no longer be refunded. */
 function confirmEstimate(draft: Draft, print: Print, spool: Id): void {
   const materials = print.materials.map((material) => {
     const { estimatedMg, ...weighed } = material;
@@ -49,7 +49,7 @@ const outsidePrintsOf = (draft: Draft, spool: Id): Print[] =>
     .filter(({ outside, reading }) => outside !== null && reading?.usage.some((one) => one.spool === spool))
     .sort((a, b) => byId(a.id, b.id));
 
-/** What an outside print has taken so far is already missing from the weight, so its end must charge only the rest. */
+/** Credits an outside print with the weight already lost, so that its ending charges only the rest. */
 function recordOutsideUsage(draft: Draft, print: Print, spool: Id, lostMg: number): void {
   const { usage = [], ifDone } = print.reading ?? {};
   const seenMg = mgOn(usage, spool);
