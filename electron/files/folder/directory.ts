@@ -15,9 +15,9 @@ export type Entry = Readonly<{
   name: string;
   path: string;
   sizeBytes: number;
-  /** By the clock of whoever stores the file, so it is only compared with others in the folder. */
+  /** The modification time in ms, by the file server's clock. It is only compared with others in the folder. */
   modifiedAt: number;
-  /** Changes when the file is written, replaced or given other permissions. */
+  /** A string that changes when the file is written, replaced or given other permissions. */
   stamp: string;
 }>;
 
@@ -32,7 +32,7 @@ export async function listFolder(folder: string): Promise<Entry[]> {
   const entries: Entry[] = [];
   for (const name of (await readdir(folder)).filter((one) => SLICED_NAME.test(one)).sort()) {
     const path = join(folder, name);
-    // If this fails, so does reading, and that is reported unless the file is gone by then.
+    // If `lstat` fails, reading will too, and that failure is reported unless the file is gone by then.
     const stats = await lstat(path).catch(() => null);
     if (stats?.isFile() === false) continue;
     const { size = 0, mtimeMs = 0, ctimeMs = 0 } = stats ?? {};
@@ -47,7 +47,9 @@ export async function listFolder(folder: string): Promise<Entry[]> {
   return entries.sort((a, b) => a.modifiedAt - b.modifiedAt);
 }
 
-/** Throws the system's error, or another if the file has been replaced by a link, pipe or device since it was listed. */
+/**
+ * Streams a file. Throws the system's error, or another if it has become a link, pipe or device since it was listed.
+ */
 export async function* readEntry({ path }: Entry, signal: AbortSignal): AsyncGenerator<Buffer> {
   // Windows lacks the last two flags, which then count as 0.
   const file = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
@@ -76,7 +78,7 @@ export async function hashEntry(entry: Entry, signal: AbortSignal): Promise<stri
   }
 }
 
-/** Whether the file begins with `sizeBytes` that have this SHA-256 hash. Rejects like `readEntry`. */
+/** Whether the file's first `sizeBytes` bytes have the SHA-256 hash `id`. Rejects like `readEntry`. */
 export async function beginsWith(
   entry: Entry,
   { id, sizeBytes }: Readonly<{ id: string; sizeBytes: number }>,

@@ -39,7 +39,7 @@ const REASONS: Readonly<Partial<Record<LibraryErrorCode, RejectedFile['reason']>
   diskFull: 'diskFull',
 };
 
-/** Whether the shop could not be written to, which passes by itself. */
+/** Whether an error only means that the shop could not be written to for now. */
 export const isShopBusy = (error: unknown) => error instanceof Unavailable || error instanceof UnknownOutcome;
 
 class NotReady extends Error {
@@ -62,7 +62,7 @@ export async function importEntry(
   signal: AbortSignal,
 ): Promise<Outcome> {
   const { entry, hash } = candidate;
-  // Another workstation may have imported it while this one was behind.
+  // Another workstation may have imported the file while this one was behind.
   await ports.barrier();
   const { seenFiles, files } = ports.shop();
   if (seenFiles.has(hash)) {
@@ -98,7 +98,7 @@ async function continuesImport({ shop }: ImportPorts, entry: Entry, signal: Abor
   return false;
 }
 
-/** Judges the library's own copy, which a writer cannot change any more. */
+/** Checks the library's own copy of the file, which its writer can no longer change. */
 async function checkCopy({ hash, isQuiet }: Candidate, copy: Parameters<UploadCheck>[0]): Promise<void> {
   if (copy.hash !== hash) throw new NotReady('changed');
   const completeness = await judgeCompleteness(copy.path, copy.format);

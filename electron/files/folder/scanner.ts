@@ -1,4 +1,4 @@
-/** Decides when each file of one folder is looked at. What it remembers only saves work: the log knows what is imported. */
+/** Decides when to read each file of one folder. Its state only saves work: the log records what has been imported. */
 import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import { MAX_REJECTED_FILES, type RejectedFile, skipKey } from '#shared/domain/folder/schema.ts';
 import { type Entry, fallbackId, hashEntry } from './directory.ts';
@@ -6,23 +6,23 @@ import { importEntry, type ImportPorts, type Outcome } from './importer.ts';
 
 /** How long a file must stay the same before it is read: until the next poll. */
 const SETTLE_MS = 1_750;
-/** After this long without a change, its writer is taken to have finished or given up. */
+/** After this long without a change, a file's writer is taken to have finished or given up. */
 const QUIET_MS = 30_000;
 const MAX_RETRY_MS = 10 * 60_000;
 
-/** These can end although the contents stay the same. */
+/** The outcomes that can change although the file's contents stay the same. */
 const PASSING: readonly Outcome[] = ['changed', 'mayGrow', 'unreadable', 'diskFull'];
-/** These are true of many a file that is still being written. */
+/** The outcomes that are typical of a file that is still being written. */
 const WHILE_WRITTEN: readonly Outcome[] = ['incomplete', 'unsupported', 'unreadable'];
 
 type Tracked = {
   readonly entry: Entry;
-  /** When it was first seen as it is now. */
+  /** When the file was first seen with its current stamp, in monotonic ms. */
   since: number;
   dueAt: number;
-  /** Its hash, or else its `fallbackId`. Null until it has been read. */
+  /** The file's hash, or else its `fallbackId`. Null until the file has been read. */
   id: string | null;
-  /** Null until it has been dealt with. */
+  /** The result of the last attempt to import the file. Null until there has been one. */
   outcome: Outcome | 'skipped' | null;
 };
 
@@ -62,8 +62,9 @@ export class Scanner {
   }
 
   /**
-   * Returns what a person should know, or null while no file that matters has been read, as after a restart.
-   * @param shown what was reported before. It stands while its file is looked at again.
+   * Returns the skipped and rejected files to report, or null while no unimported file has been read, as after a
+   * restart.
+   * @param shown the rejections reported before. Each stands while its file is being read again.
    */
   findings(shown: readonly RejectedFile[]): { skipped: number; rejected: RejectedFile[] } | null {
     const files = [...this.#files.values()];

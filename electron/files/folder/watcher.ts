@@ -12,18 +12,21 @@ import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from '
 import { isShopBusy } from './importer.ts';
 import { Scanner, type ScannerPorts } from './scanner.ts';
 
-/** Less than the 2 s between the ticks of an idle workstation, or every other tick would come too early. */
+/**
+ * The polling interval. It is less than the 2 s between an idle workstation's ticks, or every other tick would come too
+ * early.
+ */
 const POLL_MS = 1_750;
-/** A slow share is listed for at most this part of the time. */
+/** The largest share of the time that may be spent listing a slow network folder. */
 const LISTING_SHARE = 0.1;
-/** A share that is gone for less than this is not worth a person's attention. */
+/** How long a folder must be unreachable before that is reported. */
 const OUTAGE_MS = 30_000;
 /** The wait after an unexpected error. */
 const ERROR_MS = 60_000;
 
 export type WatcherPorts = ScannerPorts &
   Readonly<{
-    /** Jobs in a shop that has been recovered elsewhere would never be printed. */
+    /** Whether a recovered shop has replaced this one. Jobs that were added here would then never be printed. */
     isSuperseded: () => boolean;
     /** Defaults to `listFolder`. */
     list?: typeof listFolder;
@@ -38,7 +41,7 @@ type Watch = {
   readonly abort: AbortController;
   dueAt: number;
   isBusy: boolean;
-  /** Since when it has been trying to list the folder, or null if that has succeeded. */
+  /** When the current attempts to list the folder began, in monotonic ms. Null once a listing has succeeded. */
   listingSince: number | null;
 };
 
@@ -60,7 +63,7 @@ export class FolderWatcher {
     this.#isStarted = true;
   }
 
-  /** Does not wait, because a call to a share that hangs may never return. */
+  /** Stops without waiting, because a call to a network share that hangs may never return. */
   stop(): void {
     this.#isStarted = false;
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
@@ -159,7 +162,7 @@ export class FolderWatcher {
     }
   }
 
-  /** Writes to the log only what it does not say yet. */
+  /** Commits the findings, unless the log already has them. */
   async #report({ path, abort }: Watch, findings: Findings): Promise<void> {
     const folder = this.#folder();
     if (folder?.path !== path || abort.signal.aborted || this.#isReporting) return;

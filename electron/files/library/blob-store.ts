@@ -22,7 +22,9 @@ import { KeyedLock } from './keyed-lock.ts';
 const MIB = 1024 * 1024;
 /** Bytes per read or write. Hashing this much takes about a millisecond. */
 const BLOCK_BYTES = MIB;
-/** A sync of the log can wait for all unsynced data on the disk, so little of it may pile up. */
+/**
+ * The bytes written between syncs. A sync of the log can wait for all unsynced data on the disk, so little may pile up.
+ */
 const SYNC_BYTES = 8 * MIB;
 /** Space that is left for the log, because a workstation that cannot write its log stops. At most a quarter of the disk. */
 const FLOOR_BYTES = 512 * MIB;

@@ -42,7 +42,7 @@ export type LibraryPorts = Readonly<{
   submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
   /** See `Workstation.barrier`. */
   barrier: () => Promise<void>;
-  /** The store may no longer match the `files` table. */
+  /** Called when the store may no longer match the `files` table. */
   onStoreChanged: () => void;
   log: Logger;
 }>;
@@ -57,7 +57,9 @@ export class FileLibrary implements Library {
   readonly #store: BlobStore;
   readonly #peers: Peers;
   readonly #profiles: Profiles;
-  /** By blob name. The lock on a file's contents also covers the commands about this workstation's copy. */
+  /**
+   * One lock for each blob name. The lock on a file's contents also covers the commands about this workstation's copy.
+   */
   readonly #locks = new KeyedLock();
   readonly #stopping = new AbortController();
   readonly #signal = this.#stopping.signal;
@@ -352,7 +354,7 @@ export class FileLibrary implements Library {
     return file;
   }
 
-  /** Contents never change, so they stay readable without a majority. */
+  /** Catches up with the log if possible. Contents never change, so they stay readable without a majority. */
   async #tryToCatchUp(): Promise<void> {
     await this.#ports.barrier().catch(() => undefined);
   }

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import { BlobName, type BlobRef } from './blobs.ts';
 
-/** Small enough to leave room for a snapshot chunk in the backlog of the bulk connection. */
+/** The size of a chunk: small enough to leave room for a snapshot chunk in the bulk connection's backlog. */
 export const CHUNK_BYTES = 128 * 1024;
 /** Maximum number of chunks that one download asks for ahead. */
 const MAX_WINDOW = 8;

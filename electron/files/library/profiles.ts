@@ -11,7 +11,7 @@ import type { BlobStore } from './blob-store.ts';
 import { profileName } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 
-/** A new file is often queued and sent to a printer at once, which comes first. */
+/** The delay before a new file's profiles are computed. It is often sent to a printer at once, which comes first. */
 const PREPARE_DELAY_MS = 10_000;
 
 type Ports = Readonly<{
@@ -30,7 +30,7 @@ export class Profiles {
     this.#ports = ports;
   }
 
-  /** Never rejects. */
+  /** Returns a plate's profile, computing and storing it if necessary. Null if it has none. Never rejects. */
   get(file: LibraryFile, plate: Plate): Promise<UsageProfile | null> {
     const { store, signal, obtain, onError } = this.#ports;
     const name = profileName(file.id, plate.index);
@@ -52,7 +52,9 @@ export class Profiles {
     );
   }
 
-  /** Computes a file's profiles soon. They take turns with those that someone is waiting for. Never rejects. */
+  /**
+   * Computes a file's profiles after a delay, taking turns with profiles that someone is waiting for. Never rejects.
+   */
   async prepare(find: () => LibraryFile | undefined, delayMs = PREPARE_DELAY_MS): Promise<void> {
     await sleep(delayMs, undefined, { ref: false });
     await this.#locks.run('prepare', async () => {

@@ -13,7 +13,10 @@ const RETRY_MS = 1_000;
 const IDLE_MS = 60_000;
 /** A long pass starts over this often, in case something more urgent has come up. */
 const REPLAN_MS = 2_000;
-/** A new file is left to the one peer that its upload waits for, as long as a transfer takes at this rate. */
+/**
+ * A new file is not fetched for as long as a transfer would take at this rate, so that the one peer that its upload
+ * waits for gets the bandwidth.
+ */
 const HEAD_START_BYTES_PER_MS = 10_000;
 /** The average rate at which stored copies are verified: 20 GB a day. */
 const SCRUB_BYTES_PER_MS = 230;
@@ -31,7 +34,7 @@ const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
 export class Replicator {
   readonly #library: FileLibrary;
   readonly #ports: ReplicatorPorts;
-  /** Null unless it is waiting for the next pass. */
+  /** The timer of the next pass. Null unless the replicator is waiting for that pass. */
   #timer: NodeJS.Timeout | null = null;
   #running = Promise.resolve();
   #isWoken = false;

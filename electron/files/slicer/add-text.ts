@@ -11,7 +11,7 @@ type Chunks = AsyncIterable<Buffer>;
 
 const BLOCK_END = /^; EXECUTABLE_BLOCK_END/m;
 const COMMAND = /^\s*[^;\s]/;
-/** Enough of a line to tell a command from a comment. */
+/** The characters kept of an unfinished line: enough to tell a command from a comment. */
 const LINE_START = 256;
 /** A fixed time, so that every workstation writes the same archive. */
 const ENTRY = { mtime: new Date(2020, 0), forceDosTimestamp: true };
@@ -37,7 +37,7 @@ export async function endOfCommands(chunks: Chunks, isPackaged: boolean): Promis
   return COMMAND.test(unfinished) ? offset : end;
 }
 
-/** Looks at the lines before `limit`, from the last. Returns 0 if none is a command. */
+/** The offset after the last command line before `limit`, or 0 if there is none. */
 function lastCommandEnd(text: string, limit: number): number {
   let to = limit;
   while (to > 0) {
@@ -69,7 +69,7 @@ export function openPackageWithText(path: string, plateIndex: number, text: stri
       const gcode = () => withText(archive.chunks(name), at, text);
       const md5 = createHash('md5');
       for await (const chunk of gcode()) md5.update(chunk);
-      // In any other spelling, the printer refuses the file with HMS 0500-4003.
+      // Unless the checksum is in upper case, the printer refuses the file with HMS 0500-4003.
       const checksum = Buffer.from(md5.digest('hex').toUpperCase());
       const stream = new PassThrough();
       resolve(stream);

@@ -57,7 +57,7 @@ export class Archive {
   /** Checks the archive's directory, calls `use` and closes the file. Rejects with SlicedFileError or the system's error. */
   static async open<T>(path: string, use: (archive: Archive) => Promise<T>): Promise<T> {
     const zip = await openZip(path, { decodeStrings: false }).catch((error: unknown) => {
-      // The directory comes last, so it is the first thing that a cut removes.
+      // The directory comes last in a ZIP file, so a truncated file loses it first.
       throw blameFile(error, 'truncated');
     });
     try {
@@ -136,7 +136,10 @@ export class Archive {
     }).parse(text) as unknown;
   }
 
-  /** Reaching the tail means inflating the whole entry, so for a large one that is done only on request. */
+  /**
+   * Reads an excerpt of a G-code entry. Reaching the tail means inflating all of it, so a large entry's tail is read
+   * only on request.
+   */
   async gcode(name: string, { needsTail }: { needsTail: boolean }): Promise<Excerpt> {
     const size = this.size(name);
     if (!needsTail && size > HEAD_BYTES + TAIL_BYTES)

@@ -39,7 +39,7 @@ const MAX_BLOCKS = 100_000;
 interface Block {
   type: number;
   compression: number;
-  /** Of the data, uncompressed. */
+  /** The size of the block's data, uncompressed. */
   size: number;
   /** Offsets in the file. The checksum, if any, lies between `dataEnd` and `end`. */
   start: number;

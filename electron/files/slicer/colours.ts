@@ -17,7 +17,7 @@ const PRUSA_FILAMENTS = list(
     '3c4547 c7f935 3598db ff4640 cffffb 428af5 42e9f5 6603fc',
 );
 const PRUSA_FLEX = list('008000');
-/** Of the system printer profiles, in tool order. */
+/** The default extruder colours of PrusaSlicer's system printer profiles, each list in tool order. */
 const PRUSA_EXTRUDERS = [
   'ff8000 db5182 3ec0ff ff4f4f fbeb7d',
   'f58231 1f77b4 2ca02c d62728 9467bd 8c564b 17becf bcbd22',
@@ -39,7 +39,10 @@ export function prusaColour(filament: RawFilament, extruderColour: string | unde
   return colour && !isPlaceholder ? { colour } : { colour: extruderColour ?? colour, defaultColour: true };
 }
 
-/** Of OrcaSlicer (two), ElegooSlicer, Creality Print and QIDI Studio. Bambu Studio's `#00AE42` is also sold as Bambu Green. */
+/**
+ * The default filament colours of OrcaSlicer (two), ElegooSlicer, Creality Print and QIDI Studio. Bambu Studio's
+ * `#00AE42` is left out, because it is also sold as Bambu Green.
+ */
 const ORCA_FILAMENTS = list('26a69a f2754e 36a8e1 56df3d 4479fb');
 
 export const orcaColour = ({ colour }: Colour): Colour => ({
@@ -47,12 +50,15 @@ export const orcaColour = ({ colour }: Colour): Colour => ({
   defaultColour: isIn(ORCA_FILAMENTS, colour),
 });
 
-/** Of Cura's generic materials (fdm_materials). */
+/** The colours of Cura's generic materials (fdm_materials). */
 const CURA_MATERIALS = list(
   'ffc924 8cb219 ff5086 f3a112 ffe92a 3df266 f29030 159499 3633f2 b22744 a32bcc 12f3e0 85f9de ffc9f0 ffaaff ' +
     'f1ece1 212f3d d5d8dc',
 );
 
-/** Cura names no colour `Generic`. A person's copy of a generic material keeps that name whatever they pick. */
+/**
+ * Whether a colour is a Cura default. Cura calls an unset colour `Generic`, but a person's copy of a generic material
+ * keeps that name whatever colour they pick.
+ */
 export const isCuraDefault = (colour: string | undefined, name = 'Generic', brand = 'Generic') =>
   name === 'Generic' && (isIn(CURA_MATERIALS, colour) || !['Generic', 'Custom'].includes(brand));

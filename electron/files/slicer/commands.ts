@@ -8,7 +8,7 @@ export const LAYER_CHANGE = /^;(?:LAYER:|LAYER_CHANGE| CHANGE_LAYER| layer \d)/m
 /** A move that lays down filament. */
 export const EXTRUSION = /^[ \t]{0,16}G0?[1-3] (?=[^;\r\n]{0,80}[XY])[^;\r\n]{0,80}E[.\d]/m;
 const TOOL_CHANGE = /^[ \t]{0,16}T(\d{1,2})\b/gm;
-/** Far more than an excerpt of real G-code holds. */
+/** The most tool changes to examine: far more than an excerpt of real G-code holds. */
 const MAX_TOOL_CHANGES = 5000;
 
 /** The tools that print, in ascending order. Empty if the program never selects one. */

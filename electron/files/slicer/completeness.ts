@@ -1,4 +1,7 @@
-/** Whether a file has been written to its end. It is stricter than parsing, for files that no sender vouches for. */
+/**
+ * Checks whether a file has been written to its end. This is stricter than parsing, for files that may still be
+ * growing.
+ */
 import { open } from 'node:fs/promises';
 import type { FileMetadata } from '#shared/domain/files/metadata.ts';
 import { Archive } from './archive.ts';

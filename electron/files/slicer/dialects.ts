@@ -94,13 +94,13 @@ function slic3rProfiles(
   });
 }
 
-/** What holds for a filament whose tool is unknown. */
+/** The values that all profiles share, which therefore hold for a filament whose tool is unknown. */
 function inCommon(profiles: RawFilament[]): Omit<RawFilament, 'tool'> {
   const keys = ['material', 'colour', 'defaultColour', 'diameterMm', 'density', 'nozzleMm', 'side'] as const;
   return Object.fromEntries(keys.map((key) => [key, unanimous(profiles.map((profile) => profile[key]))]));
 }
 
-/** Descendants of Slic3r. */
+/** Reads the comments of Slic3r's descendants. */
 function readSlic3r(fields: Fields, gcode: string, colourOf: typeof prusaColour): RawPrint {
   const setting = slic3rSettings(fields, gcode);
   // Creality Print 5 follows the lengths with their sum, under the same key but with a colon.
@@ -185,7 +185,10 @@ export const orca: Dialect = {
 /** CuraEngine writes this time before slicing, and only Cura's user interface replaces it. */
 const CURA_PLACEHOLDER_TIME = '6666';
 
-/** Of the slicer's own moves, without the start code. CuraEngine's provisional header has the bounds reversed. */
+/**
+ * The extent of the slicer's own moves, without the start code. CuraEngine's provisional header has the bounds
+ * reversed.
+ */
 function curaExtent(fields: Fields): Box {
   const [x, y, z] = ['x', 'y', 'z'].map((axis) => {
     const [min = NaN, max = NaN] = ['min', 'max'].map((bound) =>
@@ -242,7 +245,7 @@ export const cura: Dialect = {
       nozzleMm: positive(fields.first('nozzle diameter', 'nozzle_diameter')),
       seconds: positive(time === CURA_PLACEHOLDER_TIME ? fields.last('time_elapsed') : time),
       filaments,
-      // A belt has no end.
+      // A belt printer has no fixed build volume.
       ...(fields.first('machine is belt') !== 'true' && {
         bed: bedOf(['width', 'depth', 'height'].map((side) => fields.first(`machine ${side}`))),
         extent: curaExtent(fields),

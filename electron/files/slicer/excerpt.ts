@@ -5,9 +5,9 @@ import { FOOTER } from './ending.ts';
 import { type Excerpt, HEAD_BYTES, isSufficient, SIGNATURE, TAIL_BYTES, toExcerpt } from './gcode.ts';
 
 const CHUNK_BYTES = 256 * 1024;
-/** Lets a line that starts in one chunk be recognized. */
+/** The overlap between chunks, so that a line that starts in one chunk is recognised. */
 const OVERLAP_BYTES = 256;
-/** The library takes nothing larger. */
+/** The largest file to search. The library accepts nothing larger. */
 const MAX_SEARCH_BYTES = 2 * 1024 ** 3;
 const LANDMARKS = [SIGNATURE, MOVE, LAYER_CHANGE, FOOTER, /^; filament used \[/m, /^; filament_type = /m];
 

@@ -35,7 +35,7 @@ export function flushingOf(setting: (key: string) => string | undefined): Flushi
   return Array.from({ length: size }, (_, from) => volumes.slice(from * size, (from + 1) * size));
 }
 
-/** Enough of an unfinished line for any command that is read here. */
+/** The characters kept of an unfinished line: enough for any command that is read here. */
 const CARRIED_CHARACTERS = 128;
 
 /** Each piece holds whole lines, and begins and ends with a line break. */
@@ -51,7 +51,7 @@ async function* wholeLines(program: AsyncIterable<Buffer>): AsyncGenerator<strin
 
 const TOOL_CHANGE = /\nT(\d{1,2})(?=[\s;])/g;
 
-/** In mm³ by tool. Each change counts for the new tool, as in Creality Print's preview. */
+/** The flushed volume in mm³, by tool. Each change counts for the new tool, as in Creality Print's preview. */
 async function flushedByMatrix(lines: AsyncIterable<string>, matrix: number[][]): Promise<number[]> {
   const totals = new Array<number>(MAX_TOOLS).fill(0);
   let previous = -1;
@@ -69,8 +69,8 @@ const M6211 = /\nM6211(?=[^;\n]{0,80} T(\d{1,2})\b)[^;\n]{0,80} L([\d.]{1,12})/g
 const EXTRUSION = /\nG[0-3] [^;\nE]{0,80}E(-?\d{0,6}\.?\d{1,8})/g;
 
 /**
- * In mm³ by tool, or empty if `statedMm` includes it. Whether it does depends on the slicer's version, so the moves
- * are added up to see.
+ * The flushed volume in mm³ by tool, or empty if `statedMm` already includes it. That depends on the slicer's version,
+ * so the moves are added up to find out.
  */
 async function flushedByCommands(lines: AsyncIterable<string>, statedMm: number): Promise<number[]> {
   const totals = new Array<number>(MAX_TOOLS).fill(0);

@@ -12,7 +12,7 @@ export const TAIL_BYTES = 512 * 1024;
 
 export interface Excerpt {
   head: string;
-  /** Empty if `head` is the whole program. Null if the end was not read. */
+  /** The end of the program. Empty if `head` is the whole program, and null if the end was not read. */
   tail: string | null;
 }
 

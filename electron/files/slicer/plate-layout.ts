@@ -14,7 +14,7 @@ import { MAX_IMAGE_BYTES } from './thumbnails.ts';
 
 /** The picture is decoded on the event loop. Bambu Studio's has 512 by 512 pixels. */
 const MAX_SIDE_PIXELS = 1024;
-/** Leaves room for the prime tower and for objects that are not listed. */
+/** The limit on bounding boxes. It leaves room for the prime tower and for objects that are not listed. */
 const MAX_BOXES = 4 * MAX_OBJECTS;
 
 type Outline = PlateObject['outline'];

@@ -15,7 +15,7 @@ export interface Extruder {
 
 export interface RawFilament extends Extruder {
   tool: number;
-  /** The commands print with it, even if no amount is stated. */
+  /** Whether the commands print with this filament, even if no amount is stated. */
   selected?: boolean;
   material?: string;
   colour?: string;
@@ -45,7 +45,7 @@ export interface RawPrint {
   /** Applies to the filaments that do not have their own. */
   nozzleMm?: number;
   seconds?: number;
-  /** May include unused tools, which have no amounts. */
+  /** The filaments. They may include unused tools, which have no amounts. */
   filaments: RawFilament[];
   /** The settings of every tool, used or not, by its number. */
   profiles?: RawFilament[];
@@ -56,7 +56,7 @@ export interface RawPrint {
   flushing?: Flushing;
   /** The printer profile's build volume. */
   bed?: Box;
-  /** Where the print is. */
+  /** The space that the print takes up on the bed. */
   extent?: Box;
 }
 
@@ -76,7 +76,7 @@ const valid = <T>(schema: z.ZodType<T>, value: unknown) => schema.safeParse(valu
 const round = (value: number | undefined, factor = 1) => value && Math.round(value * factor);
 const plausible = (schema: z.ZodType, value?: number) =>
   valid(schema, round(value, 1000)) ? value : undefined;
-/** More than a tonne, whether in mm or in mm³. */
+/** The largest plausible amount. It is more than a tonne, whether in mm or in mm³. */
 const MAX_AMOUNT = 1e9;
 const toAmount = (value = NaN) => (value <= MAX_AMOUNT ? Math.round(value * 1000) / 1000 : undefined);
 

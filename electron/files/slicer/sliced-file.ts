@@ -14,7 +14,7 @@ import { isUfp, readUfp } from './ufp.ts';
 
 export interface SlicedFile {
   metadata: FileMetadata;
-  /** By plate index. At most 1 MiB each. */
+  /** Each plate's thumbnail, by plate index. At most 1 MiB each. */
   thumbnails: Map<number, Thumbnail>;
 }
 

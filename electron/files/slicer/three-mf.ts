@@ -87,7 +87,10 @@ function extruderOf(
   return extruders[Number(number) - 1] ?? (stated?.side ? stated : extruders[Number.parseInt(group ?? '')]);
 }
 
-/** The summary knows best which filaments are used, but it rounds lengths to centimetres. */
+/**
+ * Merges the summary's filaments with the G-code's. The summary is more reliable about which are used, but it rounds
+ * lengths to centimetres.
+ */
 function mergeFilaments(summary: Summary | undefined, print: RawPrint, settings?: Settings): RawFilament[] {
   const extruders = print.extruders?.length
     ? print.extruders

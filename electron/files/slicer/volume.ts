@@ -10,13 +10,13 @@ export interface Box {
   height?: number;
 }
 
-/** Undefined without numbers, or if one is not a number. */
+/** The lowest and highest value. Undefined if there are none, or one is not finite. */
 export function range(values: readonly number[]): Range | undefined {
   if (values.length === 0 || !values.every(Number.isFinite)) return undefined;
   return [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
 }
 
-/** Surrounds every point in the text, written as `1x2` or `[1,2]`. */
+/** The bounding box of the points in the text, written as `1x2` or `[1,2]`. */
 export function outline(text = ''): Box {
   const points = [...text.matchAll(/(?:^|[,[])(-?[\d.]{1,20})(?:x|, ?)(-?[\d.]{1,20})(?=$|[,\]])/g)];
   return { x: range(points.map(([, x]) => Number(x))), y: range(points.map(([, , y]) => Number(y))) };
@@ -40,7 +40,9 @@ export function objectOutline(fields: Fields, gcode: string): Box {
 
 const size = (extent: Range | undefined) => extent && extent[1] - extent[0];
 
-/** Errs on the small side, because nobody can overrule "too large". */
+/**
+ * The bed size that a print needs along one axis. It errs on the small side, because nobody can overrule "too large".
+ */
 function requiredSize(print: Range | undefined, bed: Range | undefined): number | undefined {
   if (!print) return undefined;
   const [min, max] = print;

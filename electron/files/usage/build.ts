@@ -51,7 +51,10 @@ export function profileOfScan(scan: Scan | null, filaments: readonly StatedFilam
   return toProfile(draft);
 }
 
-/** Adds what the slicer knows of but the G-code does not show: at the changes to the tool, if purges can explain it. */
+/**
+ * Adds the filament that the slicer states but the G-code does not show. It goes at the changes to the tool, if purges
+ * can explain it.
+ */
 function addUnseen(draft: Draft, filament: StatedFilament, commandedMm: number, statedMm: number): Draft {
   const { tool, flushMg } = filament;
   const { curves, parts, toolChanges } = draft;

@@ -4,11 +4,11 @@ import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';
 export type { UsageProfile };
 export { buildProfile } from './build.ts';
 
-/** What a printer says about how far it is. Null means that it does not say. */
+/** A printer's position in a print. A null field means that the printer does not report it. */
 export type Position = Readonly<{
   /** The printer's byte position, divided by the size of its copy. */
   fileShare: number | null;
-  /** Counts from 1. */
+  /** The current layer, counted from 1. */
   layer: number | null;
   /** From 0 to 1: the file's own `M73 P`, or else the share of the bytes between the first command and the last. */
   progress: number | null;
@@ -16,7 +16,10 @@ export type Position = Readonly<{
 
 type Range = readonly [from: number, to: number];
 
-/** Where a layer ends, the next one has begun, perhaps with another tool. */
+/**
+ * A tiny offset that keeps a place inside its layer. At the layer's end, the next one has begun, perhaps with another
+ * tool.
+ */
 const JUST_BEFORE = 1e-12;
 
 const clamp = (value: number, [from, to]: Range) => Math.min(Math.max(value, from), to);
@@ -55,8 +58,9 @@ function progressRange({ percentages: { places, values } }: UsageProfile, progre
 }
 
 /**
- * The place that a position stands for: from 0, the start, to 1, the end. It grows with the position, and has no other
- * meaning. A layer and a progress narrow each other, and the layer wins if they disagree. Null if nothing tells.
+ * Converts a position to a place from 0 (the start) to 1 (the end). A place grows with the position, and has no other
+ * meaning. A layer and a progress narrow each other, and the layer wins if they disagree. Null if the position has no
+ * usable value.
  */
 export function locate(profile: UsageProfile, { fileShare, layer, progress }: Position): number | null {
   if (fileShare !== null) return clamp(fileShare, [0, 1]);
@@ -120,7 +124,7 @@ export function toolAt(profile: UsageProfile, place: number): number | null {
 export const flowAt = (profile: UsageProfile, place: number): number =>
   valueAt(profile.flowChanges, place) ?? 1;
 
-/** Those of a printer's object names that the profile has, spelled as they were given. */
+/** The names among `names` that are objects in the profile, spelled as they were given. */
 export function knownObjects(profile: UsageProfile, names: readonly string[]): readonly string[] {
   const objects = new Set(profile.objects);
   return names.filter((name) => objects.has(name.toUpperCase()));

@@ -9,7 +9,7 @@ const MAX_TOOL_CHANGES = 6000;
 const MAX_FLOW_CHANGES = 500;
 const MAX_CURVE_POINTS = 6000;
 const MAX_PART_POINTS = 12_000;
-/** Pairs of an object and a tool. Further ones count as filament that cannot be skipped. */
+/** The limit on pairs of an object and a tool. Further pairs count as filament that cannot be skipped. */
 const MAX_PARTS = 2000;
 
 /** A profile whose places are still offsets, from 0 to `size`. */
@@ -24,7 +24,10 @@ export class Recording {
   readonly #parts = new Map<string, Tally & Readonly<{ name: string | null }>>();
   #tool = 0;
   #object: string | null = null;
-  /** Looked up at the first extrusion, so that only tools and objects that extrude are listed. */
+  /**
+   * The current tool's and object's counters. They are looked up at the first extrusion, so that only tools and objects
+   * that extrude are listed.
+   */
   #counters: Readonly<{ curve: Counter; part: Counter }> | null = null;
 
   selectTool(tool: number, offset: number): void {

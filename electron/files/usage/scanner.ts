@@ -91,7 +91,9 @@ const processedName = (text: string) => text.replace(/[^\p{L}\p{N}_]+/gu, '_').r
 
 export type Scan = Readonly<{
   draft: Draft;
-  /** By tool, without the file's own `M221`, which slicers leave out of the lengths that they state. */
+  /**
+   * The commanded mm by tool, without the file's own `M221`, which slicers leave out of the lengths that they state.
+   */
   commandedMm: ReadonlyMap<number, number>;
   longestMoveMm: number;
 }>;
@@ -115,19 +117,21 @@ export class Scanner {
   #isRelativeE = false;
   #e = 0;
   #longestMoveMm = 0;
-  /** These are by tool. */
+  /** The next four arrays are indexed by tool. */
   readonly #retractedMm = new Float64Array(UNSELECTED + 1);
   readonly #commandedMm = new Float64Array(UNSELECTED + 1);
   readonly #flow = new Float64Array(UNSELECTED + 1).fill(1);
   readonly #mmPerUnit = new Float64Array(UNSELECTED + 1).fill(1);
 
   #labels = LABELS.comment;
-  /** Custom G-code may repeat each layer's comment in another slicer's style. */
+  /**
+   * The first style of layer comment seen, which alone counts. Custom G-code may repeat each in another slicer's style.
+   */
   #layerComment: string | undefined;
   /** In files of OrcaSlicer's family, only custom G-code writes Cura's comments. Elegoo's start code adds a layer. */
   #ignoresCuraLayers = false;
   readonly #commentedLayers: number[] = [];
-  /** The layers as the file tells them to the printer. */
+  /** The offsets of the layer changes that the file announces to the printer with commands. */
   readonly #announcedLayers: number[] = [];
   readonly #percentages = { places: new Array<number>(), values: new Array<number>() };
 
@@ -247,7 +251,7 @@ export class Scanner {
     const newMm = mm - (this.#retractedMm[tool] ?? 0);
     this.#retractedMm[tool] = newMm < 0 ? -newMm : 0;
     if (!(Math.abs(newMm) < MAX_MM)) this.#isDamaged = true;
-    // Anything smaller is a rounding error.
+    // Less than this is a rounding error.
     else if (newMm > 1e-7) {
       this.#commandedMm[tool] = (this.#commandedMm[tool] ?? 0) + newMm;
       if (newMm > this.#longestMoveMm) this.#longestMoveMm = newMm;

@@ -61,7 +61,10 @@ function simplify({ places, values }: Series, tolerance: number): Series {
   return { places: kept.map((n) => places[n] ?? 0), values: kept.map((n) => values[n] ?? 0) };
 }
 
-/** Replaces each item's counter by a series, as exactly as `maxPoints` in all allow. That must be two for each. */
+/**
+ * Replaces each item's counter by a series, as exactly as a total of `maxPoints` allows. `maxPoints` must be at least
+ * two per item.
+ */
 export function simplifyAll<T extends Readonly<{ counter: Counter }>>(
   items: readonly T[],
   maxPoints: number,

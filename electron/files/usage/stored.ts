@@ -1,4 +1,7 @@
-/** A profile as it is kept beside its file. Null is kept too, so that a damaged file is read only once. */
+/**
+ * The stored form of a profile, kept beside its file. A null profile is stored too, so that a damaged file is read only
+ * once.
+ */
 import { z } from 'zod';
 import { PlateFilament } from '#shared/domain/files/metadata.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
