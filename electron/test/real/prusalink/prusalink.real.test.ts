@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
 import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
@@ -24,15 +24,9 @@ beforeAll(async () => {
   link = await startPrusaLink(programs);
 });
 
-/** On a busy computer, the daemon can get stuck, such as on a file that is gone. Another try gets a new daemon. */
-const RETRY = { retry: 2, timeout: 120_000 };
-beforeEach(async ({ task }) => {
-  if (!task.result?.retryCount) return;
-  await link.stop();
-  link = await startPrusaLink(programs);
-});
+const OPTIONS = { timeout: 120_000 };
 
-describe('the contract', RETRY, () => {
+describe('the contract', OPTIONS, () => {
   describePrinterContract('PrusaLink', {
     connect: connectPrusaLink,
     open: () => link.open(),
@@ -57,7 +51,7 @@ async function connected() {
   return { printer, upload, ...session };
 }
 
-describe('PrusaLink on a Pi', RETRY, () => {
+describe('PrusaLink on a Pi', OPTIONS, () => {
   it('fails on the usual content type, as the simulated one does', async () => {
     const { content } = await link.open();
     const { status } = await link.api('PUT', '/files/local/b.gcode', content, 'application/octet-stream');
@@ -120,6 +114,8 @@ describe('PrusaLink on a Pi', RETRY, () => {
       expect(await buffer((await driver.download!(name, signal)).stream)).toEqual(SLICED);
       expect(await problemOf(driver.download!('gone.gcode', signal))).toBe('fileMissing');
     }
+    // PrusaLink says that it is printing before it has sent the first line.
+    await eventually(() => link.panel('flow_percent')).toBe('95');
     // It asks for the flow only while the firmware's buffer is full, which ours never is, or nothing is being sent.
     const { driver, reported } = await openDriver(connectPrusaLink, printer, { pollMs: POLL_MS });
     await driver.controls.pause?.();

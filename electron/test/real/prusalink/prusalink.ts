@@ -55,7 +55,7 @@ export async function startPrusaLink(programs: ReturnType<typeof managePrograms>
   const isKnown = async (name: string) => (await api('GET', `/files/local/${name}`)).ok;
 
   const script = fileURLToPath(new URL('run.py', import.meta.url));
-  const daemon = await programs.start({
+  await programs.start({
     name: 'PrusaLink',
     command: [join(python, 'bin', 'python'), '-B', script, String(port), String(panelPort)],
     cwd: home,
@@ -116,5 +116,5 @@ export async function startPrusaLink(programs: ReturnType<typeof managePrograms>
       },
     };
   }
-  return { open, api, panel, reach, key, files: () => readdir(uploads), stop: () => daemon.kill() };
+  return { open, api, panel, reach, key, files: () => readdir(uploads) };
 }

@@ -7,6 +7,7 @@ import os
 import sys
 import threading
 import time
+import traceback
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from unittest.mock import MagicMock
 
@@ -15,6 +16,7 @@ from firmware import Firmware
 for module in ("prctl", "turbojpeg", "zeroconf", "pyudev"):
     sys.modules[module] = MagicMock()
 
+from prusa.connect.printer.files import InotifyHandler
 from prusa.link.config import Config, FakeArgs
 from prusa.link.daemon import Daemon
 from prusa.link.interesting_logger import InterestingLogRotator
@@ -41,9 +43,27 @@ def print_when_ready(file_printer, *arguments, print_file=FilePrinter._print):
 FilePrinter._print = print_when_ready
 
 
+def ignoring_errors(handler):
+    """An error about a file that is already gone would drop the later events of its batch. See README.md."""
+
+    def handle(*arguments):
+        try:
+            handler(*arguments)
+        except Exception:
+            traceback.print_exc()
+
+    return handle
+
+
+InotifyHandler.HANDLERS = {flag: ignoring_errors(handler) for flag, handler in InotifyHandler.HANDLERS.items()}
+
+
 class Panel(Firmware):
     def keep_result(self, seconds=RESULT_SECONDS):
         state_manager.PRINT_END_TIMEOUT = float(seconds)
+
+    def flow_percent(self):
+        return self.flow
 
     def starts(self):
         return started
