@@ -46,25 +46,25 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y rpm xvfb libfuse2t64
           npm run dist -- --linux --feed "$FEED" --update-key "$UPDATE_KEY"
-          npm run dist:headless
+          npm run dist -- headless
       - name: Start the deb
         if: runner.os == 'Linux'
         run: |
           sudo apt-get install -y ./dist/packages/PrintRaft-*.deb
-          xvfb-run -a npm run smoke -- /usr/bin/printraft
+          xvfb-run -a npm run release -- smoke /usr/bin/printraft
           sudo apt-get purge -y printraft
       - name: Start the AppImage
         if: runner.os == 'Linux'
         run: |
           # Chromium's sandbox needs user namespaces, and an AppImage has no AppArmor profile to allow them.
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          xvfb-run -a npm run smoke -- dist/packages/*.AppImage
+          xvfb-run -a npm run release -- smoke dist/packages/*.AppImage
       - name: Start the rpm on Fedora
         if: runner.os == 'Linux'
         run: |
           docker run --rm --init --shm-size 1g -v "$PWD:/src" -w /src fedora:latest sh -ec '
             dnf install -y dist/packages/*.rpm nodejs npm xorg-x11-server-Xvfb
-            xvfb-run -a npm run smoke -- /usr/bin/printraft'
+            xvfb-run -a npm run release -- smoke /usr/bin/printraft'
       - name: Start the headless tarball
         if: runner.os == 'Linux'
         run: |
@@ -120,7 +120,7 @@ jobs:
           hdiutil attach dist/packages/*-arm64.dmg -nobrowse -mountpoint "$RUNNER_TEMP/dmg"
           ditto -x -k dist/packages/*-arm64.zip "$RUNNER_TEMP/zip"
           for package in dmg zip; do
-            npm run smoke -- "$RUNNER_TEMP/$package/PrintRaft.app/Contents/MacOS/PrintRaft"
+            npm run release -- smoke "$RUNNER_TEMP/$package/PrintRaft.app/Contents/MacOS/PrintRaft"
           done
 
       - uses: actions/upload-artifact@v5

@@ -31,7 +31,7 @@ function parseFeed(url: string): string {
 /** An empty key, as from a variable that is not set, means none. */
 function parseUpdateKey(text: string): string {
   if (text === '' || parsePublicKey(text) !== null) return text;
-  throw new InvalidArgumentError('Use the output of `npm run sign -- public-key`.');
+  throw new InvalidArgumentError('Use the output of `npm run release -- sign public-key`.');
 }
 
 /** A local Electron fits only this machine. The Windows and macOS packages cover two architectures. */

@@ -1,4 +1,4 @@
-/** `npm run sign`: signs an update feed with the key in UPDATE_SIGNING_KEY. See docs/development/updates.md. */
+/** `npm run release -- sign`: signs an update feed with the key in UPDATE_SIGNING_KEY. See docs/development/updates.md. */
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { Command, InvalidArgumentError } from 'commander';
 import { formatPublicKey } from '#electron/desktop/updates/manifest.ts';
@@ -18,7 +18,7 @@ function parseDays(text: string): number {
   throw new InvalidArgumentError('Use a number from 1 to 999.');
 }
 
-const program = new Command('npm run sign --');
+const program = new Command('npm run release -- sign');
 program
   .command('public-key')
   .description('Prints the key for `npm run dist -- --update-key`.')

@@ -1,5 +1,5 @@
 /**
- * `npm run smoke -- EXECUTABLE`: starts a packaged app once, on Linux, Windows or macOS. It creates a shop in a
+ * `npm run release -- smoke EXECUTABLE`: starts a packaged app once, on Linux, Windows or macOS. It creates a shop in a
  * temporary folder, adds a printer through the API, waits for the window to show it, and quits.
  */
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -49,6 +49,8 @@ async function smoke(executable: string): Promise<void> {
   }
 }
 
-const program = new Command('npm run smoke --').argument('<executable>', 'the packaged app').action(smoke);
+const program = new Command('npm run release -- smoke')
+  .argument('<executable>', 'the packaged app')
+  .action(smoke);
 
 await program.parseAsync().catch((cause: unknown) => program.error(`smoke: ${errorMessage(cause)}`));

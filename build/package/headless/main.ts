@@ -1,4 +1,4 @@
-/** `npm run dist:headless`: packages the built workstation for the system's Node.js, on any architecture. */
+/** `npm run dist -- headless`: packages the built workstation for the system's Node.js, on any architecture. */
 import { cp, mkdir, readdir, symlink } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -43,7 +43,7 @@ async function stageDebianFiles(tree: string): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  const { output } = createProgram('npm run dist:headless --')
+  const { output } = createProgram('npm run dist -- headless')
     .description('Build the headless Debian package and tarball. Needs dpkg-deb and GNU tar.')
     .option('--output <dir>', 'output folder', (text) => resolve(text), join(ROOT, 'dist', 'packages'))
     .parse()
@@ -64,6 +64,6 @@ async function main(): Promise<void> {
 try {
   await main();
 } catch (cause) {
-  process.stderr.write(`dist:headless: ${errorMessage(cause)}\n`);
+  process.stderr.write(`error: ${errorMessage(cause)}\n`);
   process.exitCode = 1;
 }

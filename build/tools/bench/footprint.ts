@@ -1,4 +1,4 @@
-/** `npm run bench:footprint [-- OTHER_CHECKOUT]`: what one headless workstation costs a small shop. */
+/** `npm run bench -- footprint [OTHER_CHECKOUT]`: what one headless workstation costs a small shop. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';

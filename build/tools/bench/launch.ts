@@ -1,4 +1,4 @@
-/** `npm run bench:launch`: compares the time to a usable window with that of an empty Electron app. */
+/** `npm run bench -- launch`: compares the time to a usable window with that of an empty Electron app. */
 import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** `npm run bench:screens [-- URL]`: the main thread's CPU time for each screen, in a new farm or a running shop. */
+/** `npm run bench -- screens [URL]`: the main thread's CPU time for each screen, in a new farm or a running shop. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * `npm run shots:app`: saves screenshots of the real app window to .shots/ in both themes: healthy, read-only
+ * `npm run shots -- app`: saves screenshots of the real app window to .shots/ in both themes: healthy, read-only
  * and after a failed start.
  */
 import { mkdir, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** The command line of `npm run sim:days`. */
+/** The command line of `npm run sim -- days`. */
 import { createProgram, integerParser, UsageError } from '#electron/platform/flags.ts';
 import { seedOption } from './options.ts';
 
@@ -15,7 +15,7 @@ export type SimDaysOptions = Readonly<{
 
 /** @throws UsageError */
 export function parseSimDays(argv: readonly string[]): SimDaysOptions {
-  const options = createProgram('npm run sim:days --')
+  const options = createProgram('npm run sim -- days')
     .description('Simulate a shop whose computers are switched on and off, and report write availability.')
     .addOption(seedOption())
     .option('--seeds <n>', 'number of seeds; 1 with --seed', integerParser('--seeds', 1, 10_000), 10)

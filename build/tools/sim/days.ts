@@ -1,4 +1,4 @@
-/** `npm run sim:days`: simulates a shop over many days and prints one table row per seed. */
+/** `npm run sim -- days`: simulates a shop over many days and prints one table row per seed. */
 import { sumBy } from '#shared/lib/arrays.ts';
 import { type DaysResult, runDays } from '#electron/cluster/membership/testing/days/run.ts';
 import { defaultRules } from '#electron/cluster/membership/policy/types.ts';
@@ -34,7 +34,7 @@ function formatCells(evaluate: (column: (result: DaysResult) => number) => numbe
 
 function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: SimDaysOptions): void {
   const results: DaysResult[] = [];
-  const command = `npm run sim:days -- --days ${days} --machines ${machines} --always-on ${alwaysOn}${five ? ' --five' : ''}`;
+  const command = `npm run sim -- days --days ${days} --machines ${machines} --always-on ${alwaysOn}${five ? ' --five' : ''}`;
   const rules = five ? { ...defaultRules, presenceForFive: 0 } : defaultRules;
   print(`${machines} machines, ${alwaysOn} of them always on, over ${days} days`);
   const names = COLUMNS.map(([name]) => name);
@@ -64,6 +64,6 @@ function runAll({ seed: from, seeds, days, machines, alwaysOn, five, trace }: Si
 try {
   runAll(parseSimDays(process.argv.slice(2)));
 } catch (cause) {
-  process.stderr.write(`sim:days: ${cause instanceof Error ? cause.message : String(cause)}\n`);
+  process.stderr.write(`error: ${cause instanceof Error ? cause.message : String(cause)}\n`);
   process.exitCode = 1;
 }

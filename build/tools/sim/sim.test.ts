@@ -22,7 +22,7 @@ describe('npm run sim', () => {
   });
 });
 
-describe('npm run sim:days', () => {
+describe('npm run sim -- days', () => {
   it('defaults to ten seeds of thirty days, or to one seed with --seed', () => {
     expect(parseSimDays([])).toMatchObject({ seed: 1, seeds: 10, days: 30, machines: 10, alwaysOn: 0 });
     expect(parseSimDays(['--seed', '4', '--always-on', '1'])).toMatchObject({ seeds: 1, alwaysOn: 1 });

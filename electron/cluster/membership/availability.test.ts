@@ -1,4 +1,4 @@
-/** Simulates whole working days in a few seconds. `npm run sim:days` runs thirty days with more seeds. */
+/** Simulates whole working days in a few seconds. `npm run sim -- days` runs thirty days with more seeds. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { type DaysResult, runDays } from './testing/days/run.ts';
