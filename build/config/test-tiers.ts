@@ -9,7 +9,7 @@ export const TIERS = {
   /** `npm test`: needs only Node. */
   quick: [{ suite: 'unit*' }, { suite: 'system', files: [KILL_AND_RESTART] }],
 
-  /** `npm run test:ci`: what CI runs in addition to `npm test` and the mutants. */
+  /** `npm run test:ci`: what CI runs for every commit, besides `npm test` and the mutants. The other files of these suites take turns. */
   ci: [
     {
       suite: 'system',
@@ -35,6 +35,8 @@ export const TIERS = {
         'electron/test/system/secrets.system.test.ts',
         'electron/test/system/backup.system.test.ts',
         'electron/test/system/power.system.test.ts',
+        'electron/test/system/recovery.system.test.ts',
+        'electron/test/system/rollback.system.test.ts',
         'build/tools/golden/next-version.system.test.ts',
       ],
     },
@@ -63,6 +65,9 @@ export const TIERS = {
       files: [
         'electron/test/desktop/app.desktop.test.ts',
         'electron/test/desktop/security-ipc.desktop.test.ts',
+        'electron/test/desktop/security-isolation.desktop.test.ts',
+        'electron/test/desktop/security-navigation.desktop.test.ts',
+        'electron/test/desktop/security-permissions.desktop.test.ts',
         'electron/test/desktop/secrets.desktop.test.ts',
         'electron/test/desktop/tray.desktop.test.ts',
         'electron/test/desktop/updates.desktop.test.ts',
@@ -80,3 +85,6 @@ export const TIERS = {
     (suite) => ({ suite }),
   ),
 } satisfies Record<string, readonly Stage[]>;
+
+/** The shards of the longest files, by `SUITE:FILE`, chosen so that all shards take about as long. */
+export const PINNED_SHARDS: Readonly<Record<string, number>> = {};

@@ -46,8 +46,7 @@ const env = {
   BROWSER: 'none',
 };
 
-/** These suites race real processes. CI gives their tests a second try, and the summary lists those that needed it. */
-const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'], retry: process.env['CI'] ? 1 : 0 };
+const needsBuild = { globalSetup: ['build/tools/test/global-setup.ts'] };
 const inBrowser = { ...needsBuild, maxWorkers: 2, testTimeout: 8 * UI_TIMEOUT_MS };
 
 /** The unit suites run as one group, so that neither waits for the other's last file. */

@@ -1,5 +1,5 @@
 /** Runs a test tier, or the given test files, and ends with "N passed, M failed". */
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { constants, getPriority } from 'node:os';
@@ -13,9 +13,11 @@ import { type Stage, TIERS } from '../../config/test-tiers.ts';
 import { findElectron, findRuntime, isRoot } from './electron-runtime.ts';
 import build from './global-setup.ts';
 import { isolated, offline } from './isolation.ts';
+import { shardOfCommit, SHARDS, shardStages } from './rotation.ts';
+import { listSuiteFiles, VITEST_CONFIG } from './suite-files.ts';
 import { printSummary } from './sum-results.ts';
 
-const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'build/config/vitest.ts'];
+const VITEST = ['node_modules/vitest/vitest.mjs', 'run', '--config', VITEST_CONFIG];
 
 /** Linux shares the processor equally between sessions, so a detached process would escape `nice`. */
 function inheritPriority(pid: number): void {
@@ -89,17 +91,45 @@ const program = new Command('npm test --')
   .addOption(
     new Option('--parallel <suites>', 'how many suites run at once').choices(['1', '2', '3']).default('1'),
   )
+  .addOption(
+    new Option(
+      '--rotation <shard>',
+      "the CI tier's shard of the remaining files (default: by commit count)",
+    ).choices(Array.from({ length: SHARDS }, (_, index) => String(index + 1))),
+  )
+  .option('--rotation-only', "leave out the CI tier's files that run for every commit")
   .allowUnknownOption()
   .parse();
-const { tier, project, parallel } = program.opts<{
+const { tier, project, parallel, rotation, rotationOnly } = program.opts<{
   tier: keyof typeof TIERS;
   project?: string;
   parallel: string;
+  rotation?: string;
+  rotationOnly?: boolean;
 }>();
 
+const countCommits = () => Number(execFileSync('git', ['rev-list', '--count', 'HEAD'], { encoding: 'utf8' }));
+
+/** Returns the CI tier with one shard of the remaining files, and prints which those are. */
+async function ciStages(): Promise<readonly Stage[]> {
+  const shard = rotation === undefined ? shardOfCommit(countCommits()) : Number(rotation);
+  const stages = shardStages(shard, await listSuiteFiles());
+  console.log(`Shard ${shard} of ${SHARDS}. Repeat it with: npm run test:ci -- --rotation ${shard}`);
+  for (const { suite, files } of stages) for (const file of files) console.log(`  ${suite}: ${file}`);
+  if (rotationOnly) return stages.filter(({ files }) => files.length > 0);
+  return TIERS.ci.map(({ suite, files }) => {
+    const rotating = stages.find((stage) => stage.suite === suite)?.files ?? [];
+    return { suite, files: [...files, ...rotating] };
+  });
+}
+
+async function chooseStages(): Promise<readonly Stage[]> {
+  if (project !== undefined || program.args.length > 0) return [{ suite: project ?? 'unit*' }];
+  return tier === 'ci' ? ciStages() : TIERS[tier];
+}
+
 if (tier === 'full') process.env.PRINTRAFT_TEST_DEPTH = 'full';
-const isWholeTier = project === undefined && program.args.length === 0;
-const stages: readonly Stage[] = isWholeTier ? TIERS[tier] : [{ suite: project ?? 'unit*' }];
+const stages = await chooseStages();
 
 const reportOf = ({ suite }: Stage) => `dist/test-results/${tier}-${suite.replace(/\W/g, '')}.json`;
 const waiting = [...stages];

@@ -50,11 +50,12 @@ describe('formatFailures', () => {
     expect(formatFailures(all)).toEqual(['FAILED /a.test.ts takes\n  Error: 2']);
   });
 
-  it('lists a test that passed on a retry apart from the failures', () => {
+  it('lists a test that passed on a retry apart, and counts it as failed', () => {
     const tests = [test('adds', 'passed'), test('takes', 'passed', ['Error: 2'])];
     const all = [{ ...results(2, 0), testResults: [file('/a.test.ts', 'passed', tests)] }];
     expect(formatFailures(all)).toEqual([]);
     expect(formatFlaky(all)).toEqual(['FLAKY /a.test.ts takes\n  Error: 2']);
+    expect(sumResults(all)).toEqual({ passed: 1, failed: 1 });
   });
 
   it('truncates long messages', () => {

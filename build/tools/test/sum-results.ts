@@ -28,7 +28,7 @@ const MAX_FAILURE_LINES = 12;
 
 /**
  * Sums Vitest JSON reports; null is a suite that produced none. An unsuccessful suite counts as at least one
- * failure, even if no test ran.
+ * failure, even if no test ran. A test that passed only on a retry counts as failed.
  */
 export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; failed: number }> {
   let passed = 0;
@@ -38,7 +38,8 @@ export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; 
     passed += results?.numPassedTests ?? 0;
     failed += results?.success === true ? 0 : Math.max(1, results?.numFailedTests ?? 0);
   }
-  return { passed, failed };
+  const flaky = formatFlaky(all).length;
+  return { passed: passed - flaky, failed: failed + flaky };
 }
 
 /**

@@ -22,7 +22,7 @@ const listed = (counts: Iterable<readonly [string, number]>) =>
   [...counts].map(([name, count]) => `${name} ${count}`).join(', ');
 
 // A stall fails the test long before its time limit.
-const options = { timeout: 900_000 + PRINTS * 5_000, retry: 0 };
+const options = { timeout: 900_000 + PRINTS * 5_000 };
 
 it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async () => {
   const shop = await startShop({ env: () => PROBE_ENV });

@@ -1,0 +1,29 @@
+/** Divides the slow test files that CI cannot run for every commit into shards. Pure. */
+import { createHash } from 'node:crypto';
+import { PINNED_SHARDS, type Stage, TIERS } from '../../config/test-tiers.ts';
+
+/** The test files of each suite, by its name. */
+export type SuiteFiles = ReadonlyMap<string, readonly string[]>;
+
+/** Any five commits in a row run all shards. */
+export const SHARDS = 5;
+
+/** Returns the shard, from 1 to `SHARDS`, that a commit runs. `count` is the number of commits up to and including it. */
+export const shardOfCommit = (count: number): number => (count % SHARDS) + 1;
+
+/** A file's shard depends on no other file, so adding a test never makes another miss its turn. */
+function shardOfFile(suite: string, file: string): number {
+  const key = `${suite}:${file}`;
+  const hash = createHash('sha256').update(key).digest().readUInt32BE();
+  return PINNED_SHARDS[key] ?? (hash % SHARDS) + 1;
+}
+
+/** Returns the files of one shard, for each suite of the CI tier. Files that every commit runs are in no shard. */
+export function shardStages(shard: number, suites: SuiteFiles): readonly Required<Stage>[] {
+  const everyCommit: readonly Stage[] = [...TIERS.quick, ...TIERS.ci];
+  return TIERS.ci.map(({ suite }) => {
+    const fixed = everyCommit.filter((stage) => stage.suite === suite).flatMap(({ files = [] }) => files);
+    const rotating = (suites.get(suite) ?? []).filter((file) => !fixed.includes(file));
+    return { suite, files: rotating.filter((file) => shardOfFile(suite, file) === shard) };
+  });
+}
