@@ -24,9 +24,9 @@ export type HealthInputs = Readonly<{
   clusterId: string;
   members: readonly KnownMember[];
   membership: Membership;
-  /** From the roster, and those of this node that may not have reached it. */
+  /** The divergences in the roster, plus this node's own that may not have reached it. */
   divergences: readonly Divergence[];
-  /** From peer handshakes; more recent than the log. */
+  /** Each member's HTTP address from its handshake, by id. These are more recent than the log's. */
   handshakes: ReadonlyMap<string, Readonly<{ http: { host: string; port: number } | null }>>;
   /** This node's listen addresses; more recent than the log, which needs a majority to change. */
   addresses: KnownMember['addresses'];
@@ -36,9 +36,9 @@ export type HealthInputs = Readonly<{
   unsyncedMs: number;
   hasOnlyCopy: boolean;
   awaitingRecords: boolean;
-  /** Those that do not follow from `status`. */
+  /** The warnings that cannot be derived from `status`. */
   warnings: readonly HealthWarning[];
-  /** What the other members have reported, by their IDs. */
+  /** The warnings that the other members have reported, by member id. */
   reported: ReadonlyMap<string, readonly WorkstationWarning[]>;
   latencies: RecentLatencies;
   residentBytes: number;
@@ -140,7 +140,7 @@ export const channelWarnings = (channels: Shop['channels']): HealthWarning[] =>
 
 type WarningInputs = Pick<HealthInputs, 'status' | 'members' | 'divergences' | 'warnings'>;
 
-/** Every member finds these out by itself, from the log or from the replicas' statuses. */
+/** The warnings that every member finds out by itself, from the log or from the replicas' statuses. */
 const SEEN_BY_ALL: readonly HealthWarning['code'][] = [
   'channelFailing',
   'diskStalled',

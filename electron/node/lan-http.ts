@@ -66,6 +66,7 @@ export class LanAccess {
   readonly #name: string;
   #setting: Setting;
   #server: LanServer | null = null;
+  /** Why the server did not start at startup. Cleared once a setting has been applied. */
   #error: LanError | null = null;
   #isStopped = false;
   #queue: Promise<unknown> = Promise.resolve();
@@ -96,7 +97,7 @@ export class LanAccess {
       return error ? { ok: false, error } : { ok: true, status: this.#status() };
     });
 
-  /** Keeps the saved setting. */
+  /** Stops the server without changing the saved setting. */
   stop(): Promise<void> {
     this.#isStopped = true;
     return this.#enqueue(async () => this.#server?.close());
@@ -108,7 +109,7 @@ export class LanAccess {
     return { enabled, port, overridden, endpoint: this.#server?.endpoint() ?? null, error: this.#error };
   }
 
-  /** The old server runs until the new one listens and the setting is saved. */
+  /** Applies a new setting. The old server runs until the new one listens and the setting is saved. */
   async #apply({ enabled, port }: Setting): Promise<LanError | null> {
     if (enabled && this.#server?.port === port) return null;
     if (this.#options.override !== null) return { code: 'overridden', port };

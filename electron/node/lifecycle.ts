@@ -71,6 +71,7 @@ type UnjoinedState = Readonly<{ kind: 'unjoined'; workstation: UnjoinedWorkstati
 export class NodeLifecycle {
   readonly #ports: LifecyclePorts;
   #current: MemberState | UnjoinedState;
+  /** The stable workstation that clients use. Null until `open` has finished. */
   #proxy: WorkstationProxy | null = null;
   #stopped = false;
   /** Serialises state transitions. */
@@ -107,7 +108,7 @@ export class NodeLifecycle {
     return this.#current.kind === 'member' ? this.#current.membership.bootstrap.shop : null;
   }
 
-  /** Null if unjoined. */
+  /** What a backup reads from, or null if the workstation is unjoined. */
   get backupSource(): BackupSource | null {
     return this.#current.kind === 'member' ? this.#current.workstation.backupSource : null;
   }

@@ -24,6 +24,7 @@ export class MemberWarnings {
   readonly #ports: MemberWarningsPorts;
   readonly #send: (to: string, warnings: WorkstationWarning[]) => void;
   readonly #reported = new Map<string, readonly WorkstationWarning[]>();
+  /** The last warnings sent, as JSON, and the ticks until they are sent again unchanged. */
   #sent = { text: '', ticksLeft: 0 };
 
   constructor(ports: MemberWarningsPorts) {
@@ -34,7 +35,7 @@ export class MemberWarnings {
     }).send;
   }
 
-  /** What each member has reported last, by its ID. It may have disconnected since. */
+  /** The warnings that each member last reported, by member id. The member may have disconnected since. */
   get reported(): ReadonlyMap<string, readonly WorkstationWarning[]> {
     return this.#reported;
   }

@@ -101,7 +101,7 @@ export type RunningNode = Readonly<{
   windowSession: WindowSession;
   /** Returns a URL that signs one browser in as the owner. Never log it. */
   signInLink: (http: Address) => string;
-  /** Null if the port was unavailable and `httpMayBeOff` is set. */
+  /** The HTTP address. Null if the port was unavailable and `httpOptional` is set. */
   http: Address | null;
   /** The shop's name at startup, or null if unjoined. */
   shop: string | null;
@@ -184,7 +184,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       ),
       membership,
     );
-    // Together, because a backup may be waiting for a file transfer.
+    // Both stop together, because a backup may be waiting for a file transfer.
     cleanups.push(() => Promise.all([backups.stop(), lifecycle.stop()]));
     await backups.start();
     const { workstation } = lifecycle;

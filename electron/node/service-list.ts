@@ -15,7 +15,7 @@ type ServiceEvents = {
   statusChanged: [];
   /** An error has stopped the replica, and `stop` follows. */
   failed: [];
-  /** About twice a second. */
+  /** Fires about twice a second. */
   periodicTick: [];
 };
 type Listeners = { readonly [E in keyof ServiceEvents]?: (...args: ServiceEvents[E]) => void };

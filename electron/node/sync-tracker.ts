@@ -9,7 +9,7 @@ import type { Index } from '../cluster/raft/types.ts';
 import { parseChecksummed, withChecksum } from '../cluster/storage/checksum.ts';
 import { readTextFile, writeAtomically } from '../platform/files.ts';
 
-/** After a crash, the last sync appears up to this much older than it was. */
+/** The interval between saves. After a crash, the last sync appears up to this much older than it was. */
 const SAVE_INTERVAL_MS = 30_000;
 
 const Saved = z.object({ format: z.literal(1), syncedAt: z.number().nullable(), unreplicated: z.int() });
@@ -27,9 +27,10 @@ export type SyncObservation = Readonly<{
 export class SyncTracker {
   readonly #save: (state: Saved) => Promise<void>;
   #syncedAt: number | null;
-  /** The last change that no other workstation is known to have, or 0. */
+  /** The log index of the last change that no other workstation is known to have, or 0 if there is none. */
   #unreplicated: Index;
   #hasPeers = false;
+  /** The state that was last read from the file or queued for writing. */
   #saved: Saved;
   #writes = Promise.resolve();
 
@@ -52,12 +53,15 @@ export class SyncTracker {
     );
   }
 
-  /** Epoch ms, or null if unknown. */
+  /** When this workstation was last up to date, in epoch ms, or null if that is unknown. */
   get syncedAt(): number | null {
     return this.#syncedAt;
   }
 
-  /** A connected peer gets a change within moments, so this is true only while there is none. */
+  /**
+   * Whether this workstation has the only copy of a change. A connected peer gets a change within moments, so this is
+   * true only while no peer is connected.
+   */
   get hasOnlyCopy(): boolean {
     return this.#unreplicated > 0 && !this.#hasPeers;
   }

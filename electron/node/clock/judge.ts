@@ -2,33 +2,39 @@
 import type { ClockProblem } from '#shared/contract/health.ts';
 import { DAY_MS, MINUTE_MS } from '#shared/lib/time.ts';
 
-/** No build of PrintRaft is older. */
+/** The earliest plausible time, since no build of PrintRaft is older. */
 export const EARLIEST = Date.UTC(2026, 0, 1);
 /** Clocks that differ by less agree. */
 export const TOLERANCE_MS = 5 * MINUTE_MS;
-/** Just under a year, so that a mistyped year is noticed. */
+/**
+ * The longest plausible time since the log's last entry. It is just under a year, so that a mistyped year is noticed.
+ */
 const MAX_PAUSE_MS = 330 * DAY_MS;
-/** A shop that was created without a clock counts from `EARLIEST`, which says nothing about today's date. */
+/** Log times before this say nothing about today's date: a shop created without a clock counts from `EARLIEST`. */
 const DATED_FROM = EARLIEST + 90 * DAY_MS;
 
-/** What the log says. A clock should be after `notBefore`, and not long after `latest`. Both are 0 for an empty log. */
+/**
+ * The bounds that the log sets: a clock should be after `notBefore`, and not long after `latest`. Both are 0 for an
+ * empty log.
+ */
 export type LogTimes = Readonly<{ notBefore: number; latest: number }>;
 
 export type Verdict = Readonly<{
   /** The best guess among the clocks, or null if none can be right. */
   time: number | null;
-  /** The workstations whose clock is implausible. */
+  /** What is wrong with each implausible clock, by workstation id. */
   problems: ReadonlyMap<string, ClockProblem>;
 }>;
 
 /**
- * Clocks that agree outweigh the log, or a wrong time in it would stop the shop for good.
+ * Picks the most plausible time. Clocks that agree outweigh the log, or a wrong time in it would stop the shop for
+ * good.
  * @param clocks the current reading of each running workstation
  * @param log null if a person has vouched for the time
  */
 export function judgeClocks(clocks: ReadonlyMap<string, number>, log: LogTimes | null): Verdict {
   const times = [...clocks.values()].filter((time) => time >= EARLIEST).sort((a, b) => a - b);
-  // The log is worth half a clock.
+  // Each clock that agrees is one vote, and agreeing with the log is half a vote.
   const support = (time: number) =>
     times.filter((other) => agree(time, other)).length + (contradiction(time, log) === null ? 0.5 : 0);
   const most = Math.max(1.5, ...times.map(support));

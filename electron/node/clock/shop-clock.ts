@@ -5,9 +5,13 @@ import { ClockJumpDetector } from '../../cluster/replica/status/clock-jump-detec
 import type { Clock } from '../../cluster/replica/timestamper.ts';
 import { EARLIEST, judgeClocks, TOLERANCE_MS, type Verdict } from './judge.ts';
 
-/** A guess starts this long after the log. The real gap is unknown, so every 60 s lease has to lapse. */
+/**
+ * A guessed time starts this long after the log's last entry. The real gap is unknown, so every 60 s lease must lapse.
+ */
 const ASSUMED_GAP_MS = 61_000;
-/** Clocks that are set together disagree until they have reported it. */
+/**
+ * How long a clock must be implausible to count as wrong. Clocks that are set together disagree until both report it.
+ */
 const SETTLE_MS = 1_500;
 
 export type ShopClockPorts = Readonly<{
@@ -17,18 +21,23 @@ export type ShopClockPorts = Readonly<{
   peerClocks: () => ReadonlyMap<string, number>;
   /** When the last command was logged, in epoch ms, or 0. */
   logTime: () => number;
-  /** Believes this computer's clock, whatever it shows. */
+  /** Whether to believe this computer's clock, whatever it shows. */
   isTrusted: boolean;
 }>;
 
 export class ShopClock {
   readonly #ports: ShopClockPorts;
   readonly #jumps: ClockJumpDetector;
-  /** Where the log stood when guessing began. Guesses are no evidence against a clock. `since` is monotonic. */
+  /**
+   * Set while no clock is plausible and the time is guessed: the log's time when guessing began, and that moment in
+   * monotonic ms. Guessed times that reach the log are no evidence against a clock.
+   */
   #guess: Readonly<{ logTime: number; since: number }> | null = null;
+  /** Whether the log has been replayed. Until then, its time is not fixed as the base of a guess. */
   #isStarted = false;
+  /** Whether a person has confirmed this computer's clock, and it has not been changed since. */
   #isConfirmed = false;
-  /** When each implausible clock was first noticed, in monotonic ms. */
+  /** For each workstation whose clock is implausible, when that was first noticed, in monotonic ms. */
   #wrongSince = new Map<string, number>();
 
   constructor(ports: ShopClockPorts) {
@@ -47,7 +56,9 @@ export class ShopClock {
     this.#wrongSince = new Map(wrong.map((id) => [id, this.#wrongSince.get(id) ?? now]));
   }
 
-  /** Epoch ms: this computer's clock if it is plausible, otherwise the others', and failing that a guess from the log. */
+  /**
+   * The shop's time in epoch ms: this computer's clock if it is plausible, else the others', else a guess from the log.
+   */
   now(): number {
     const { self, clock, logTime } = this.#ports;
     const { time, problems } = this.#judge();
@@ -72,7 +83,7 @@ export class ShopClock {
     this.#isConfirmed = true;
   }
 
-  /** About this workstation's clock, and the leader's, on which dispatch depends. */
+  /** Warnings about this workstation's clock, and about the leader's, on which dispatch depends. */
   warnings(leader: string | null, nameOf: (id: string) => string): readonly HealthWarning[] {
     const { self, clock } = this.#ports;
     const { problems } = this.#judge();

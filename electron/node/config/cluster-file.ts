@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 
-/** 1 to 3 were pre-release formats. */
+/** The cluster file's format. 1 to 3 were pre-release formats. */
 const FORMAT = 4;
 
 const Id = z

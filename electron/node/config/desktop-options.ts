@@ -19,7 +19,7 @@ export function parseDesktopArguments(argv: readonly string[]): DesktopArguments
     .opts<DesktopArguments>();
 }
 
-/** Any plain word counts, so that a mistyped command gets an error instead of a window. */
+/** Matches a CLI command. Any plain word counts, so that a mistyped command gets an error instead of a window. */
 const COMMAND = /^([a-z][a-z-]*|-h|--help|-V|--version)$/i;
 
 /** Returns the arguments for the `printraft` command line, or null if the app should open. */

@@ -18,7 +18,7 @@ export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
 export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: 7100 };
 
 export type RequestedAddresses = Readonly<{ http: Address | undefined; peerAddress: Address | undefined }>;
-/** `linkMayMove`: no peer expects this port, so the next free one may be used. */
+/** With `allowPeerPortFallback`, no peer expects this port, so the next free one may be used. */
 export type ListenAddresses = Readonly<{
   http: Address;
   peerAddress: Address;
@@ -70,11 +70,11 @@ export async function probeLanAddress(address: LanAddress): Promise<LanAddress> 
   }
 }
 
-/** Number of further ports to try if `linkMayMove` is set. */
+/** The number of further ports to try if `allowPeerPortFallback` is set. */
 const MAX_PEER_PORT_ATTEMPTS = 100;
 
 /**
- * Returns the peer address, or the next free port if `linkMayMove` is set. Rejects if the address is invalid,
+ * Returns the peer address, or the next free port if `allowPeerPortFallback` is set. Rejects if the address is invalid,
  * or with ListenAddressError if it is unavailable.
  */
 export async function findPeerAddress(

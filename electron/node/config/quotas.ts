@@ -1,6 +1,6 @@
 import { UsageError } from '../../platform/flags.ts';
 
-/** In bytes: the library files that this workstation fetches in the background, and the photos that it keeps. */
+/** Disk quotas in bytes: for the library files that this workstation fetches in the background, and for its photos. */
 export type Quotas = Readonly<{ files: number; photos: number }>;
 
 /** Throws UsageError. */

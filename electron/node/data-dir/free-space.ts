@@ -6,14 +6,16 @@ import type { HealthWarning } from '#shared/contract/health.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 import { freeBytes, type FreeBytes } from '../../cluster/storage/reserve.ts';
 
-/** Enough for weeks of log and for installing an update. */
+/** Below this, the disk is reported as low. It is enough for weeks of log and for installing an update. */
 export const LOW_BYTES = 256 * 1024 * 1024;
-/** With less, the next change may not fit. */
+/** Below this, the disk may be full: the next change may not fit. */
 const FULL_BYTES = 128 * 1024;
 /** Minimum time between checks. */
 export const CHECK_INTERVAL_MS = 1_000;
 
-/** Some file systems report no free space although they have some, or keep some for root. */
+/**
+ * Tries a real write, because some file systems report no free space although they have some, or keep some for root.
+ */
 async function refusesWrites(directory: string): Promise<boolean> {
   const probe = join(directory, 'probe.tmp');
   const isRefused = await writeFile(probe, randomBytes(FULL_BYTES)).then(() => false, isDiskFull);
@@ -46,7 +48,7 @@ export function watchFreeSpace(
   };
   return () => {
     if (now() - checkedAt >= CHECK_INTERVAL_MS) {
-      // One at a time, because each check of a hanging disk would block a thread.
+      // Only one check runs at a time, because each check of a hanging disk would block a thread.
       checkedAt = Infinity;
       void check();
     }

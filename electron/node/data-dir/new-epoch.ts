@@ -22,7 +22,7 @@ import { type MembershipRecord, writeShopFile } from './shop-file.ts';
 
 const STAGED = 'epoch.tmp';
 const COMMITTED = 'epoch.new';
-/** Inside `COMMITTED`: the parts that have been replaced so far. */
+/** The subdirectory of `COMMITTED` that holds the parts that have been replaced so far. */
 const REPLACED = 'former';
 const RECORDS_PER_WRITE = 500;
 

@@ -29,7 +29,10 @@ import {
 import { OriginalShop } from './original-shop.ts';
 
 const DIAL_INTERVAL_MS = 5_000;
-/** After this, a lost workstation is told only if it dials or announces itself. */
+/**
+ * How long after a recovery a lost workstation's old addresses are dialled. Later, it is told only if it dials or
+ * announces itself.
+ */
 const SEARCH_MS = 30 * DAY_MS;
 /** A member of the old shop counts as running for this long after its last answer. */
 const RUNNING_MS = 2.5 * DIAL_INTERVAL_MS;
@@ -69,12 +72,13 @@ export class NoticeExchange {
   readonly #responses: Responses;
   /** Addresses that have answered since this workstation started. */
   readonly #answered = new Set<string>();
-  /** When each recipient that still runs the old shop last answered, in monotonic ms, by key. */
+  /** For each recipient that still runs the old shop, by key fingerprint, when it last answered, in monotonic ms. */
   readonly #heardAt = new Map<string, number>();
   readonly #share: (member: string, received: Received[]) => void;
   #notices: Notices;
-  /** Null unless running. */
+  /** This workstation's peer port. Null before `start` and after `stop`. */
   #port: number | null = null;
+  /** When the next round of dialling is due, in monotonic ms. */
   #nextDialAt = 0;
   #shouldAsk = false;
   #isStopped = false;
@@ -111,7 +115,7 @@ export class NoticeExchange {
 
   start(port: number): void {
     this.#port = port;
-    // What members shared during the replay.
+    // Save any notices that members shared during the replay.
     if (this.#notices !== this.#ports.notices) this.#save();
     this.tick();
   }
@@ -127,7 +131,7 @@ export class NoticeExchange {
     this.#shouldAsk = true;
   }
 
-  /** Ends the warnings about other shops. Those about a recovery elsewhere end on every member. */
+  /** Ends the warnings about other shops. Warnings about a recovery elsewhere end on every member. */
   staySeparate(): Promise<void> {
     const { leftBehind } = this;
     this.#update({ recipients: this.recipients.filter((one) => !leftBehind.includes(one)) });
@@ -188,7 +192,7 @@ export class NoticeExchange {
           message: (value) => {
             if (this.#receive(opened, value)) {
               const key = keyOf(opened);
-              // One that is left behind is asked again, to learn when it has gone.
+              // A member that still runs the old shop is asked again, so that we learn when it has stopped.
               if (!this.#heardAt.has(key ?? '')) this.#answered.add(formatAddress(address));
               resolve(key);
             }

@@ -32,10 +32,10 @@ export type Notice = z.output<typeof Notice>;
 const Recipient = z.object({
   id: z.string(),
   name: z.string().default(''),
-  /** Fingerprint of its public key. */
+  /** The fingerprint of the recipient's public key. */
   key: z.string(),
   addresses: z.array(Address).readonly(),
-  /** The last epoch that it shared with this workstation. */
+  /** The last epoch that the recipient shared with this workstation. */
   epoch: z.int(),
   notice: Notice,
 });

@@ -18,9 +18,10 @@ const CHECK_INTERVAL_MS = 10_000;
 export class OriginalShop {
   readonly #members: readonly Original[];
   readonly #ports: OriginalShopPorts;
-  /** Addresses that now belong to another workstation, often this one. */
+  /** The original members' addresses that now belong to another workstation, often this one. */
   readonly #reused = new Set<string>();
   #running: readonly string[] = [];
+  /** When the next check is due, in monotonic ms. Infinity while one is running. */
   #nextCheckAt = 0;
 
   constructor(members: readonly Original[], ports: OriginalShopPorts) {
@@ -28,7 +29,7 @@ export class OriginalShop {
     this.#ports = ports;
   }
 
-  /** The names of those that answered the last check. */
+  /** The names of the original shop's members that answered the last check. */
   get running(): readonly string[] {
     return this.#running;
   }

@@ -4,7 +4,7 @@ import type { RecoveryPlan } from '#shared/contract/membership.ts';
 import { MemberRow } from '../../cluster/membership/roster/types.ts';
 import { isQuorum } from '../../cluster/raft/configuration.ts';
 
-/** A workstation believes that it is up to date until a silent connection times out. */
+/** How long a workstation may believe that it is up to date before a silent connection times out. */
 const DETECTION_MS = 10_000;
 
 const Ids = z.array(z.string()).readonly();
@@ -23,11 +23,11 @@ export const Report = z.object({
   last: LogPosition,
   configuration: z.object({ voters: Ids, outgoing: Ids, learners: Ids }),
   connected: Ids,
-  /** Itself and those of its peers that cannot help to elect a leader, for example because of a damaged log. */
+  /** The ids of this member and its peers that cannot help to elect a leader, for example because of a damaged log. */
   impaired: Ids,
-  /** `starting`: it has only just started or woken up. */
+  /** `starting` means that the member has only just started or woken up. */
   state: z.enum(['working', 'starting', 'recovering', 'waiting']),
-  /** Null if it has never been up to date. */
+  /** The time since the member was last up to date. Null if it never was. */
   unsyncedMs: z.number().nullable(),
 });
 export type Report = z.output<typeof Report>;

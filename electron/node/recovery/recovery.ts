@@ -26,7 +26,7 @@ import { Survey } from './survey.ts';
 /** Time to find the other members after starting or waking up. */
 const LOOKING_MS = 5_000;
 
-/** Both stop the running member. */
+/** The ways to leave the current epoch. Both stop the running member. */
 export type RecoveryEvents = Readonly<{
   /** Commits the staged epoch and runs it. */
   onNewEpoch: (membership: MembershipRecord) => Promise<void>;
@@ -49,10 +49,12 @@ export class Recovery {
   readonly notices: NoticeExchange;
   readonly #survey: Survey;
   readonly #ports: RecoveryPorts;
+  /** When the time to find the other members ends, in monotonic ms. Until then, this member reports `starting`. */
   #lookingUntil = Infinity;
   /** Set while this workstation is on its way to another epoch. */
   #isBusy = false;
   #isStopped = false;
+  /** The latest write to the staging directory, which `stop` waits for. */
   #staging: Promise<unknown> = Promise.resolve();
 
   constructor(ports: RecoveryPorts) {
@@ -67,7 +69,7 @@ export class Recovery {
     });
   }
 
-  /** Whether the shop goes on elsewhere, and no person has chosen between the two yet. */
+  /** Whether a recovered shop has replaced this one, and no person has chosen between the two yet. */
   get isSuperseded(): boolean {
     return this.notices.received !== undefined;
   }

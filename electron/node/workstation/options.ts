@@ -36,7 +36,7 @@ export type MemberEvents = Readonly<{
 
 export type MemberSettings = Readonly<{
   directory: string;
-  /** How many bytes of library files to fetch in the background. */
+  /** The disk quotas for library files and photos. */
   quotas: Quotas;
   /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
   noAuth?: boolean;

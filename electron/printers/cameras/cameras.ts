@@ -34,13 +34,16 @@ export type CameraPorts = Readonly<{
 }>;
 
 const TIMING = {
-  /** A younger image is served without waiting for the next. An unanswered request is repeated after this. */
+  /**
+   * An image younger than this is served without waiting for the next. It is also the delay before an unanswered
+   * request is repeated.
+   */
   freshMs: 500,
   /** How long a camera stays open after the last request. */
   idleMs: 10_000,
   /** A camera that sends no image for this long is reopened. */
   silenceMs: 15_000,
-  /** The same for a video, whose keyframes can be far apart. */
+  /** Replaces `silenceMs` for a video, whose keyframes can be far apart. */
   videoSilenceMs: 45_000,
   /** How long the reading workstation holds a peer's request for the next image. */
   relayMs: 3_000,
@@ -50,7 +53,7 @@ const TIMING = {
 const CAPTURE_POLL_MS = 100;
 /** Cameras lock an account after a few wrong passwords, so those are tried this many times less often. */
 const WRONG_LOGIN_FACTOR = 60;
-/** At most about 100 images a second are read. */
+/** Each image is paced as at least this large, so that at most about 100 a second are read. */
 const MIN_IMAGE_BYTES = 160_000;
 
 const PROBLEMS: Readonly<Partial<Record<DriverError['code'], CameraProblem['code']>>> = {
@@ -75,7 +78,7 @@ function toCameraProblem(error: unknown): CameraProblem {
   };
 }
 
-/** Times are monotonic. */
+/** One printer's camera while someone is watching it. Times are monotonic ms. */
 type Feed = {
   readonly route: CameraRoute;
   readonly closed: AbortController;
@@ -311,7 +314,7 @@ function update(feed: Feed, fields: Partial<Pick<Feed, 'latest' | 'problem'>>): 
   for (const wake of feed.waiters) wake();
 }
 
-/** Also resolves if there is a problem. */
+/** Resolves with the next image, after `waitMs`, or at once if the camera has a problem. */
 function nextFrame({ waiters, problem }: Feed, waitMs: number): Promise<void> {
   if (problem !== null) return Promise.resolve();
   return new Promise((resolve) => {

@@ -10,12 +10,12 @@ import type { DecodeReply, DecodeRequest } from './worker.ts';
 /** The longer side of a picture. Many small ones are tiles in a grid. */
 const maxPixelsOf = (size: CameraSize, streams: number) =>
   size === 'large' ? 1920 : streams > 4 ? 480 : 960;
-/** The streams of each size divide this between them by time, so a costly stream slows only itself. */
+/** The CPU share that the streams of each size divide between them by time, so a costly stream slows only itself. */
 const SHARE_OF_A_CORE = 0.25;
-/** However busy the computer is, a picture should not become stale. */
+/** The longest pause between a stream's pictures, however busy the computer is. */
 const MAX_REST_MS = 10_000;
 const TIMEOUT_MS = 30_000;
-/** The thread's memory is given back after this. */
+/** An idle thread is ended after this long, which frees its memory. */
 const IDLE_MS = 60_000;
 
 type Viewer = Readonly<{

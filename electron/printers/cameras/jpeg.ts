@@ -6,7 +6,7 @@ const MAX_HEADER_BYTES = 4096;
 
 /** A small file can declare a picture that takes a browser gigabytes to show. */
 const MAX_PIXELS = 40_000_000;
-/** A real image has a few dozen before its frame header. */
+/** The most markers to scan. A real image has a few dozen before its frame header. */
 const MAX_MARKERS = 1_000;
 
 /** The size that the first frame header declares (ITU-T T.81, B.2.2), or 0 if there is none. */

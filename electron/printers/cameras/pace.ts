@@ -2,9 +2,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** 16 MB/s is more than any camera needs. */
 const BYTES_PER_MS = 16_000;
-/** What the smallest piece from the network counts as. */
+/** Each piece from the network is paced as at least this large. */
 export const MIN_PIECE_BYTES = 2_000;
-/** Of the main thread, which also has to answer the other workstations in time. */
+/**
+ * The share of the main thread that one stream may use. The thread also has to answer the other workstations in time.
+ */
 const MAX_SHARE = 0.1;
 const BURST_MS = 250;
 

@@ -20,7 +20,7 @@ const beginsKeyframe = (slice: Uint8Array) =>
 /** Its methods return a keyframe once it is complete. They throw for data that no camera would send. */
 export class KeyframeCollector {
   #sequenceSet: Uint8Array | null = null;
-  /** By id. */
+  /** The picture parameter sets, by their id. */
   readonly #pictureSets = new Map<number, Uint8Array>();
   /** The slices of the keyframe that is arriving. Null between keyframes. */
   #slices: Uint8Array[] | null = null;

@@ -17,7 +17,7 @@ import { checkSkip, hasChangedState, hasNoPrint, isAchieved, type Situation, ver
 
 /** How long a printer may take to show a command's effect. Clients give up on a request after 10 s. */
 const EFFECT_MS = 8_000;
-/** Klipper answers these only once they are over. A refusal comes at once. */
+/** The controls that Klipper answers only once they are over. A refusal comes at once. */
 const SLOW: readonly ControlRequest['action'][] = ['home', 'restart-firmware'];
 const REFUSAL_MS = 2_000;
 const MAJORITY_MS = 2_000;
@@ -36,7 +36,7 @@ export class Controller {
   readonly #preheat: PreheatTimer;
   /** Called after each report. */
   readonly #watchers = new Set<() => void>();
-  /** What the current print's file holds. */
+  /** The objects in the current print's file, cached with the run that they were read for. */
   #fromFile:
     (Pick<PrinterReport, 'file' | 'runId' | 'plateIndex'> & { layout: Promise<PlateLayout> }) | null = null;
   #homedAt = -Infinity;
@@ -132,7 +132,7 @@ export class Controller {
     return within(MAJORITY_MS, lags, true);
   }
 
-  /** Nothing is heated that another workstation could not turn off again. */
+  /** Commits a preheat before it is sent, so that another workstation could turn the heaters off again. */
   async #recordPreheat({ nozzleC = 0, bedC = 0 }: ControlRequest & { action: 'preheat' }): Promise<void> {
     const { submit, printer } = this.#ports;
     const both = [

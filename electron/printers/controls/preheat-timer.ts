@@ -13,7 +13,7 @@ const REPORT_MS = 10_000;
 type Ports = Pick<ShopAccess, 'submit'> &
   Readonly<{ situation: () => Situation | null; shopTime: () => number }>;
 
-/** Firmware lowers a target that it finds too high. A higher one is somebody else's. */
+/** The heaters that this preheat has turned on. Firmware may lower a target, but a higher one is somebody else's. */
 const heatedBy = ({ targets }: Preheat, { temperatures }: PrinterReport) =>
   temperatures.filter(({ heater, target }) =>
     targets.some((one) => one.heater === heater && target !== null && target > 0 && target <= one.target),
@@ -21,7 +21,10 @@ const heatedBy = ({ targets }: Preheat, { temperatures }: PrinterReport) =>
 
 export class PreheatTimer {
   readonly #ports: Ports;
-  /** `since` and `retryAt` are monotonic ms. Once it `isOver`, only its record is left. */
+  /**
+   * The preheat being followed. `since` and `retryAt` are monotonic ms. Once it `isOver`, only its record remains to be
+   * removed.
+   */
   #watched: {
     until: number;
     since: number;

@@ -58,10 +58,11 @@ export class ControlRouter {
   readonly #sendControl: (id: string, request: ControlRequest) => Promise<null>;
   readonly #setPower: (id: string, on: boolean) => Promise<null>;
   readonly #readObjects: (id: string, params: null) => Promise<PrintObjects>;
-  /** The printers that this workstation stays connected to for an urgent control, once for each. */
+  /** The printers that this workstation stays connected to for urgent controls, with one entry for each control. */
   readonly #urgent: string[] = [];
-  /** Monotonic ms. */
+  /** When the last tick ran, in monotonic ms. */
   #tickedAt = Infinity;
+  /** When this process last resumed after a freeze, in monotonic ms. */
   #thawedAt = -Infinity;
 
   constructor(ports: Ports, holders: Holders) {
@@ -259,7 +260,7 @@ export class ControlRouter {
     return (await Promise.race([stopping.catch(() => undefined), sleep(COMMIT_MS)]))?.ok === true;
   }
 
-  /** No setting stands between a person and an emergency stop. */
+  /** Refuses a control while printer control is off. An emergency stop is always allowed. */
   #requireControl({ action }: ControlRequest): void {
     if (action !== 'emergency-stop' && !settingsOf(this.#ports.shop()).printerControl)
       throw new DriverError('controlOff');

@@ -87,7 +87,7 @@ function refusalOf(request: ControlRequest, situation: Situation): Refusal | nul
       if (unit === undefined) return ['outOfRange', `unit: ${units.map(({ id }) => id).join(', ')}`];
       if (unit.maxDryingC === null) return ['unsupportedControl'];
       if (request.action === 'stop-drying') return null;
-      // Its report could not confirm other values.
+      // Drying is refused while it is running, because the unit's report could not confirm other values.
       return atMost(request.celsius, unit.maxDryingC) ?? (unit.dryingSeconds ? ['busy'] : null);
     }
     default:
@@ -95,7 +95,9 @@ function refusalOf(request: ControlRequest, situation: Situation): Refusal | nul
   }
 }
 
-/** Only the print's own objects reach the printer. Without any, it would go on to report a finished print. */
+/**
+ * Checks that the objects belong to the print, and that one remains: with none, it would still report a finished print.
+ */
 export function checkSkip(
   ids: readonly string[],
   objects: readonly PlateObject[],
@@ -114,7 +116,7 @@ export function hasChangedState(
   return state !== before.state && state !== 'offline' && !CONTROLS[action].states.includes(state);
 }
 
-/** A request's values for the activity, in no language. */
+/** Formats a request's values for the activity log, independently of the language. */
 export function valuesOf(request: ControlRequest, units: PrinterReport['units']): string {
   const labelOf = (unit: number) => units.find(({ id }) => id === unit)?.label ?? String(unit);
   switch (request.action) {

@@ -87,7 +87,7 @@ function listProtocols({ mapPort, udpMatchers }: Settings): Protocol[] {
 
 export class PrinterDiscovery {
   readonly #settings: Settings;
-  /** By URL. */
+  /** The printers found so far, by URL. */
   readonly #found = new Map<string, DiscoveredPrinter>();
   readonly #countBySender = new Map<string, number>();
   readonly #sockets: Readonly<{ socket: Socket; timer: NodeJS.Timeout }>[] = [];

@@ -24,7 +24,7 @@ export async function* chunksOf({ open, sizeBytes, signal }: Upload): AsyncGener
   yield rest;
 }
 
-/** In hexadecimal. */
+/** The file's MD5, in hexadecimal. */
 export async function md5Of(file: Upload): Promise<string> {
   const hash = createHash('md5');
   for await (const chunk of chunksOf(file)) hash.update(chunk);

@@ -34,7 +34,7 @@ export const START_REFUSALS: readonly PrinterProblemCode[] = [
 ];
 
 export type ConnectOptions = Readonly<{
-  /** Normalised according to the manifest's `address`. */
+  /** The printer's address, normalised according to the manifest's `address`. */
   url: string;
   /** The API key, password or access code. Empty if there is none. */
   secret: string;
@@ -67,9 +67,12 @@ export type Upload = Readonly<{
   name: string;
   format: FileMetadata['format'];
   sizeBytes: number;
-  /** As in `StartRequest`, for a printer that stores them with the file. Its driver must refuse a start with others. */
+  /**
+   * The tools' slots, as in `StartRequest`, for a printer that stores them with the file. Its driver must refuse a
+   * start with other slots.
+   */
   trays?: StartRequest['trays'];
-  /** May be called again, for example after an authentication challenge. */
+  /** Opens the content. It may be called again, for example after an authentication challenge. */
   open: () => Promise<Readable>;
   onProgress: (sentBytes: number) => void;
   signal: AbortSignal;
@@ -111,11 +114,14 @@ export type HistoryEntry = Readonly<{
   runId: string | null;
   /** Identifies the entry among all of this printer's, and never changes. */
   key: string;
-  /** `interrupted` means that it began and its ending is not known, as after a power cut. */
+  /** `interrupted` means that the run began and its ending is not known, as after a power cut. */
   outcome: NonNullable<PrinterReport['outcome']> | 'interrupted';
-  /** How long ago it ended, by the printer's own clock. If it was `interrupted`, when it was last known to run. */
+  /**
+   * How long ago the run ended, by the printer's own clock. If it was `interrupted`, how long ago it was last known to
+   * run.
+   */
   endedAgoMs: number | null;
-  /** From its start to its end, including any pauses. */
+  /** The time from the run's start to its end, including any pauses. */
   durationSeconds: number | null;
   /** As in `PrinterReport`. */
   filamentUsedMm: number | null;
@@ -126,9 +132,9 @@ export type HistoryEntry = Readonly<{
 export type StoredFileInfo = Readonly<{
   sizeBytes: number | null;
   estimateSeconds: number | null;
-  /** In tool order, and only those that it uses. */
+  /** The filaments that the file uses, in tool order. */
   filaments: readonly Pick<PlateFilament, 'tool' | 'material' | 'colourHex' | 'weightMg' | 'lengthMm'>[];
-  /** Fetches its largest picture, a PNG or JPEG. */
+  /** Fetches the file's largest picture, a PNG or JPEG. Null if it has none. */
   thumbnail: (() => Promise<Uint8Array>) | null;
 }>;
 
@@ -152,7 +158,9 @@ export type CameraSource =
     }>
   /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
   | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>
-  /** The same for an RTSP stream. `isOff` says whether it is switched off in the printer's settings at present. */
+  /**
+   * Like `frames`, for an RTSP stream. `isOff` says whether it is switched off in the printer's settings at present.
+   */
   | Readonly<{ kind: 'rtsp'; open: (signal: AbortSignal) => Promise<RtspConnection>; isOff: () => boolean }>;
 
 type ControlFunction<Params> = unknown extends Params

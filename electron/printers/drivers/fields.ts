@@ -7,14 +7,14 @@ export const orNull = <T>(schema: z.ZodType<T>) => schema.nullable().default(nul
 export const Text = orNull(z.string().transform((text) => text.slice(0, MAX_STATUS_TEXT) || null));
 export const Degrees = orNull(z.number());
 export const Seconds = orNull(z.number().nonnegative());
-/** From a percentage to a fraction. */
+/** Converts a percentage to a fraction. */
 export const Progress = orNull(
   z
     .number()
     .nonnegative()
     .transform((percent) => Math.min(percent / 100, 1)),
 );
-/** From millimetres to micrometres. */
+/** Converts millimetres to micrometres. */
 export const Nozzle = orNull(
   z
     .number()

@@ -5,7 +5,7 @@ import type { PlateObject } from '#shared/contract/printer-control.ts';
 
 const RESTORE_MS = 1000;
 
-/** These commands do not wait for the heaters. Without `T`, the nozzle is the active one. */
+/** The commands for a preheat, which do not wait for the heaters. Without `T`, the nozzle is the active one. */
 export const heatCommands = ({ nozzleC, bedC }: ControlParams<'preheat'>, tool = ''): string[] => [
   ...(nozzleC === undefined ? [] : [`M104 ${tool && `${tool} `}S${nozzleC}`]),
   ...(bedC === undefined ? [] : [`M140 S${bedC}`]),
@@ -37,7 +37,7 @@ export class SpeedFactor {
     await this.#send(`M220 S${percent}`);
   }
 
-  /** Call before a start, which goes ahead whatever becomes of this. */
+  /** Resets the speed factor if it was changed. Call it before a start, which goes ahead even if this fails. */
   async restore(): Promise<void> {
     if (!this.#isSet) return;
     const sent = this.#send('M220 S100').then(

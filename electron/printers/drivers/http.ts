@@ -15,7 +15,7 @@ import { type ConnectOptions, type Download, DriverError, type Upload } from './
 export const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_MAX_BYTES = 1024 * 1024;
 const MAX_BUFFERED_BYTES = 4 * 1024 * 1024;
-/** About 20 kB/s: a Prusa printer on weak Wi-Fi. */
+/** The slowest upload to allow for, about 20 kB/s: a Prusa printer on weak Wi-Fi. */
 const MIN_BYTES_PER_TIMEOUT = 200_000;
 
 /** An upload may stall for this many timeouts, because socket buffers hide a slow printer's progress. */
@@ -32,12 +32,12 @@ export type HttpMethod = 'GET' | 'HEAD' | 'POST' | 'PUT' | 'DELETE';
 export type HttpRequest = Readonly<{
   headers?: Fields;
   json?: unknown;
-  /** Sent as it is. Give its type in `headers`. */
+  /** A raw body, sent as it is. Give its type in `headers`. */
   bytes?: Uint8Array;
   /** Streamed with a Content-Length: as the whole body, or as the multipart field `file` if `form` is set. */
   file?: Upload;
   form?: Fields;
-  /** Another name for that field. */
+  /** The name of the multipart field, if not `file`. */
   fileField?: string;
   /** Limits the whole exchange or, for an upload, the time without progress. */
   timeoutMs?: number;

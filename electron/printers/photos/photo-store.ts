@@ -7,10 +7,10 @@ import { fileSize, listDirectory, makeDirectory, removeFile, writeAtomically } f
 /** `at` is the print's `photoAt`. It also tells apart prints that have the same id, as after a restore. */
 export type PhotoKey = Readonly<{ print: string; at: number }>;
 
-/** The disk's last space is left to the shop's records. */
+/** The free space that photos must leave for the shop's records. */
 const MIN_FREE_BYTES = 512 * 1024 * 1024;
 
-/** Names sort by age. */
+/** A photo's file name, which sorts by age. */
 const nameOf = ({ print, at }: PhotoKey) =>
   `${String(at).padStart(14, '0')}-${encodeURIComponent(print)}.jpg`;
 
@@ -18,7 +18,7 @@ export class PhotoStore {
   readonly #directory: string;
   readonly #quotaBytes: number;
   readonly #freeBytes: (directory: string) => Promise<number>;
-  /** By name. The folder is listed for the first write. */
+  /** The size of each photo, by file name. Undefined until the first write lists the folder. */
   #sizes: Map<string, number> | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 

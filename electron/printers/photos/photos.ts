@@ -11,7 +11,7 @@ import { isJpegFrame, MAX_FRAME_BYTES } from '../cameras/jpeg.ts';
 import { Chunk, CHUNK_BYTES } from '../cameras/messages.ts';
 import type { PhotoKey, PhotoStore } from './photo-store.ts';
 
-/** After this, the plate may no longer look as the print left it. */
+/** No photo is taken later than this after a print, since the plate may no longer look as the print left it. */
 const RECENT_MS = 5 * 60_000;
 /** Some cameras take long to connect and to send a keyframe. */
 const CAMERA_WAIT_MS = 30_000;
@@ -42,7 +42,7 @@ export class Photos {
   ) => Promise<z.output<typeof ChunkReply>>;
   /** The prints whose photo has been attempted lately. */
   readonly #attempted = new Set<string>();
-  /** By print. */
+  /** The photos that are being fetched from peers, by print id. */
   readonly #fetching = new Map<string, Promise<Uint8Array | null>>();
 
   constructor(ports: PhotoPorts) {

@@ -2,10 +2,10 @@
 import { partsOf } from './vocabulary.ts';
 
 export type FieldKind =
-  /** Removed, with everything inside. */
+  /** The kinds that are removed, with everything inside. */
   | 'secret'
   | 'picture'
-  /** Replaced. */
+  /** The kinds that are replaced by a placeholder. */
   | 'id'
   | 'host'
   | 'name'

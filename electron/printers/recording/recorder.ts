@@ -13,9 +13,9 @@ import type { PrivateValues } from './redactor.ts';
 const OPENING_MS = 3_000;
 const MAX_OPENING_SIZE = 1_500_000;
 const MAX_RETURN_ENTRIES = 24;
-/** In characters. A Bambu Lab X1 sends about a million a minute. */
+/** The largest recording, in characters. A Bambu Lab X1 sends about a million a minute. */
 const MAX_SIZE = 12_000_000;
-/** About what a line has besides its payload. */
+/** The approximate size of a line without its payload. */
 const LINE_SIZE = 200;
 
 type Entry = Captured & Readonly<{ at: number }>;
@@ -25,7 +25,7 @@ export type RecordingOptions = Pick<PrivateValues, 'secret' | 'url' | 'identity'
   Readonly<{
     seconds: number;
     driver: string;
-    /** Used if the printer reports none. */
+    /** The model to note if the printer reports none. */
     model: string;
   }>;
 
@@ -148,7 +148,7 @@ export class Recorder {
 }
 
 async function write(entries: readonly Entry[], options: RecordingOptions, info: Driver['info'] | undefined) {
-  // Its word list need not slow down the start of the app.
+  // The redactor is loaded on demand, so that its word list does not slow down the start of the app.
   const { Redactor } = await import('./redactor.ts');
   const identity = info?.identity ?? options.identity;
   const redactor = new Redactor({ ...options, identity, name: info?.name ?? null });

@@ -16,9 +16,9 @@ import { definePrinterRequest } from '../ownership/peer-requests.ts';
 import { toProblem } from '../connection/supervisor.ts';
 import type { Recorder } from './recorder.ts';
 
-/** On one workstation. A new one replaces the oldest that has ended. */
+/** The most recordings on one workstation. A new one replaces the oldest that has ended. */
 const MAX_RECORDINGS = 8;
-/** In characters, of which a frame holds at least this many. */
+/** The characters to send at a time, which always fit in one frame. */
 const CHUNK = 128 * 1024;
 const FIND_TIMEOUT_MS = 3_000;
 const READ_TIMEOUT_MS = 30_000;
@@ -30,7 +30,7 @@ type Ports = DialerPorts &
     log: Logger;
     /** The workstation that is connected to a printer, or is trying to connect. */
     holder: (printer: string) => string | null;
-    /** Of this workstation's connection. */
+    /** The recorder of this workstation's connection to a printer, if it has one. */
     recorder: (printer: string) => Recorder | undefined;
   }>;
 
@@ -43,13 +43,13 @@ type Held = {
   text: string | null;
 };
 
-/** The age tells the newest, because workstations' clocks differ. */
+/** A workstation's recording. Ages are compared to find the newest, because workstations' clocks differ. */
 const Found = z.object({ id: z.string(), ageMs: z.number(), status: RecordingStatus }).nullable();
 type Found = z.output<typeof Found>;
 
 export class Recordings {
   readonly #ports: Ports;
-  /** By printer, oldest first. */
+  /** This workstation's recordings by printer id, oldest first. */
   readonly #held = new Map<string, Held>();
   readonly #find: (node: string, printer: string) => Promise<Found>;
   readonly #start: (node: string, printer: string, seconds: number) => Promise<Found>;

@@ -230,7 +230,7 @@ export class Redactor {
       case 'path':
         return /^\w+:\/\/|^\/\S*\?/.test(text) ? this.#url(text) : this.#name(text, kind === 'path');
       case 'field': {
-        // Klipper's are `TYPE NAME`.
+        // Klipper's field names have the form `TYPE NAME`.
         const [, type = '', name = ''] = /^([a-z_]\w*(?= |$))?(.*)$/s.exec(text) ?? [];
         return this.#text(type, 'code') + this.#text(name, 'field');
       }

@@ -6,7 +6,10 @@ import { newSpool, type SimulatedPrinter, type Spool } from './printer.ts';
 import { storeUpload } from './server.ts';
 
 type Action = Readonly<{
-  /** Optional ones are in square brackets. A last one that ends in an ellipsis may contain spaces. */
+  /**
+   * The parameters' names. Optional ones are in square brackets, and a last one that ends in an ellipsis may contain
+   * spaces.
+   */
   parameters: readonly string[];
   help: string;
   /** Returns what happened, as sentences. Throws UsageError before it changes anything. */

@@ -1,6 +1,6 @@
 /** What a CFS or an IFS flushes at a tool change. A CFS finds the amounts in the file's settings. */
 
-/** In mm of the new filament. */
+/** Returns what a change between two tools flushes, in mm of the new filament. */
 export type Flush = (from: number, to: number) => number;
 
 const MM3_PER_MM = 2.405;
@@ -14,7 +14,7 @@ function setting(gcode: Buffer, key: string): string {
   return gcode.toString('latin1', start + label.length, end < 0 ? undefined : end).trim();
 }
 
-/** Nothing for a file that was sliced for another printer, or that flushes with its own moves. */
+/** A file's flushing. It is 0 if the file was sliced for another printer, or flushes with its own moves. */
 export function firmwareFlush(gcode: Buffer): Flush {
   const model = setting(gcode, 'printer_model');
   if (model.includes('AD5X')) return () => IFS_MM;

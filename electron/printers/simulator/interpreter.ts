@@ -108,7 +108,7 @@ class Interpreter {
   #stepStart = 0;
   #mm = 0;
 
-  /** Null until the file selects one. */
+  /** The current tool. Null until the file selects one. */
   #tool: number | null = null;
   /** The tool that the start code selects, and how many steps came before. */
   #firstTool = { tool: 0, steps: 0 };
@@ -129,7 +129,7 @@ class Interpreter {
   #relativeMoves = false;
   #relativeExtrusion = false;
   #e = 0;
-  /** By tool. */
+  /** This and `#flow` are indexed by tool. */
   readonly #retractedMm: number[] = [];
   readonly #flow: number[] = [];
 

@@ -14,7 +14,7 @@ export type StoredFile = Readonly<{
   program: Program;
   filamentMm: number;
   layers: number;
-  /** Null if the file was not uploaded. */
+  /** The content's SHA-1. Null if the file was not uploaded. */
   sha1: string | null;
   /** The uploaded bytes. Null if the file was not uploaded. */
   content: Buffer | null;
@@ -49,7 +49,7 @@ export type RunOutcome = 'done' | 'cancelled' | 'failed' | 'interrupted';
 interface Usage {
   /** The file's tool, from 0. */
   readonly tool: number;
-  /** From 1. The slot and the spool are null on a printer without `slots`. */
+  /** The slot, from 1. The slot and the spool are null on a printer without `slots`. */
   readonly slot: number | null;
   readonly spool: Spool | null;
   /** The diameter of the nozzle that it went through. */
@@ -60,7 +60,7 @@ interface Usage {
 export interface Run {
   /** Counts from 1. */
   readonly id: number;
-  /** As it was at the start, even if it has been replaced or deleted since. */
+  /** The file as it was at the start, even if it has been replaced or deleted since. */
   readonly file: StoredFile;
   /** The plate that the start command named, from 1. */
   readonly plate: number | null;
@@ -69,7 +69,7 @@ export interface Run {
   readonly startedAt: number;
   endedAt: number | null;
   state: 'preparing' | 'printing' | 'paused' | RunOutcome;
-  /** At normal speed. Excludes preparing and pauses. */
+  /** The printing time at normal speed. Excludes preparing and pauses. */
   elapsedMs: number;
   /** From 0 to 1. */
   progress: number;
@@ -82,9 +82,9 @@ export interface Run {
   /** What the file has commanded so far: before `flow`, and with skipped objects. */
   commandedMm: number;
   layer: number;
-  /** Those of the program's objects that are no longer extruded. */
+  /** The program's objects that are no longer extruded. */
   readonly skipped: Set<string>;
-  /** The fault with which the firmware stopped during it. */
+  /** The fault with which the firmware stopped during this run. */
   haltedBy?: PrinterFault;
 }
 
@@ -123,7 +123,7 @@ export class SimulatedPrinter {
   readonly bed = { actual: ROOM_CELSIUS, target: 0 };
   /** What each slot holds, starting with slot 1. Null is empty. With no slots, filament is not modelled. */
   slots: (Spool | null)[] = [];
-  /** One for each extruder. */
+  /** One nozzle for each extruder. */
   nozzles: { diameterUm: number }[] = [{ diameterUm: 400 }];
   /** The extruder, from 0, that each slot feeds. Without an entry, slot n feeds the nth, or else the last. */
   slotExtruders: number[] = [];
@@ -133,10 +133,10 @@ export class SimulatedPrinter {
   feeding: number | null = null;
   /** The extrusion factor, as `M221` or the panel sets it. It lasts until the firmware restarts. */
   flow = 1;
-  /** The speed factor, which lasts as long. */
+  /** The speed factor. It also lasts until the firmware restarts. */
   speed = 1;
   light = true;
-  /** How often it has been homed outside a print. */
+  /** How often the printer has been homed outside a print. */
   homings = 0;
   /** When each filament unit stops drying, on the printer's clock. */
   readonly dryingUntil = new Map<number, number>();
@@ -148,7 +148,9 @@ export class SimulatedPrinter {
   powered = true;
   /** False during a power cut, which stops the host too. */
   hasMains = true;
-  /** Where its servers listen. Set it before they start. Printers that share one take turns to upload. */
+  /**
+   * Where the printer's servers listen. Set it before they start. Printers that share an address take turns to upload.
+   */
   address = '127.0.0.1';
   /** False while its network cable is out. It goes on printing. */
   hasNetwork = true;
@@ -157,17 +159,20 @@ export class SimulatedPrinter {
   fault: PrinterFault | null = null;
   /** Whether the firmware has stopped. Only a reboot recovers it. */
   halted = false;
-  /** In milliseconds. */
+  /** The printer's clock, in milliseconds. */
   now: number;
   /** When the host last started, on the printer's clock. */
   bootedAt: number;
-  /** The same for the firmware, which also restarts alone. */
+  /** When the firmware last started, on the printer's clock. It can also restart without the host. */
   firmwareStartedAt: number;
   /** The step of its program that the current print is in. */
   #step = 0;
   /** The tool whose filament the paused print is waiting for. */
   #emptyTool: number | null = null;
-  /** By slot, the last spool that ran out or was taken out. */
+  /**
+   * What the printer has been told about each spool. `#removed` has, by slot, the last spool that ran out or was taken
+   * out.
+   */
   readonly #descriptions = new WeakMap<Spool, Description>();
   readonly #removed = new Map<number, Spool>();
   readonly #listeners = new Set<(event: PrinterEvent) => void>();
@@ -285,7 +290,7 @@ export class SimulatedPrinter {
     this.#emit('changed');
   }
 
-  /** 0 turns the heater off. */
+  /** Sets a heater's target. 0 turns it off. */
   heat(heater: 'nozzle' | 'bed', celsius: number): void {
     if (!this.halted && this.powered) this[heater].target = celsius;
     this.#emit('changed');
@@ -296,7 +301,7 @@ export class SimulatedPrinter {
     if (this.active === null) this.occupy('homing', HOMING_MS);
   }
 
-  /** 0 stops it. */
+  /** Dries a unit for `ms`. 0 stops drying. */
   dry(unit: number, ms: number): void {
     this.dryingUntil.set(unit, this.now + ms);
     this.#emit('changed');

@@ -4,7 +4,7 @@ import { distinct, sum, sumBy } from '#shared/lib/arrays.ts';
 
 /** A stretch of a print with one tool, in one layer and one object. */
 export type Step = Readonly<{
-  /** The progress at which it ends. It begins where the previous one ends. */
+  /** The progress at which the step ends. It begins where the previous step ends. */
   end: number;
   /** Counts from 0, as in `T0`. */
   tool: number;
@@ -18,18 +18,18 @@ export type Step = Readonly<{
   flow?: number | undefined;
 }>;
 
-/** In mm. */
+/** An object's bounding box, in mm. */
 export type Extent = Readonly<{ left: number; front: number; right: number; back: number }>;
 
 export type Program = Readonly<{
-  /** In order. The last ends at 1. */
+  /** The steps in order. The last ends at 1. */
   steps: readonly Step[];
   layers: number;
   /** What the firmware can skip: Klipper's names, or the numbers of `M486` or Bambu Lab's labels. */
   objects: readonly string[];
   /** Where each object extrudes, if its moves have both X and Y. */
   extents?: ReadonlyMap<string, Extent>;
-  /** Whether it ends by pulling the filament back into the changer. */
+  /** Whether the program ends by pulling the filament back into the changer. */
   unloads: boolean;
   /** The offsets in the G-code at which the progress is 0 and 1. Absent if the steps were not read from commands. */
   span?: readonly [first: number, last: number];

@@ -37,7 +37,10 @@ export type Responder = Readonly<{
 export interface PrinterServer {
   /** The address to give a driver. */
   readonly url: string;
-  /** How it answers a search. Only `discoverSimulator` opens these ports, since an answer cannot name a free one. */
+  /**
+   * How the printer answers a search. Only `discoverSimulator` opens these ports, since an answer cannot name a free
+   * one.
+   */
   readonly responders?: readonly Responder[];
   /** Stops listening and drops all connections. The printer goes on printing. */
   close(): Promise<void>;

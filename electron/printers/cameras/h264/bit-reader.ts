@@ -12,7 +12,7 @@ export class H264Error extends Error {
 /** Reads the payload of a NAL unit (7.2). Reading beyond its end throws H264Error. */
 export class BitReader {
   readonly bytes: Uint8Array;
-  /** In bits. */
+  /** The read position, in bits. */
   position = 0;
   readonly #stopBit: number;
 

@@ -11,7 +11,7 @@ import {
 } from './macroblock.ts';
 import { CONTEXTS, LAST_8X8, LPS_RANGES, LPS_STATES, SIGNIFICANT_8X8 } from './tables.ts';
 
-/** By kind of block (tables 9-34 and 9-40). */
+/** The first contexts, indexed by kind of block (tables 9-34 and 9-40). */
 const SIGNIFICANT = [105, 120, 134, 149, 152, 402];
 const LAST = [166, 181, 195, 210, 213, 417];
 const LEVEL = [227, 237, 247, 257, 266, 426];
@@ -21,7 +21,7 @@ export class Cabac implements EntropyDecoder {
   readonly positions = new Uint8Array(64);
   readonly #reader: BitReader;
   readonly #bytes: Uint8Array;
-  /** By context: twice `pStateIdx`, plus the more probable value. */
+  /** Each context's state: twice `pStateIdx`, plus the more probable value. */
   readonly #states = new Uint8Array(436);
   #range = 0;
   /** `codIOffset`, followed by `#spare` bits that have been read ahead. */

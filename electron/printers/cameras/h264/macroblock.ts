@@ -21,7 +21,7 @@ const BLOCKS = 27;
 
 /** What later macroblocks need to know of an earlier one. */
 export class Macroblock {
-  /** Null outside the slice. */
+  /** The neighbouring macroblocks. Each is null if it lies outside the slice. */
   left: Macroblock | null = null;
   above: Macroblock | null = null;
   type = I_NXN;
@@ -29,9 +29,9 @@ export class Macroblock {
   /** `coded_block_pattern`: a bit for each quarter of Y, and then 0, 1 or 2 for the chroma. */
   pattern = 0;
   chromaMode = 0;
-  /** By block of Y. */
+  /** The prediction mode of each block of Y. */
   readonly modes = new Uint8Array(16);
-  /** By block, its number of coefficients. */
+  /** The number of coefficients in each block. */
   readonly counts = new Uint8Array(BLOCKS);
 
   /** The count of the block to the left of `block`, or -1 if there is none. */

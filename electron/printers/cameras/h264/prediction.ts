@@ -76,7 +76,7 @@ function fill(plane: Uint8Array, at: number, stride: number, size: number, value
   for (let y = 0; y < size; y++) for (let x = 0; x < size; x++) plane[at + y * stride + x] = value;
 }
 
-/** For a block of 4×4 or 8×8. */
+/** Predicts a block of 4×4 or 8×8. */
 export function predictBlock(
   plane: Uint8Array,
   at: number,
@@ -113,7 +113,7 @@ export function predictBlock(
 
 export const clip = (value: number): number => (value < 0 ? 0 : value > 255 ? 255 : value);
 
-/** For a whole macroblock: 16×16 of Y, or 8×8 of Cb or Cr. */
+/** Predicts a whole macroblock: 16×16 of Y, or 8×8 of Cb or Cr. */
 export function predictWhole(
   plane: Uint8Array,
   at: number,

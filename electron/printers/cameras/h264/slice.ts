@@ -57,7 +57,7 @@ export class Slice {
   readonly #first: number;
   readonly #entropy: EntropyDecoder;
   readonly #coefficients = new Int32Array(64);
-  /** By block of Y, or of Cb and then Cr. */
+  /** The DC coefficient of each block of Y, and (in `#chromaDc`) of Cb and Cr. */
   readonly #lumaDc = new Int32Array(16);
   readonly #chromaDc = [new Int32Array(4), new Int32Array(4)];
   #qp: number;
@@ -78,7 +78,7 @@ export class Slice {
   /** Returns the number of macroblocks. */
   decode(): number {
     const { columns, rows } = this.#set.sequence;
-    /** Enough to reach back to the macroblock above. */
+    /** The latest macroblocks: enough to reach back to the one above. */
     const recent: Macroblock[] = [];
     const size = columns + 1;
     let count = 0;

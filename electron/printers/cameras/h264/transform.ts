@@ -51,7 +51,7 @@ export function addResidual(
     }
 }
 
-/** The same for a 4×4 block that has only a DC coefficient, as most have. */
+/** Like `addResidual`, for a 4×4 block that has only a DC coefficient, as most have. */
 export function addDc(plane: Uint8Array, at: number, stride: number, dc: number): void {
   const residual = (dc + 32) >> 6;
   for (let y = 0; y < 4 && residual !== 0; y++, at += stride)
@@ -75,7 +75,7 @@ export function transformLumaDc(values: Int32Array, scale: number): void {
   for (let n = 0; n < 16; n++) values[n] = (values[n]! * scale + 32) >> 6;
 }
 
-/** The same for the 4 of Cb or Cr. */
+/** Like `transformLumaDc`, for the 4 DC levels of Cb or Cr. */
 // prettier-ignore
 export function transformChromaDc(values: Int32Array, scale: number): void {
   const a = values[0]!, b = values[1]!, c = values[2]!, d = values[3]!;

@@ -54,18 +54,18 @@ const PROBE = printRequest({ command: 'extrusion_cali_get', filament_id: '', noz
 class Control {
   readonly tracker = new StatusTracker();
   version: Message['info'];
-  /** The number of the last status. The printer counts them from its start, except the H2D. */
+  /** The sequence number of the last status. Printers other than the H2D count from their last boot. */
   counter: number | null = null;
   private readonly options: ConnectOptions;
   private readonly serial: string;
   private readonly session: Session;
   private readonly timeoutMs: number;
   private readonly optionalMs: number;
-  /** Null until the connection is established. */
+  /** The last report passed on. Null until the connection is established. */
   published: PrinterReport | null = null;
   private rejectsUnsigned = false;
   private pushedAllAt = performance.now();
-  /** The firmware has been asked because of its silence, and has yet to answer. */
+  /** Whether the firmware has been pinged because of its silence, and has yet to answer. */
   private isOverdue = false;
   private silence: NodeJS.Timeout | undefined;
   private quiet: NodeJS.Timeout | undefined;
@@ -274,7 +274,8 @@ export const connectBambu: Connect = async (options) => {
     download: async (name, signal) => {
       const { status } = control.tracker;
       const { run, isCurrent } = control.tracker.runNamed(name);
-      // The printer is fetching or unpacking it. An X1 is still writing a cloud print's copy when it says RUNNING.
+      // The printer is fetching or unpacking the file. An X1 is still writing a cloud print's copy when it says
+      // RUNNING.
       if (isCurrent && (!isRunning(status) || (status.print_type === 'cloud' && !run?.isUnderWay)))
         throw new DriverError('busy');
       return downloads.open({ places: placesOf(name, run, status), isPrinting: isCurrent, signal });

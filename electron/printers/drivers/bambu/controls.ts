@@ -17,7 +17,7 @@ const HEATERS = [
   { models: /^(X1|P2)/, nozzleC: 300, bedC: 110 },
   { models: /^H2/, nozzleC: 350, bedC: 120 },
 ];
-/** The least that any model can do. */
+/** The limits for an unknown model: the lowest that any model has. */
 const UNKNOWN_MODEL = { nozzleC: 300, bedC: 80 };
 
 const AMS = 1;
@@ -29,7 +29,7 @@ const MAX_DRYING_C = new Map([
   [AMS_2_PRO, 65],
   [AMS_HT, 85],
 ]);
-/** A P1 answers "success" and does nothing (Bambuddy, issue 2533). */
+/** The models that cannot be told to dry. A P1 answers "success" and does nothing (Bambuddy, issue 2533). */
 const DRIES_ONLY_BY_HAND = /^[AP]1/;
 /** The values of `dry_sf_reason` that a person can do something about. */
 const DRYING_OBSTACLES = new Map([
@@ -99,7 +99,7 @@ export function controlsOf({ status, report, send }: Printer): Controls {
     const [obstacle] = reasons.flatMap((reason) => DRYING_OBSTACLES.get(reason ?? 0) ?? []);
     if (obstacle !== undefined) throw new DriverError('refused', obstacle);
     const slots = placeOfUnit(status(), unit)?.slots ?? [];
-    // It refuses a command that names no filament.
+    // The printer refuses a command that names no filament.
     const filament = traysOf(status()).find(
       ({ slot, material }) => material && slots.includes(slot),
     )?.material;
@@ -115,7 +115,7 @@ export function controlsOf({ status, report, send }: Printer): Controls {
     drying(unit, { mode: 0, temp: 0, duration: 0, cooling_temp: 0, filament: '' });
 
   const setLight: Controls['set-light'] = async ({ on }) => {
-    // An H2 has two.
+    // An H2 has two chamber lights.
     const nodes = status().lights_report?.filter(({ node }) => node?.startsWith('chamber_light')) ?? [];
     const flashing = { led_on_time: 500, led_off_time: 500, loop_times: 0, interval_time: 0 };
     await Promise.all(
@@ -141,7 +141,7 @@ export function controlsOf({ status, report, send }: Printer): Controls {
           ? ['M141 S0']
           : []),
       ]),
-    // With an axis, it skips parking, and can drive the bed into the head (Bambuddy, issue 1052).
+    // `G28` with an axis skips parking, and can drive the bed into the head (Bambuddy, issue 1052).
     home: () => gcode(['G28']),
     get 'set-light'() {
       return report().light === null ? undefined : setLight;

@@ -7,7 +7,7 @@ const MAX_FAULTS = 8;
 const SIGNATURE_REQUIRED_BIT = 29;
 const SIGNATURE_REJECTED = '0500-0500-0001-0007';
 const CANCELLED = ['0300-400C', '0500-400E'];
-/** By a person, or by a command in the file. */
+/** The codes for a pause by a person, or by a command in the file. */
 const PAUSED = ['0300-8001', '0300-8013'];
 /** HMS severities run from 1 to 4. A `print_error` is about the print itself, so it ranks before them. */
 export const PRINT_ERROR = 0;

@@ -48,13 +48,13 @@ const Unit = z.object({
   /** Its lowest four bits are the kind of unit. */
   info: Bits,
   tray: list(Tray),
-  /** From 1 (wet) to 5 (dry). */
+  /** The humidity level, from 1 (wet) to 5 (dry). */
   humidity: Numeric,
-  /** In percent. */
+  /** The humidity in percent. */
   humidity_raw: Numeric,
   /** The minutes of drying that are left. */
   dry_time: Numeric,
-  /** Why it cannot dry. */
+  /** The reasons why the unit cannot dry. */
   dry_sf_reason: list(Numeric),
 });
 /** `unplugged` is not the printer's: see `keepUnplugged`. */
@@ -83,7 +83,7 @@ const Print = z.object({
   gcode_file: Text,
   task_id: Label,
   subtask_id: Label,
-  /** In epoch seconds. */
+  /** When the print started, in epoch seconds. */
   gcode_start_time: Label,
   plate_idx: lenient(Id),
   /** The unit and the tray of each tool, a byte each. The A1 and P1 leave it out. */
@@ -99,7 +99,7 @@ const Print = z.object({
   ams_mapping: list(z.int()),
   ams_mapping2: list(z.object({ ams_id: z.int(), slot_id: z.int() })),
   mc_percent: Numeric,
-  /** In minutes. */
+  /** The time that is left, in minutes. */
   mc_remaining_time: Numeric,
   layer_num: Numeric,
   total_layer_num: Numeric,
@@ -113,7 +113,7 @@ const Print = z.object({
   bed_temper: Numeric,
   bed_target_temper: Numeric,
   chamber_temper: Numeric,
-  /** From 1 (silent) to 4 (ludicrous). */
+  /** The speed level, from 1 (silent) to 4 (ludicrous). */
   spd_lvl: Numeric,
   lights_report: list(z.object({ node: Text, mode: Text })),
   /** Each `temp` holds the target in its upper 16 bits. */

@@ -28,14 +28,14 @@ export const nameOf = ({ subtask_name, gcode_file = '' }: Print): string | null 
 export const mayHaveStarted = ({ subtask_name }: Print, name: string | null): boolean =>
   !subtask_name || name === null || subtask_name === name;
 
-/** Times are monotonic ms. */
+/** One run, followed through the printer's statuses. Times are monotonic ms. */
 export class Run {
   readonly ending = new Ending();
   isCalibration = false;
   file: string | null = null;
-  /** The `project_file` that started it, as the printer repeats it to every client. */
+  /** The `project_file` command that started the run, which the printer repeats to every client. */
   command: Print | null = null;
-  /** As of the last message in which it was going on, or else the first. A P1 clears both at the end. */
+  /** The run's file and type, from its last active status or else its first. A P1 clears both at the end. */
   origin: Pick<Print, 'gcode_file' | 'print_type'> = {};
   readonly facts: Pick<
     PrinterReport,
@@ -53,7 +53,7 @@ export class Run {
 
   /** What the status said about the run before. */
   readonly #previous: Readonly<{ file: string | null; id: string | null; startTime?: string | undefined }>;
-  /** The fields that have not changed since then, and their values. */
+  /** The fields that still have the previous run's values, and those values. */
   readonly #leftOver = new Map<(typeof FOLLOWED)[number], string>();
   #id: string | null = null;
   #startTime: string | undefined;
@@ -74,19 +74,22 @@ export class Run {
       for (const key of FOLLOWED) this.#leftOver.set(key, String(before[key]));
       Object.assign(this.facts, { progress: 0, layer: 0 });
     } else if (isActive(before) && (!isRunning(before) || !NO_STAGE.includes(before.stg_cur ?? 0))) {
-      // It may still be heating or levelling. Only a pause proves otherwise.
+      // The run may still be heating or levelling. Only a pause proves otherwise.
       if (before.gcode_state !== 'PAUSE') this.#leftOver.set('layer_num', String(before.layer_num));
       if (!isRunning(before) || before.mc_percent === 100)
         this.#leftOver.set('mc_percent', String(before.mc_percent));
     }
   }
 
-  /** Whether it has got past its preparations. */
+  /** Whether the run has got past its preparations. */
   get isUnderWay(): boolean {
     return (this.facts.layer ?? 0) > 0;
   }
 
-  /** It stays so through a state that we do not know, which a P2S has while it switches to a backup tray. */
+  /**
+   * Whether the run has begun and not ended. It stays true in an unknown state, as a P2S has while it switches to a
+   * backup tray.
+   */
   get isGoingOn(): boolean {
     return this.#hasRun && !this.#isOver;
   }
@@ -139,7 +142,7 @@ export class Run {
     const percent = read('mc_percent');
     if (percent !== null) facts.progress = Math.min(1, percent / 100);
     facts.layer = read('layer_num') ?? facts.layer;
-    // These two may rightly be the same as last time.
+    // These two fields may rightly be the same as in the last run.
     if (this.isUnderWay || status.gcode_state === 'FINISH')
       for (const key of ['total_layer_num', 's_obj'] as const) this.#leftOver.delete(key);
     if (!this.#leftOver.has('total_layer_num')) facts.layers = amount(status.total_layer_num) || facts.layers;
@@ -149,7 +152,7 @@ export class Run {
 
   #readSetup(status: Print): void {
     const { facts } = this;
-    // An id that the last run had too tells nothing apart.
+    // An id that the last run also had cannot identify this one.
     if (facts.runId === null) this.#id = idOf(status);
     if (this.#id !== this.#previous.id) facts.runId = this.#id;
     this.#startTime = status.gcode_start_time;

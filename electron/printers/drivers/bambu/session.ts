@@ -136,7 +136,7 @@ export class Session {
     try {
       message = Message.parse(JSON.parse(payload.toString().replaceAll('\0', '')));
     } catch {
-      // It may have been a delta, so the merged status can no longer be trusted.
+      // The unreadable message may have been a delta, so the merged status can no longer be trusted.
       this.close(new DriverError('badResponse'));
       return;
     }

@@ -18,7 +18,7 @@ import { keepUnplugged, traysOf } from './trays.ts';
 const REASON_MS = 60_000;
 /** How long a printer must go on answering until its report that every tray is empty is believed. */
 const SHUTDOWN_MS = 60_000;
-/** The same if only one tray was loaded, which is more likely to have been emptied. */
+/** Replaces `SHUTDOWN_MS` if only one tray was loaded, which is more likely to have really been emptied. */
 const LAST_SPOOL_MS = 5000;
 /** How long an accepted start may take to show. An H2D has taken 210 s. */
 const START_MS = 300_000;
@@ -85,7 +85,7 @@ export class StatusTracker {
   private calibration: ReturnType<typeof calibrationOf> = null;
   /** A start that the printer has accepted, and has yet to show. */
   private accepted: Readonly<{ command: Print; at: number }> | null = null;
-  /** `stg_cur` is left over from a print. */
+  /** Whether `stg_cur` is left over from a print. */
   private isStageOld = false;
   private held: Readonly<{ trays: Tray[]; until: number }> | null = null;
 

@@ -19,7 +19,7 @@ const MAIN_HOLDER = 255;
 const NO_AMS_TRAY = -1;
 const NONE = 255;
 const UNUSED = { ams_id: NONE, slot_id: NONE };
-/** In place of a unit's extruder, if a Filament Track Switch lets it feed either. */
+/** The value in place of a unit's extruder if a Filament Track Switch lets the unit feed either. */
 const TRACK_SWITCH = 0xe;
 
 /** `firstBit` is in `tray_exist_bits`, `unitBit` in `ams_exist_bits`, and `firstId` in `ams_mapping`. */
@@ -41,11 +41,11 @@ function layoutOf(unit: number) {
 type Position = Readonly<{
   unit: number;
   index: number;
-  /** Its number in `ams_mapping`. Null in an unknown unit. */
+  /** The tray's number in `ams_mapping`. Null in an unknown unit. */
   flatId: number | null;
   label: string;
   loaded: boolean | null;
-  /** Undefined if the printer does not say which extruder it feeds. */
+  /** The extruder that the tray feeds. Undefined if the printer does not say. */
   extruder: number | undefined;
   fields: TrayFields | undefined;
 }>;
@@ -69,7 +69,7 @@ function unitPositions({ id: unit, info, tray = [], unplugged }: Unit, bits?: st
   return positions.map((position) => (unplugged ? null : position));
 }
 
-/** In slot order: each AMS, each AMS HT, the external holders, then unknown units. */
+/** The printer's tray positions in slot order: each AMS, each AMS HT, the external holders, then unknown units. */
 function positionsOf({ ams, vir_slot, vt_tray }: Print): (Position | null)[] {
   const units = (ams?.ams ?? []).toSorted((a, b) => a.id - b.id);
   const internal = (isKnown: boolean) =>
@@ -108,7 +108,7 @@ function feedingOf({ ams, device }: Print, positions: readonly Position[]): Posi
   );
 }
 
-/** `tag_uid` differs between the two sides of a spool. */
+/** The spool's tag, from `tray_uuid`, because `tag_uid` differs between the two sides of a spool. */
 const tagOf = ({ fields }: Position) =>
   fields?.tray_uuid && /[^0]/.test(fields.tray_uuid) ? fields.tray_uuid : null;
 
@@ -183,7 +183,7 @@ export function trayAddress(status: Print, slot: number) {
   return { ams_id: unit, tray_id: label === 'Ext' ? LEFT_HOLDER : index, slot_id: index };
 }
 
-/** Empty if no tool has a slot that is known. */
+/** The slot of each tool, as `isNamed` matches them. Empty if no tool has a known slot. */
 function slotsWhere<T>(
   status: Print,
   tools: readonly T[],

@@ -14,7 +14,7 @@ export type Match = Readonly<{ id: string; type: string; color: string; boxId: n
 
 const isConnected = ({ id, state }: Boxes['materialBoxs'][number]) => id > 0 && state !== 0;
 
-/** If the status does not say, the list of boxes does. */
+/** Whether a CFS is connected. If the status does not say, the list of boxes does. */
 export const hasCfs = ({ status: { cfsConnect }, boxes }: Equipment): boolean =>
   cfsConnect === null ? (boxes?.materialBoxs.some(isConnected) ?? false) : cfsConnect !== 0;
 

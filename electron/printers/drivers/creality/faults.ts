@@ -19,6 +19,6 @@ export function errorOf({ err }: Status): PrinterFault | null {
   return { kind: kindOf(errcode) ?? kindOf(key) ?? 'other', code: String(key || errcode), text: value ?? '' };
 }
 
-/** Whether it ends a print and stops the next. The others at most pause a print, and leave the decision to a person. */
+/** Whether a fault ends a print and stops the next. Other faults at most pause a print, and leave it to a person. */
 export const isSerious = (fault: PrinterFault | null): boolean =>
   fault !== null && fault.kind !== 'attention' && fault.kind !== 'runout';

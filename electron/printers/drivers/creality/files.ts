@@ -47,7 +47,7 @@ export class Files {
     const file = await this.find(name);
     if (file === undefined) return;
     if (file === null) throw new DriverError('timeout');
-    // The firmware would delete it from under the print.
+    // The firmware would delete the file even while it is being printed.
     const { isOpen, status } = this.#session.tracker;
     if (isOpen && status.printFileName === file.path) throw new DriverError('busy');
     this.#session.set({ opGcodeFile: `deleteprt:${file.path}` });
@@ -57,7 +57,7 @@ export class Files {
   async describe(name: string): Promise<StoredFileInfo> {
     const file = await this.find(name);
     if (!file) throw new DriverError('fileMissing');
-    // The firmware spells it so.
+    // `humbnail` is the firmware's own spelling.
     const picture = `/downloads/humbnail/${encodePath(name.replace(/^.*\/|\.gcode$/gi, ''))}.png`;
     return {
       sizeBytes: file.file_size,

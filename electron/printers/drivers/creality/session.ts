@@ -22,7 +22,7 @@ export class Session {
   readonly #poller: Poller;
   readonly #stepMs: number;
   #isReporting = false;
-  /** Whether the last poll was answered only by the history. */
+  /** Whether the last poll was answered only by the fallback request for the history. */
   #ignoresPolls = false;
   #listsFiles: boolean | null = null;
 
@@ -52,12 +52,12 @@ export class Session {
     await sleep(this.#stepMs);
   }
 
-  /** Null until it has been asked. */
+  /** Whether the printer lists its files. Null until it has been asked. */
   get listsFiles(): boolean | null {
     return this.#listsFiles;
   }
 
-  /** Null if the printer does not list its files. */
+  /** The printer's files, or null if it does not list them. */
   async files(): Promise<ListedFile[] | null> {
     const patienceMs = this.#listsFiles === false ? PATIENCE_MS.status : PATIENCE_MS.list;
     const files = await this.#ask({ reqGcodeFile: 1 }, (frame) => FileList.safeParse(frame).data, patienceMs);

@@ -14,7 +14,7 @@ const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 const MAX_BYTES_PER_SECOND = 2 * MAX_MESSAGE_BYTES;
 const MIN_MESSAGE_COST = 4096;
 
-/** Any failure closes it, and goes to `options.onLost`. */
+/** Any failure closes the socket, and goes to `options.onLost`. */
 export class PrinterSocket {
   readonly #options: ConnectOptions;
   readonly #socket: WebSocket;

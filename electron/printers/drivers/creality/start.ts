@@ -9,7 +9,7 @@ import type { Session } from './session.ts';
 
 const MAX_MAP_CHECKS = 5;
 
-/** For a printer that does not list its files. */
+/** The model's G-code folder, for a printer that does not list its files. */
 const folderOf = (model: string | null) =>
   /^(K2(?! SE)|Hi|SPARKX)/.test(model ?? '')
     ? '/mnt/UDISK/printer_data/gcodes'
@@ -44,7 +44,7 @@ export async function startPrint(
     await check(session, request, layout);
     session.set({ multiColorPrint: { gcode: path, enableSelfTest } });
   } catch (error) {
-    // These would mean that the start may have been sent.
+    // These error codes would tell the caller that the start may have been sent.
     const isLost = error instanceof DriverError && /^(timeout|unreachable|badResponse)$/.test(error.code);
     throw isLost ? new DriverError('notReady', '', { cause: error }) : error;
   }

@@ -17,7 +17,7 @@ import {
   type Status,
 } from './messages.ts';
 
-/** How long a start takes to replace the name. One that is still there after this is being printed again. */
+/** How long a start takes to replace the file name. A name that is still there after this is being printed again. */
 export const RENAME_MS = 5000;
 const LAST_PERCENT = 99;
 
@@ -40,13 +40,13 @@ export type Job = Pick<PrinterReport, 'file'> &
 interface OpenRun {
   /** The fields that still hold the last run's values. */
   readonly stale: Set<Kept>;
-  /** Whether the printer was seen working on it. */
+  /** Whether the printer was seen working on the run. */
   hasBegun: boolean;
   /** When the state last changed, in monotonic ms. */
   since: number;
-  /** Its last name and id, in case the printer clears them as it ends. */
+  /** The run's last name and id, in case the printer clears them as it ends. */
   known?: Pick<Job, 'file' | 'runId'>;
-  /** How far it was when it began to print without filament. What is booked must not go beyond that. */
+  /** How far the run was when it began to print without filament. The booked usage must not go beyond that. */
   dry?: Pick<Job, 'progress' | 'layer' | 'filamentUsedMm'> | undefined;
 }
 

@@ -29,7 +29,7 @@ import { findSerial, getSystemInfo, sendFile } from './web.ts';
 
 /** The password of a printer without an access code. */
 const DEFAULT_PASSWORD = '123456';
-/** Requests must arrive 2 s apart. `pollMs` overrides it. */
+/** The least time between two requests, which must arrive 2 s apart. `pollMs` overrides it. */
 const GAP_MS = 2050;
 /** A start that has waited longer, as in a frozen process, is not sent. */
 const MAX_START_WAIT_MS = 5000;

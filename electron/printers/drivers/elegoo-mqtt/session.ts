@@ -22,8 +22,8 @@ const HEARTBEAT_MS = 10_000;
 const QUIET_MS = 1500;
 
 /**
- * By serial number, the clients whose sessions have ended. A printer has about four places, and keeps that of a broken
- * session for 65 s, so a new id for each reconnection would soon lock everyone out.
+ * The MQTT client of each printer's last session, by serial number. A printer has room for about four clients, and
+ * keeps a broken session's place for 65 s, so a new id for each reconnection would soon lock everyone out.
  */
 const formerClients = new Map<string, Readonly<{ id: string; sentAt: number }>>();
 
@@ -41,7 +41,7 @@ export type Request = Readonly<{
 /** Gets every delta and every successful answer, in the order in which they arrive. */
 type OnResult = (method: number, result: Result, id: number | null) => void;
 
-/** It ends when `signal` aborts, which `onLost` must bring about. */
+/** The session ends when `signal` aborts, which `onLost` must bring about. */
 export class Session {
   readonly #options: SessionOptions;
   readonly #onResult: OnResult;
@@ -54,7 +54,7 @@ export class Session {
   #heartbeat: NodeJS.Timeout | undefined;
   /** A late answer may be meant for an earlier session with the same client id. */
   #lastId = randomInt(1_000_000_000);
-  /** The firmware owes an answer, so the broker's own packets are no sign of life. */
+  /** Whether the firmware owes an answer. If so, the broker's own packets are no sign of life. */
   #isAwaited = false;
   #failure: DriverError | null = null;
 
@@ -120,7 +120,7 @@ export class Session {
     this.#failure = error;
     for (const timer of [this.#quiet, this.#heartbeat]) clearInterval(timer);
     formerClients.set(this.#options.serial, { id: this.#clientId, sentAt: this.#pacer.ranAt });
-    // Saying goodbye frees the place at once.
+    // A DISCONNECT packet frees this client's place at once.
     if (this.#client.connected && this.#socket.writable) this.#socket.write(DISCONNECT);
     this.#client.end(true);
     this.#socket.destroy();
@@ -172,7 +172,8 @@ export class Session {
           reject(event);
           return;
         }
-        // Not after the promise, because the next delta may be handled before that.
+        // The result is passed on now, not after the promise resolves, because the next delta may be handled before
+        // that.
         if (method && event.result && !errorOf(event.result)) this.#onResult(method, event.result, null);
         resolve(event);
       };

@@ -116,7 +116,10 @@ export class Tracker {
   status = Status.parse({});
   /** Null until the printer has answered about it. */
   canvas: Canvas | null = null;
-  /** A delta was missed, or may belong to another run. The run stands still until the next whole status. */
+  /**
+   * Whether a delta was missed, or may belong to another run. If so, the run is not updated until the next whole
+   * status.
+   */
   needsStatus = true;
   #sections: Result = {};
   #lastDeltaId: number | null = null;
@@ -201,7 +204,7 @@ export class Tracker {
     } else if (open || !isSame) {
       const outcome = names.file === null ? null : this.#outcome(open !== null);
       const figures = { ...figuresOf(status, { ...open }), ...(outcome === 'done' && { progress: 1 }) };
-      // Without an outcome, only the history can tell how it ended.
+      // Without an outcome, only the history can tell how the run ended.
       if (outcome) this.#run = { ...names, outcome, ...figures };
       else if (!open || status.machine_status.status === IDLE) this.#run = null;
     }

@@ -21,7 +21,7 @@ export class Watch {
   readonly tracker = new Tracker();
   readonly session: Session;
   readonly #options: Options;
-  /** Null until `open` has resolved. */
+  /** The last report passed on. Null until `open` has resolved. */
   #published: PrinterReport | null = null;
   /** The status has no number of layers, so it is looked up once for each file. */
   #layers: { file: string; count: number | null } | null = null;
@@ -36,7 +36,7 @@ export class Watch {
   /** Resolves with the printer's attributes, after the first report. */
   async open(): Promise<Result> {
     await this.session.open();
-    // A printer can be used without them.
+    // A printer can be used without its attributes.
     const asked = this.#read(METHOD.attributes, 'status').catch(() => ({}));
     const [attributes] = await Promise.all([asked, this.status()]);
     if (this.#options.signal.aborted) throw new DriverError('unreachable');

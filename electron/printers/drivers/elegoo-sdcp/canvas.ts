@@ -42,7 +42,7 @@ export function traysOf({ canvas_list, active_canvas_id, active_tray_id }: Canva
  */
 export class RunOutWatch {
   #fedSlot: number | null = null;
-  /** Null unless the print is paused. */
+  /** Whether the current pause is a run-out. Null unless the print is paused. */
   #hasRunOut: boolean | null = null;
 
   /** Whether the next `faults` needs trays that were read after the printer reported `state`. */

@@ -9,7 +9,7 @@ import { UploadAnswer } from './messages.ts';
 import { CMD, DEFAULT_PORT, type Session } from './session.ts';
 
 const SUCCESS = '000000';
-/** The file could not be opened. */
+/** The upload error that means that the printer could not open the file. */
 const CANNOT_WRITE = -3;
 const ACK_BUSY = 1;
 
@@ -91,7 +91,7 @@ export class Files {
     }
   }
 
-  /** No error code means that the storage is full. */
+  /** Works out why an upload failed. The printer has no error code for full storage, so the free space is checked. */
   async #explain({ sizeBytes }: Upload, reason: number | undefined): Promise<DriverError> {
     const { RemainingMemory: free } = await this.#session.read('attributes');
     if (free !== null && free < sizeBytes) return new DriverError('storageFull');

@@ -9,7 +9,7 @@ const OUTCOMES: Partial<Record<number, HistoryEntry['outcome']>> = { 1: 'done', 
 /** As on the printer's web page, a time before 2023 is from a clock that had not been set. */
 const FIRST_TIME = 1_672_502_400;
 
-/** Newest first. A print that is still running looks `interrupted`. */
+/** Reads the history, newest first. A print that is still running looks `interrupted`. */
 export async function readHistory(session: Session, limit = MAX_TASKS): Promise<HistoryEntry[]> {
   async function ask(cmd: number, list: string, data?: object) {
     const answer = await session.request(cmd, data);
@@ -49,7 +49,7 @@ function entryOf(runId: string, file: string, task: Task, now: number | null): H
   };
 }
 
-/** From epoch seconds. Null if the clock must have been set in between. */
+/** The ms between two times in epoch seconds. Null if the clock must have been set in between. */
 function msBetween(from: number | null, to: number | null): number | null {
   if (from === null || to === null || from < FIRST_TIME) return null;
   return to >= from && to - from < FIRST_TIME ? Math.round((to - from) * 1000) : null;

@@ -24,7 +24,7 @@ const PrintInfo = z.object({
   Progress: Amount,
   CurrentLayer: Amount,
   TotalLayer: Amount,
-  /** In seconds. */
+  /** The elapsed and total print time, in seconds. */
   CurrentTicks: Amount,
   TotalTicks: Amount,
   PrintSpeedPct: Amount,
@@ -57,7 +57,7 @@ const Attributes = z.object({
   MachineName: Text,
   FirmwareVersion: Text,
   CameraStatus: Value,
-  /** In bytes. */
+  /** The free storage, in bytes. */
   RemainingMemory: Amount,
 });
 

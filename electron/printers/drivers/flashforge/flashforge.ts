@@ -138,7 +138,7 @@ class FlashForgeDriver implements Driver {
     const known = toReport(this.#detail);
     let report = await this.status();
     requireIdle(report);
-    // A result that the caller has not seen is a part on the plate, and dismissing it would erase its only trace.
+    // A result that the caller has not seen means a part on the plate, and dismissing it would erase its only trace.
     if (report.outcome !== null && (report.outcome !== known.outcome || report.file !== known.file))
       throw new DriverError('busy');
     // Throws if a slot cannot feed, while the result is still on the screen.

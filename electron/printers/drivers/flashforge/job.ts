@@ -45,7 +45,7 @@ export function jobFields(detail: Detail, map: ToolMap, levelingBeforePrint: boo
   };
 }
 
-/** The same as the headers of `/uploadGcode`, where levelling counts only if the upload starts the print. */
+/** The same settings as headers for `/uploadGcode`, where levelling counts only if the upload starts the print. */
 export function jobHeaders(detail: Detail, map: ToolMap): Record<string, string> {
   const encode = (value: boolean | number | object) =>
     typeof value === 'object' ? Buffer.from(JSON.stringify(value)).toString('base64') : String(value);
@@ -54,6 +54,6 @@ export function jobHeaders(detail: Detail, map: ToolMap): Record<string, string>
   );
 }
 
-/** Equal for the same file with the same slots, in any order. */
+/** A key that is equal for the same file with the same slots, in any order. */
 export const jobKey = (name: string, map: ToolMap): string =>
   JSON.stringify([name, ...map.map(({ tool, slot }) => `${tool}:${slot}`).sort()]);

@@ -12,7 +12,10 @@ const MODELS = new Map([
 ]);
 const STATION_SLOTS = [1, 2, 3, 4];
 
-/** Null if the firmware is too old to tell. Throws for any other model, whose heads and slots may work differently. */
+/**
+ * The printer's model, or null if the firmware is too old to tell. Throws for an unsupported model, whose heads and
+ * slots may work differently.
+ */
 export function modelOf({ pid, model, matlStationInfo }: Detail): string | null {
   const known = pid === null ? model : MODELS.get(pid);
   if (known === null) return matlStationInfo === null ? null : AD5X;

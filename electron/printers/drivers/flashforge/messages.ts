@@ -49,7 +49,7 @@ export const Detail = z.object({
   platTargetTemp: Amount,
   /** Such as `0.4mm`. */
   nozzleModel: orNull(z.string().transform((text) => Nozzle.parse(parseFloat(text)))),
-  /** In GiB. */
+  /** The free space, in GiB. */
   remainingDiskSpace: Amount,
   lightStatus: Text,
   cameraStreamUrl: Text,

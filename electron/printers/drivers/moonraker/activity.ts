@@ -36,7 +36,7 @@ export class Activity {
       };
   }
 
-  /** How long it will take to tell whether Klipper's present work counts. 0 if there is no doubt. */
+  /** The ms until it is clear whether Klipper's present work counts as use. 0 if there is no doubt. */
   doubtMs(now: number): number {
     return this.#work === null || this.#isHeating(now)
       ? 0

@@ -19,7 +19,7 @@ export async function listRuns(
 ): Promise<HistoryEntry[]> {
   const entries = new Map<string, HistoryEntry>();
   const stored = await host.readConsole();
-  // The first may not have ended.
+  // One more is requested, because the first job may not have ended.
   const size = Math.min(PAGE, limit + 1);
   for (let start = 0; entries.size < limit; start += size) {
     const path = `/server/history/list?limit=${size}&start=${start}`;

@@ -28,7 +28,7 @@ export class Host {
   startedAt = -Infinity;
   readonly #http: HttpClient;
   #storageAt = -Infinity;
-  /** Null until they have been read. */
+  /** Moonraker's power devices. Null, like `#config`, until they have been read. */
   #devices: PowerDevice[] | null = null;
   #config: PowerConfig | null = null;
   #isAsking = false;

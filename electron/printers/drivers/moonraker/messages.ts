@@ -87,7 +87,7 @@ const Materials = z.preprocess(
   (value) => (typeof value === 'string' ? value.replace(/["[\]]/g, '').split(/[;,]/) : value),
   z.array(Text).catch([]),
 );
-/** Its lists are by tool. */
+/** A file's metadata. Its lists are indexed by tool. */
 export const FileMetadata = result(
   z.object({
     size: Amount,

@@ -18,7 +18,7 @@ const MAX_BYTES = 8 * 1024 * 1024;
 /** Half the size of the mark for an object that has only a centre, in mm. */
 const MARK_MM = 5;
 
-/** A line break would begin another command. */
+/** An object's name. It must have no line break, which would begin another command. */
 const Name = z
   .string()
   .min(1)

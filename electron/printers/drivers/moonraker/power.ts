@@ -5,7 +5,7 @@ const ACCESSORY =
   /light|lamp|licht|(?<![a-z])leds?(?![a-z])|fan|filter|exhaust|dry|trockn|cam|heater|chamber|enclosure|screen/i;
 const PRINTER = /printer|drucker|psu/i;
 
-/** `maybeOff` needs Klipper to have lost its board too. */
+/** `maybeOff` counts as off only if Klipper has also lost its board. */
 export type Supply = 'off' | 'maybeOff' | 'unknown';
 
 function isBound({ device }: PowerDevice, config: PowerConfig): boolean {

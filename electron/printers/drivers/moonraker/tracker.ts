@@ -73,9 +73,9 @@ export class Tracker {
   #status: Status = {};
   /** The last progress before a cancellation, which resets it. */
   #progress: number | null = null;
-  /** What the print's ending may reset. Null unless this connection saw it run. */
+  /** The values that the print's ending may reset. Null unless this connection saw the print run. */
   #running: Pick<PrinterReport, 'filePosition' | 'toolSlots'> | null = null;
-  /** How long it had printed when the pause began that it is in, or that it was cancelled in. */
+  /** The printing time at the start of the current pause, or of the pause in which the print was cancelled. */
   #secondsAtPause: number | null = null;
   readonly console = new Console();
   readonly #activity = new Activity(this.console);
@@ -88,7 +88,7 @@ export class Tracker {
   #stop: { at: number | null; cause?: string | null } | null = null;
   /** When we last asked to cancel this print. */
   #cancelledAt = Infinity;
-  /** How the printer was when Klipper halted. */
+  /** The printer's state at the moment when Klipper halted, or null. */
   #halt: Readonly<{ at: number; wasPrinting: boolean; wasAtRest: boolean; wasOff: boolean }> | null = null;
 
   /** @param now monotonic ms */
@@ -238,7 +238,7 @@ export class Tracker {
         storage,
       };
     }
-    // Switched on again, but Klipper has yet to be restarted.
+    // The printer has been switched on again, but Klipper has yet to be restarted.
     if (this.#isSwitchedOn && this.#isOff('off'))
       return { ...OFFLINE_REPORT, problem: { code: 'notReady', detail: report.faults[0]?.text ?? '' } };
     if (report.state !== 'idle') return report;
@@ -339,7 +339,7 @@ export class Tracker {
     // Klipper counts only when it is asked, which stops with Moonraker, and catches up only while the print runs.
     const wasUnasked = hasEnded && this.#running === null && ORPHANED.includes(job?.status ?? '');
     let seconds = stats.print_duration;
-    // Until it has counted filament, it takes all the time for heating.
+    // Until Klipper has counted filament, it treats all the time as heating.
     if (wasUnasked && !stats.filament_used) seconds = stats.total_duration;
     // A pause that ends in a cancellation is added to the printing time. The history has the time before that.
     if (stats.state === 'cancelled')
@@ -347,7 +347,7 @@ export class Tracker {
     const layer = stats.info?.current_layer ?? null;
     return {
       elapsedSeconds: seconds === null ? null : Math.round(seconds),
-      // It stays at 0 if the file gives only the total.
+      // The layer stays at 0 if the file gives only the total.
       layer: hasEnded && layer === 0 ? null : layer,
       layers: stats.info?.total_layer ?? null,
       filamentUsedMm: wasUnasked ? null : stats.filament_used,
@@ -368,7 +368,7 @@ export class Tracker {
     });
   }
 
-  /** Klipper has no estimate of its own. This one moves from the slicer's to the measured pace. */
+  /** Estimates the seconds left, since Klipper does not. The estimate moves from the slicer's to the measured pace. */
   #remaining(file: string, elapsed: number | null): number | null {
     const progress = this.#progress;
     if (progress === null || elapsed === null) return null;

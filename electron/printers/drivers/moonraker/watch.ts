@@ -151,12 +151,12 @@ export async function watch(
       tracker.console.replay(stored.lines);
       host.startedAt = Math.max(host.startedAt, lastRestart(stored.lines));
     }
-    // What was read says nothing about a stop that came meanwhile.
+    // The console that was read says nothing about a stop that came meanwhile.
     if (tracker.stoppedAt === null || tracker.stoppedAt === stoppedAt) tracker.explain(stored);
     else await readConsole();
   }
 
-  /** Does not call a printer idle that has only just become busy. */
+  /** Waits out any doubt, so that a printer that has only just become busy is not reported as idle. */
   async function status() {
     const report = await poller.status();
     if (report.state !== 'idle' || tracker.doubtMs === 0) return report;

@@ -83,7 +83,10 @@ export const CancelledObjects = z
     list.flatMap(({ object, cancelled }) => (cancelled && object ? [object] : [])).slice(0, MAX_SKIPPED),
   );
 
-/** The same list. It learns an object's extent as it is printed, and until then has a minimum above the maximum. */
+/**
+ * The Cancel Objects plugin's list with positions. It learns an object's extent as it is printed, and until then has a
+ * minimum above the maximum.
+ */
 const Extent = z.number().catch(0);
 export const PluginObjects = z
   .object({

@@ -84,7 +84,10 @@ async function open(options: ConnectOptions): Promise<Driver> {
   let profile = null as Profile | null;
   let storage: PrinterReport['storage'] = null;
   const pollsUntil = { profile: 0, storage: 0, objects: 0, port: 0 };
-  /** OctoPrint forgets it when it disconnects, and would then try every port, also another printer's. */
+  /**
+   * The last serial port. OctoPrint forgets it when it disconnects, and would then try every port, even another
+   * printer's.
+   */
   let port = null as z.output<typeof SerialPort> | null;
   async function readMachine() {
     if (--pollsUntil.profile <= 0) {
@@ -245,7 +248,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
       // OctoPrint would accept the start, and begin whenever the firmware is free.
       if (busyWith !== null) throw new DriverError('busy', busyWith.text);
       if (state === 'idle') await speed.restore();
-      // It also answers "already printing" while it is not connected to the printer.
+      // OctoPrint also answers "already printing" while it is not connected to the printer.
       const conflict = CONFLICTS[state] ?? 'busy';
       await command(
         filePath(name),
@@ -311,7 +314,7 @@ const identityOf = (settings: Settings | null) => ({
 
 async function readVersion(http: HttpClient): Promise<string | null> {
   const { text, server } = await http.get('/api/version', Version);
-  // These imitate enough of OctoPrint to look idle, but not to track a print.
+  // These servers imitate enough of OctoPrint to look idle, but not to track a print.
   if (text !== null && /Moonraker|PrusaLink/.test(text)) throw new DriverError('badResponse', text);
   return text ?? server;
 }

@@ -9,7 +9,7 @@ import { DEFAULT_TIMEOUT_MS, type HttpClient, parseJson } from '../http.ts';
 import { tapSocket } from '../traffic.ts';
 import { Login, Push } from './messages.ts';
 
-/** The least time between two attempts to open it. */
+/** The least time between two attempts to open the socket. */
 const RETRY_MS = 30_000;
 /** A connected printer's temperatures are pushed every few seconds. */
 const SILENCE_MS = 120_000;

@@ -10,7 +10,7 @@ type Chunks = AsyncIterable<Uint8Array>;
 
 /** Small enough to arrive within a request's time limit on weak Wi-Fi. */
 const RANGE_BYTES = 1024 * 1024;
-/** These tell apart two files of one part for different filaments. */
+/** The heater and tool commands, which tell apart two files of one part for different filaments. */
 const HEATER_OR_TOOL = /^(M10[49] |M1[49][01] |T\d)/;
 
 /**

@@ -11,7 +11,7 @@ const SLOW_COMMANDS: readonly (readonly [RegExp, BusyWith['kind']])[] = [
   [/^(G29|G3[02-5]|G76|G8[01]|G425|M48|M30[36])\b/i, 'calibrating'],
   [/^(M600|M70[12])\b/i, 'filament'],
 ];
-/** OctoPrint polls with these, or sends them without waiting for the last `ok`. */
+/** The commands that OctoPrint polls with, or sends without waiting for the last `ok`. */
 const OUT_OF_TURN = /^(M27|M105|M108|M112|M410|M876)\b/i;
 
 /** Any other command counts as use of the printer once it has taken this long. */
@@ -28,7 +28,7 @@ export class Terminal {
   portError: string | null = null;
   /** The last extrusion factor that was sent or told. A change at the printer's panel is not seen. */
   flow: number | null = null;
-  /** The same for the speed factor. */
+  /** The last speed factor that was sent or reported. */
   speedPercent: number | null = null;
   /** The objects that the firmware was told to leave out of this print. */
   readonly skipped = new Set<string>();
@@ -113,7 +113,7 @@ export class Terminal {
     const at = this.#now();
     const [, busy] = /^(?:echo:)?busy[: ] ?(.*)/.exec(line) ?? [];
     const [, action, text = ''] = /^\/\/ ?action:prompt_(\w+) ?(.*)/.exec(line) ?? [];
-    // It may have been on its way when the command was sent. Idle firmware repeats it every second.
+    // A `wait` may have been on its way when the command was sent. Idle firmware repeats it every second.
     if (line === 'wait' && this.#within(this.#command, GRACE_MS) !== null) return;
     // `wait` means that the firmware has nothing to do, and `start` that it has been reset.
     if (/^(ok\b|wait$)/.test(line)) this.#command = this.#keepalive = null;

@@ -61,7 +61,7 @@ export class Files {
   async remove(name: string): Promise<void> {
     // The Pi keeps an incomplete upload as a hidden file, which only a complete one of the same name replaces.
     if (this.#reader.isPi && this.#last?.name === name && !this.#last.isComplete) {
-      // It fails until it has noticed that the other upload is over.
+      // The Pi fails until it has noticed that the other upload is over.
       const put = () => this.#put(placeholder(name));
       const { status } = await repeat(put, (response) => response.status !== 500, INDEX_MS);
       this.#last = status < 300 ? { name, isComplete: true } : null;

@@ -95,7 +95,7 @@ export type JobFile = z.output<typeof JobFile>;
 export const Cameras = z.object({ camera_list: z.array(z.unknown()).min(1) });
 
 const JobProgress = z.object({
-  // The Pi has none until it has read the last one from the printer.
+  // The job's id. The Pi has none until it has read the last one from the printer.
   id: orNull(z.int()),
   progress: Progress,
   time_remaining: Seconds,
@@ -109,7 +109,7 @@ export const Status = z.object({
     target_nozzle: Degrees,
     temp_bed: Degrees,
     target_bed: Degrees,
-    /** The active tool's, in percent. */
+    /** The active tool's flow factor, in percent. */
     flow: orNull(z.number().positive()),
     speed: orNull(z.number().positive()),
     status_printer: orNull(z.object({ ok: z.boolean(), message: Text })),

@@ -88,7 +88,7 @@ async function open(options: ConnectOptions): Promise<Driver> {
     if (bedC !== undefined) await commandPrinter('bed', { command: 'target', target: bedC });
   }
 
-  /** Only the Pi has these (`web/controls.py` in prusa3d/Prusa-Link). */
+  /** The controls that only the Pi has (`web/controls.py` in prusa3d/Prusa-Link). */
   const piControls: Omit<Controls, 'cancel'> = {
     'set-speed': ({ percent }) => commandPrinter('printhead', { command: 'speed', factor: percent }),
     preheat,

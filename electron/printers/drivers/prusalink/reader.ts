@@ -21,7 +21,7 @@ import {
 import { Tracker } from './tracker.ts';
 
 const MMU_SLOTS = 5;
-/** Those of an MK3. PrusaLink itself accepts 5 °C more, at which the firmware stops with an error. */
+/** The limits of an MK3. PrusaLink itself accepts 5 °C more, at which the firmware stops with an error. */
 const PI_LIMITS: Limits = { nozzleC: 300, bedC: 120, speeds: [] };
 const KEPT_FILES = 20;
 const TURNS = ['nothing', 'info', 'job', 'storage'] as const;

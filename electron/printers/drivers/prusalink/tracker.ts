@@ -35,7 +35,7 @@ const STATES = new Map<string, ReportedState>([
 
 type FollowedJob = Job &
   Readonly<{
-    /** The printer has shown that it is past the checks that precede a print. */
+    /** Whether the printer has shown that it is past the checks that precede a print. */
     begun: boolean;
     /** There has been no gap since the printer last reported the job. */
     watched: boolean;

@@ -6,7 +6,7 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 /** In PEM format. */
 export type Certificate = Readonly<{ key: string; cert: string }>;
 
-/** Like a printer's, it names the serial number and no address. */
+/** Creates a certificate that, like a printer's, names the serial number and no address. */
 export async function createCertificate(serial: string): Promise<Certificate> {
   const { X509CertificateGenerator } = await loadX509();
   const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);

@@ -88,7 +88,7 @@ const CLOUD = 'https://cloud.invalid/';
 
 /** What the firmware knows about a run, besides its file. */
 type Job = Readonly<{ title: string; id: string; isCloud: boolean; mapping: readonly number[] }>;
-/** It outlasts a restart of the servers. */
+/** The job of each run. It is kept outside the firmware, so that it outlasts a restart of the servers. */
 const jobs = new WeakMap<Run, Job>();
 
 type StudioPrint = Readonly<{
@@ -292,7 +292,7 @@ export class Firmware {
     const { run, active, history } = this.#printer;
     const { isOld } = this.#hardware;
     const job = run && (jobs.get(run) ?? this.#newJob(run, null));
-    // While it prepares, it still shows how far the last print got.
+    // While the printer prepares, it still shows how far the last print got.
     const shown = run?.state === 'preparing' ? history.at(-2) : run;
     const hasStopped = shown && STATES[shown.state] === 'FAILED';
     const plate = run?.plate ?? 1;

@@ -151,7 +151,7 @@ export class Hardware {
         units.map(({ unit }) => (unit === AMS_HT ? 4 : unit === AMS_LITE_OF_A2L ? 12 : unit)),
       ),
       tray_exist_bits: hex(inAms.flatMap(({ spool, bit }) => (spool ? (bit ?? []) : []))),
-      // With two nozzles, it does not say which unit is meant.
+      // With two nozzles, `tray_now` does not say which unit is meant.
       tray_now: String(now === undefined ? NONE : this.#isDual ? now.index : (now.flatId ?? 254)),
       // Whether the AMS reads its tags when it is switched on.
       power_on_flag: false,

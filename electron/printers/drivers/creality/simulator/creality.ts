@@ -24,7 +24,7 @@ const FRAME_INTERVAL_MS = 200;
 const ALL_TYPES = '_services._dns-sd._udp.local';
 
 interface Settings {
-  /** That of the interface in use. */
+  /** The MAC address of the interface in use. */
   mac: string;
   /** Closes the connection that has sent a start, as a K1 may. */
   closesOnStart: boolean;

@@ -134,7 +134,9 @@ export class Firmware {
     return path.startsWith(this.folder) ? path.slice(this.folder.length) : path;
   }
 
-  /** A plain start on a printer with a CFS loads nothing, and does not stop for that. */
+  /**
+   * Whether the print runs without filament. A plain start on a printer with a CFS loads nothing, and does not stop.
+   */
   get isPrintingAir(): boolean {
     const { boxes } = this;
     return boxes.count > 0 && !boxes.isEnabled && !this.#printer.slots[boxes.holder - 1];
@@ -172,7 +174,7 @@ export class Firmware {
     };
   }
 
-  /** In seconds. No two prints begin in the same one. */
+  /** The start time of each print, in seconds. No two prints begin in the same second. */
   #startTimes(): number[] {
     let last = 0;
     return this.#printer.history.map((run) => (last = Math.max(last + 1, Math.floor(run.startedAt / 1000))));

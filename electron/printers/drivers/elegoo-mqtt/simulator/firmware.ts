@@ -20,7 +20,7 @@ const START_CODES: Record<StartResult, number> = {
   fileMissing: 1021,
 };
 const ENDINGS: Partial<Record<string, number>> = { done: 2077, cancelled: 2504 };
-/** No delta has these. */
+/** The fields that no delta includes. */
 const UNPUSHED = ['state', 'filename', 'uuid'];
 
 export type FirmwareOptions = ServerOptions &

@@ -7,7 +7,7 @@ const Index = z.int().nonnegative();
 const request = <Method extends number, Params extends z.ZodType>(method: Method, params: Params) =>
   z.strictObject({ id: z.int32(), method: z.literal(method), params });
 
-/** pycentauri leaves it out. */
+/** pycentauri sends no config. */
 const Config = z.strictObject({
   delay_video: z.boolean(),
   printer_check: z.boolean(),

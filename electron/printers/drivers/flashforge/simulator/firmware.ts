@@ -108,7 +108,7 @@ export class Firmware {
     return result;
   }
 
-  /** It confirms a command whether or not that applies. */
+  /** The firmware confirms a command whether or not it applies. */
   execute({ cmd, args }: Command): void {
     const printer = this.#printer;
     if (cmd === 'stateCtrl_cmd') this.dismiss();

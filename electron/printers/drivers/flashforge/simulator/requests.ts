@@ -28,7 +28,7 @@ const CurrentJob = Job.refine(
   ({ useMatlStation, gcodeToolCnt, materialMappings: { length } }) =>
     gcodeToolCnt === length && useMatlStation === length > 0,
 );
-/** Before firmware 3.1.3. */
+/** The job settings of firmware before 3.1.3. */
 const OldJob = Job.pick({ levelingBeforePrint: true }).transform((job) => ({ ...job, materialMappings: [] }));
 
 export type Job = Readonly<{ levelingBeforePrint: boolean; materialMappings: readonly Mapping[] }>;

@@ -15,7 +15,7 @@ export type ChangerState = Readonly<{
   /** Every tool feeds from the external tray, whatever the map says. */
   isBypassed: boolean;
   busyWith: BusyWith | null;
-  /** Why it has paused the print. */
+  /** Why the changer has paused the print, or null. */
   fault: PrinterFault | null;
   /** The G-code that sets a map of existing slots other than a bypass. Throws a `DriverError` if there is none. */
   commands: (map: ToolMap) => string[];
@@ -56,7 +56,7 @@ export function hexOf(colour: string | null | undefined): string | null {
   return rgb === undefined ? null : `#${rgb.toLowerCase()}`;
 }
 
-/** From a Spoolman id to a tray's tag. */
+/** Converts a Spoolman id to a tray's tag. */
 export const SpoolmanTag = orNull(
   z
     .union([z.number(), z.string().transform(Number)])

@@ -12,7 +12,7 @@ import { findHappyHare } from './happy-hare.ts';
 import { findQidiBox } from './qidi-box.ts';
 import { findSnapmakerU1 } from './snapmaker-u1.ts';
 
-/** The first that is found is in charge. A U1 may imitate AFC, and an add-on may replace QIDI's modules. */
+/** The first changer that is found is used. A U1 may imitate AFC, and an add-on may replace QIDI's modules. */
 const CHANGERS = [findSnapmakerU1, findHappyHare, findAfc, findQidiBox];
 /** The limits of a report. */
 const MAX_NOZZLES = 16;

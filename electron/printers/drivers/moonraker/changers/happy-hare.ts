@@ -17,13 +17,13 @@ import {
 
 const BYPASS = -2;
 const SETTINGS = 'gcode_macro _MMU_SOFTWARE_VARS';
-/** By `gate_status`. 2 is filament in a buffer, and -1 is unknown. */
+/** Whether a gate is loaded, by `gate_status`. 2 is filament in a buffer, and -1 is unknown. */
 const LOADED = new Map<number | null, boolean>([
   [0, false],
   [1, true],
   [2, true],
 ]);
-/** By `filament`, which is the selected gate's. */
+/** Whether the selected gate's filament is in the nozzle, by the value of `filament`. */
 const IN_NOZZLE = new Map<string | null, boolean>([
   ['Loaded', true],
   ['Unloaded', false],

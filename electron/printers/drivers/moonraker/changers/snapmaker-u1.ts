@@ -5,7 +5,10 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { Text, orNull } from '../../fields.ts';
 import { type FindChanger, Flag, Integer, hexOf, listOf, pauseFault, trayOf } from './changer.ts';
 
-/** By `main_state`, from `machine_state_manager.py`. Some calibrations wait for a person, with no command running. */
+/**
+ * The name and kind of each `main_state`, from `machine_state_manager.py`. Some calibrations wait for a person, with no
+ * command running.
+ */
 const STATES: readonly (readonly [string, BusyWith['kind'] | null])[] = [
   ['IDLE', null],
   ['PRINTING', 'other'],
@@ -76,7 +79,7 @@ export const findSnapmakerU1: FindChanger = ({ objects, extruders }) => {
           ...map.map(
             ({ tool, slot }) => `SET_PRINT_EXTRUDER_MAP CONFIG_EXTRUDER=${tool} MAP_EXTRUDER=${slot - 1}`,
           ),
-          // The start macro feeds and heats only these.
+          // The start macro feeds and heats only the extruders listed here.
           `SET_PRINT_USED_EXTRUDERS EXTRUDERS=${distinct(map.map(({ slot }) => slot - 1))
             .sort()
             .join()}`,

@@ -18,7 +18,7 @@ export class SimulatedConsole {
   readonly #printer: SimulatedPrinter;
   readonly #onResponse: (message: string) => void;
   #task: SimulatedPrinter['task'] = null;
-  /** In ms on the printer's clock. */
+  /** When the present print or task began, in ms on the printer's clock. */
   #workBeganAt = 0;
   #heatingAt = -Infinity;
 

@@ -7,7 +7,7 @@ export class CommandError extends Error {}
 
 type Params = Readonly<Partial<Record<string, string>>>;
 
-/** What a person can change while it runs. */
+/** What a person can change while the changer runs. */
 export interface ChangerSettings {
   /** Only Happy Hare and the QIDI Box can be disabled. */
   enabled: boolean;
@@ -25,12 +25,12 @@ export type Machine = Readonly<{
 }>;
 
 export type SimulatedChanger = Readonly<{
-  /** Its objects, and the fields that it adds to Klipper's. */
+  /** The changer's objects, and the fields that it adds to Klipper's. */
   objects: () => Objects;
   commands: Readonly<Partial<Record<string, (params: Params) => void>>>;
-  /** By name, in the configuration folder. */
+  /** The contents of the changer's files in the configuration folder, by name. */
   files?: Readonly<Partial<Record<string, string>>>;
-  /** Whether it forgets its map when a print ends or Klipper restarts. */
+  /** Whether the changer forgets its map when a print ends or Klipper restarts. */
   resetsMap?: boolean;
   hasBypass?: boolean;
 }>;
