@@ -1,6 +1,6 @@
 import { splitName } from '../lib/split-name.ts';
 
-/** Shorter names fit wherever one is shown. */
+/** Names up to this length fit wherever a name is shown. */
 const SHORT = 24;
 
 /** A file name on one line. A long one loses its extension and, if need be, its middle. Its title has all of it. */

@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect } from 'react';
 import { parseWallRoute } from './route.ts';
 
-/** Null before the first render. */
+/** The address of the last page. Null before the first render. */
 let lastAddress: string | null = null;
 
 /**

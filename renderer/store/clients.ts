@@ -18,7 +18,7 @@ export interface Clients {
   readonly devices: DeviceClient;
   readonly files: FileClient;
   readonly printers: PrinterClient;
-  /** Null in a browser. */
+  /** The desktop app's client. Null in a browser. */
   readonly desktop: DesktopClient | null;
 }
 

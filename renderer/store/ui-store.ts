@@ -55,7 +55,7 @@ export type UiState = Readonly<{
   draftId: string | null;
   /** Id of the shop this state belongs to: empty if there is none, null if not yet known. */
   shop: string | null;
-  /** By scope: `printer:MK4S-1`, `job:J-0042`, or `page`. */
+  /** The visible notices, by scope: `printer:MK4S-1`, `job:J-0042`, or `page`. */
   notices: Readonly<Partial<Record<string, Notice>>>;
   /** Queued notices by scope, in display order. */
   waiting: Readonly<Partial<Record<string, readonly Notice[]>>>;

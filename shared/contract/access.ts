@@ -19,13 +19,13 @@ export const SESSION_PATH = '/api/v2/session';
 /** The file in the data directory that holds the owner's token, followed by a newline. */
 export const OWNER_TOKEN_FILE = 'api-token';
 
-/** The minimum of NIST SP 800-63B (2017) §5.1.1.2, which also advises against composition rules. */
+/** The minimum length from NIST SP 800-63B (2017) §5.1.1.2, which also advises against composition rules. */
 export const MIN_PASSWORD_LENGTH = 8;
 export const MAX_PASSWORD_LENGTH = 256;
 export const Password = z.string().min(MIN_PASSWORD_LENGTH).max(MAX_PASSWORD_LENGTH);
 export const Pin = z.string().regex(/^\d{4,8}$/, 'must be 4 to 8 digits');
 
-/** A credential to check. One that is malformed is simply wrong. */
+/** A credential to check. It has no format rules, because a malformed one is simply wrong. */
 const Attempt = z.string().max(MAX_PASSWORD_LENGTH);
 const Name = requiredLine(80);
 
@@ -69,7 +69,7 @@ export const SessionParams = z.discriminatedUnion('action', [
 export type SessionParams = z.infer<typeof SessionParams>;
 
 export type SessionState = Readonly<{
-  /** Null while the app window is locked. */
+  /** Who is signed in. Null while the app window is locked. */
   identity: Identity | null;
   noAuth: boolean;
   /** Who can sign in to the app window. Empty in a browser. */

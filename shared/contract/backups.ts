@@ -87,10 +87,10 @@ export const BackupAction = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['status', 'run']) }),
   /** The folder cannot be changed over the LAN. The app window can only reset it, or use `chooseFolder`. */
   z.object({ action: z.literal('configure'), change: BackupSettings.partial() }),
-  /** These two need a workstation without a shop, and are refused over the LAN. */
+  /** These two actions need a workstation without a shop, and are refused over the LAN. */
   z.object({ action: z.literal('inspect'), path: Path }),
   RestoreRequest.extend({ action: z.literal('restore') }),
-  /** These show a native dialog in the desktop app, and then create, `configure` or `inspect`. */
+  /** These actions show a native dialog in the desktop app, and then create, `configure` or `inspect`. */
   BackupOptions.extend({ action: z.literal('save') }),
   z.object({ action: z.enum(['chooseFolder', 'chooseFile']) }),
 ]);

@@ -36,5 +36,5 @@ export type CameraView<Frame = CameraFrame> = Readonly<{
 /** A view in the client protocol. `base64` is null if the client already has this frame. */
 export type CameraReply = CameraView<Readonly<{ id: string; ageMs: number; base64: string | null }>>;
 
-/** An older image is no longer shown as live. */
+/** An image older than this is no longer shown as live. */
 export const CAMERA_STALE_MS = 15_000;

@@ -1,4 +1,4 @@
-/** Managing notification channels. A destination goes in, and is never returned. */
+/** Requests that manage notification channels. A destination can be set, but is never returned. */
 import { z } from 'zod';
 import {
   type Channel,

@@ -9,7 +9,7 @@ const MORE = '+';
 const LAST = '.';
 const CHUNK_LENGTH = MAX_MESSAGE_LENGTH - 1;
 /**
- * Always fits, whether the receiver counts bytes or UTF-16 code units: a code unit is at most three bytes.
+ * A message this long always fits, whether the receiver counts bytes or UTF-16 code units (at most three bytes each).
  */
 const MAX_UNCHUNKED_LENGTH = Math.floor(MAX_MESSAGE_LENGTH / 3);
 

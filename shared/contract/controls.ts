@@ -5,28 +5,34 @@ import { MAX_SKIPPED, MAX_STATUS_TEXT, type ReportedState } from './printer-stat
 export type Control = Readonly<{
   /** For OpenAPI and the CLI's help. */
   summary: string;
-  /** The states in which it is offered. */
+  /** The printer states in which the control is offered. */
   states: readonly ReportedState[];
   /**
-   * It acts on the current print, and is sent only while that lasts, even if the printer is `busy`. Any other control
-   * is sent only in `states`.
+   * Whether the control acts on the current print. If so, it is sent only while that print lasts, even if the printer
+   * is `busy`. Any other control is sent only in `states`.
    */
   forPrint: boolean;
-  /** It is refused while a print is starting or running. */
+  /** The control is refused while a print is starting or running. */
   betweenPrints?: true;
-  /** In this state, it succeeds without a command. */
+  /** The state that the control leads to. If the printer is already in it, the control succeeds without a command. */
   leadsTo?: ReportedState;
-  /** It succeeds only once the printer has left `states`. */
+  /** The control succeeds only once the printer has left `states`. */
   changesState?: true;
-  /** It may arrive twice. If the printer's owner is slow to pass it on, the workstation that was asked sends it too. */
+  /**
+   * The control is safe to send twice. If the printer's owner is slow to pass it on, the workstation that was asked
+   * sends it too.
+   */
   urgent?: true;
-  /** The UI asks first. That dialog is also where a person enters the parameters. */
+  /** Whether the UI asks for confirmation. That dialog is also where a person enters the parameters. */
   confirm: boolean;
-  /** `PrinterControls` has a place for it. Any other control gets a button and a bulk action, and takes only numbers. */
+  /**
+   * `PrinterControls` has its own widget for this control. Any other gets a button and a bulk action, and takes only
+   * numbers.
+   */
   inPanel?: true;
   /**
-   * By name, which must not be `action`, `file`, `runId`, `printer` or `operator`. These are the outer bounds: a
-   * printer's own are in its status.
+   * The parameters' schemas, by name, which must not be `action`, `file`, `runId`, `printer` or `operator`. These are
+   * the outer bounds: a printer's own limits are in its status.
    */
   params?: Readonly<Record<string, z.ZodType>>;
 }>;
@@ -159,7 +165,7 @@ const TABLE = {
     inPanel: true,
     params: { unit: Unit },
   },
-  // The printer's owner sends it to the plug, so it is in no status's `controls`.
+  // The printer's owner sends this control to the plug, so no status lists it in `controls`.
   'set-power': {
     summary: "Switch the printer's smart plug. Off is refused unless the printer is idle and cool.",
     states: ['idle', 'error', 'off', 'offline'],
@@ -192,7 +198,7 @@ type Table = typeof TABLE;
 export type ControlAction = keyof Table;
 export const CONTROLS: Readonly<Record<ControlAction, Control>> = TABLE;
 
-/** Is `unknown` for a control without parameters. */
+/** A control's parameters, or `unknown` if it has none. */
 export type ControlParams<A extends ControlAction> = Table[A] extends { params: infer P }
   ? { [Name in keyof P]: z.output<P[Name]> }
   : unknown;

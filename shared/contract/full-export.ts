@@ -19,10 +19,10 @@ const PRINTS = '],\n"prints":[';
 /** Cannot match inside a JSON string, where quotes are escaped. */
 const FINISHED_STATUS = /"status":"(?:Done|Cancelled)"/;
 const LINES_PER_STEP = 256;
-/** More open jobs than fit in a file small enough to parse. */
+/** A limit on open jobs. It is more than fit in a file that is small enough to parse. */
 const MAX_OPEN_JOBS = 20_000;
 
-/** Enough for an import of recent orders to recognise them, and small enough to parse. */
+/** The closed orders to keep: enough for an import of recent orders to recognise them, and few enough to parse. */
 export const MAX_CLOSED_ORDERS = 1_000;
 const CLOSED_STATE = /"state":"(?:delivered|cancelled)"/;
 const createdAtOf = (order: string) => Number(/"createdAt":(\d+)/.exec(order)?.[1]);

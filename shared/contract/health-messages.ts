@@ -85,7 +85,7 @@ export type HealthWarningText = Readonly<{
   help: string;
 }>;
 
-/** These lose no data and stop no work. */
+/** The warnings about problems that lose no data and stop no work. */
 const MILD: readonly HealthWarning['code'][] = [
   'channelFailing',
   'clockSkew',
@@ -112,7 +112,7 @@ export const listWarnings = (translator: Translator, health: Health) =>
       : translator.t('health.offline', { name: workstation }),
   }));
 
-/** The same without words. `warning` is null for a workstation that is offline. */
+/** Like `listWarnings`, without the text. `warning` is null for a workstation that is offline. */
 export function warningsByWorkstation({ mode, members, warnings }: Health) {
   const ownName = members.find(({ self }) => self)?.name ?? '';
   const offline =
@@ -220,7 +220,7 @@ export function quittingStopsWrites(health: Health): boolean {
 export const hasWarning = ({ warnings }: Health, code: HealthWarning['code']): boolean =>
   warnings.some((warning) => warning.code === code);
 
-/** Whether the shop goes on elsewhere, and no person has chosen between the two yet. */
+/** Whether a recovered shop has replaced this one, and no person has chosen between the two yet. */
 export const isSuperseded = (health: Health): boolean =>
   hasWarning(health, 'recoveredElsewhere') || hasWarning(health, 'recoveredTwice');
 

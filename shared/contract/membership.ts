@@ -24,9 +24,9 @@ export const OpenInvitation = z.object({
   id: z.string(),
   label: z.string(),
   kind: z.enum(['invitation', 'keyFile']),
-  /** Null for unlimited. */
+  /** How often the invitation can still be used. Null means unlimited. */
   usesLeft: z.number().nullable(),
-  /** Milliseconds until it expires. */
+  /** Milliseconds until the invitation expires. */
   leftMs: z.number(),
 });
 export type OpenInvitation = z.infer<typeof OpenInvitation>;
@@ -82,7 +82,7 @@ export type UnjoinedState = z.infer<typeof UnjoinedState>;
 const Name = requiredLine(80);
 /** Says who a new invitation is for. Labels already in the log are not revalidated. */
 export const InvitationLabel = line(80);
-/** At most six months. */
+/** An invitation's lifetime in hours, at most six months. */
 const Hours = z
   .number()
   .positive()
@@ -106,7 +106,7 @@ export const MembershipAction = z.discriminatedUnion('action', [
     action: z.literal('invite'),
     label: InvitationLabel,
     kind: z.enum(['invitation', 'keyFile']),
-    /** Null for unlimited. */
+    /** How often the invitation can be used. Null means unlimited. */
     uses: z.int().min(1).max(100).nullable(),
     hours: Hours,
   }),

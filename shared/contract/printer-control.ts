@@ -30,7 +30,7 @@ function checkStartOption(kind: DriverKind, name: string, choice: string | null)
   return choice === null || choices.includes(choice) ? undefined : `must be one of ${choices.join(', ')}`;
 }
 
-/** Has no traits: the workstation that receives it takes them from its own manifest. */
+/** A connection as a person enters it. It has no traits: the receiving workstation takes them from its own manifest. */
 export const ConnectionInput = z
   .strictObject({
     kind: z.enum(DRIVER_KINDS),

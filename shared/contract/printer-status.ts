@@ -80,7 +80,7 @@ const Limits = z.object({
 });
 export type Limits = z.output<typeof Limits>;
 
-/** For a printer that does not tell. A hot end with a PTFE liner and a magnetic mat can stand these. */
+/** The limits for a printer that reports none. A hot end with a PTFE liner and a magnetic mat can stand these. */
 export const SAFE_LIMITS: Limits = { nozzleC: 250, bedC: 100, speeds: [] };
 
 /** A closed box for spools, such as an AMS. */

@@ -23,5 +23,5 @@ export type RecordingResult = Readonly<
   { ok: true; recording: RecordingStatus | null } | { ok: false; problem: PrinterProblem }
 >;
 
-/** It does not name the printer, because the file is meant to be sent to others. */
+/** The recording's file name. It does not name the printer, because the file is meant to be sent to others. */
 export const RECORDING_FILE_NAME = 'printer-recording.jsonl';

@@ -13,14 +13,16 @@ export type Feed = Readonly<{
   from: Id | null;
   /** The spool that is known to come next: it is in the slot already, or was planned. */
   next: Id | null;
-  /** `from` was put in where the print stands now, so it is not the one that ran out. */
+  /** Whether `from` was loaded at the print's current position, and so cannot be the spool that ran out. */
   isFresh: boolean;
 }>;
 
-/** A printer may report a little progress while it resumes and stops again. */
+/**
+ * Positions this close count as the same, since a printer may report a little progress as it resumes and stops again.
+ */
 const SAME_PLACE = 0.002;
 
-/** One for each slot, then one for each of the print's spools that is in none. */
+/** Returns one feed for each slot, then one for each of the print's spools that is not in a slot. */
 export function feedsOf(shop: Records, printer: Printer, status: Status | undefined): readonly Feed[] {
   const print = shop.prints.get(currentPrintId(printer) ?? '');
   const materials = print?.outside === null ? print.materials : [];

@@ -10,7 +10,7 @@ type Addition = Readonly<{
   version: number;
   defaultValue: unknown;
   managed: boolean;
-  /** Parsing leaves it missing instead of applying the default. */
+  /** Whether parsing leaves the property missing instead of applying the default. */
   isOptional: boolean;
 }>;
 type Schema = z.core.$ZodType;

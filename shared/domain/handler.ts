@@ -10,7 +10,7 @@ import type { Permission } from './access/permissions.ts';
 type FieldPath = { [T in EntityTable]: `${T}.${keyof Entities[T] & string}` }[EntityTable];
 
 export type CommandOptions = Readonly<{
-  /** What the sender needs. Null if only a workstation itself may send the command. */
+  /** The permission that the sender needs. Null if only a workstation itself may send the command. */
   permission: Permission | null;
   /** One sentence for the OpenAPI document. Every command that clients can send needs one. */
   summary?: string;
@@ -19,9 +19,9 @@ export type CommandOptions = Readonly<{
    * every `.create` does. `idField`: the field that receives the path's ID, if not `id`.
    */
   route?: Readonly<{ creates?: true; idField?: string }>;
-  /** Read-only fields that it exists to change. A REST client that tries to edit one is pointed to this command. */
+  /** Read-only fields that this command exists to change. A REST client that tries to edit one is pointed to it. */
   sets?: readonly FieldPath[];
-  /** False if it scans all jobs or reads the archive, so that a thousand of them would stall the state machine. */
+  /** False if the command scans all jobs or reads the archive, so that a thousand would stall the state machine. */
   batchable?: false;
   /** The rules version that added the command, if it is not the first. */
   since?: number;

@@ -1,6 +1,9 @@
 const CACHE_SIZE = 4_096;
 
-/** A shop has few distinct names, and the queue compares them for every job, printer and spool. */
+/**
+ * Caches a function of a name. A shop has few distinct names, and the queue compares them for every job, printer and
+ * spool.
+ */
 export function memoize<T>(compute: (text: string) => T): (text: string) => T {
   const cache = new Map<string, T>();
   return (text) => {

@@ -17,7 +17,7 @@ const CAMERA_ADDRESS: AddressSyntax = {
   path: true,
 };
 
-/** Has no place for a user name or password: every viewer can read an address. */
+/** Matches an address. It allows no user name or password, because every viewer can read an address. */
 const ADDRESS =
   /^(?:([a-z]+):\/\/)?(\w[\w.-]*|\[[\da-f:.]+\])(?::(\d{1,5}))?(\/[\w.~%+,=:/-]*)?(\?[\w.~%+,=&:/-]*)?(?:#[^@]*)?$/i;
 const CREDENTIAL_PARAMETER = /(?:key|token|pass|password|pwd|secret)=/i;
@@ -69,7 +69,7 @@ export function splitLogin(text: string): Readonly<{ address: string; login?: st
 
 const HOST = /(?<=^\w+:\/\/)(?:\[[^\]]*\]|[^:/?]+)/;
 
-/** Of a normalised address, without the port. */
+/** The host of a normalised address, without the port. */
 export const hostOf = (url: string): string => HOST.exec(url)?.[0] ?? '';
 
 export const withHost = (url: string, host: string): string => url.replace(HOST, () => host);

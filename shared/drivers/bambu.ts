@@ -32,14 +32,14 @@ export const BAMBU_START_OPTIONS = {
     byModel: [
       { models: WITH_AUTO, default: 'auto' },
       { models: [...X1, ...A1], default: 'on', choices: WITHOUT_AUTO },
-      // The P1 has no sensor for it.
+      // The P1 has no sensor for this calibration.
       { models: P1, default: 'off', choices: WITHOUT_AUTO },
     ],
   },
   vibrationCalibration: {
     label: { en: 'Vibration calibration', de: 'Vibrationskalibrierung' },
     choices: ON_OFF,
-    // Bambu Studio never asks for it, and the P2S does not support it (Bambuddy, issue 227).
+    // Bambu Studio never asks for this calibration, and the P2S does not support it (Bambuddy, issue 227).
     default: 'off',
     byModel: [{ models: [...X1, ...P1, ...A1, 'H2S', 'H2D', 'H2D Pro', 'H2C'], default: 'on' }],
   },

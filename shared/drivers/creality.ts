@@ -4,7 +4,7 @@ import { ON_OFF, type StartOptions } from './start-options.ts';
 export const CREALITY_PORTS = { ws: 9999, http: 80, camera: 8080 } as const;
 
 export const CREALITY_START_OPTIONS = {
-  // It includes levelling, and takes several minutes. Without it, the printer uses its stored mesh.
+  // Calibration includes levelling, and takes several minutes. Without it, the printer uses its stored mesh.
   calibration: {
     label: { en: 'Print calibration', de: 'Druckkalibrierung' },
     choices: ON_OFF,

@@ -35,7 +35,7 @@ export type Manifest = Readonly<{
   address: AddressSyntax & Readonly<{ example: string }>;
   /** What a person enters besides the address. A value for any other field is ignored. */
   fields: Readonly<{
-    /** `help` says where to find it. */
+    /** The key or password that the printer needs, if any. `help` says where to find it. */
     secret?: Readonly<{
       label: 'apiKey' | 'password' | 'accessCode';
       help: Readonly<Record<Language, string>>;
@@ -49,7 +49,7 @@ export type Manifest = Readonly<{
   /** How long the printer may take to report a print after the start command. The default is 60 s. */
   startTimeoutMs?: number;
   quirks?: readonly Quirk[];
-  /** On current stock firmware, which is what the simulator runs by default. */
+  /** The capabilities that are missing on current stock firmware, which is what the simulator runs by default. */
   lacks?: readonly Capability[];
   /** The address also serves a web page. If it is a WebSocket's, or its port is among `apiPorts`, the page is on the default port. */
   webPage?: Readonly<{ apiPorts?: readonly number[] }>;

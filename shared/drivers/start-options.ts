@@ -10,7 +10,7 @@ type Label = Readonly<Record<Language, string>>;
 type StartOption = Readonly<{
   label: Label;
   choices: Readonly<Record<string, Label>>;
-  /** For a model that is unknown or not listed, so it must be safe on any. */
+  /** The default for a model that is unknown or not listed, so it must be safe on any model. */
   default: string;
   /** The first match applies. `choices` narrows the option's own. */
   byModel?: readonly Readonly<{ models: readonly string[]; default: string; choices?: readonly string[] }>[];

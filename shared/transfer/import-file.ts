@@ -48,7 +48,7 @@ export type FilePlan = Readonly<{
   /** Empty unless the file is a sheet or has orders. */
   columns: readonly FileColumn[];
   preset?: OrderPreset;
-  /** Empty if there are errors. */
+  /** The commands to send. Empty if there are errors. */
   commands: readonly SingleCommand[];
 }> &
   Remainder;

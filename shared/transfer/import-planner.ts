@@ -22,7 +22,7 @@ export type ImportPlan = Readonly<{
   changes: readonly PlannedRow[];
   /** Rows that change nothing. */
   same: readonly PlannedRow[];
-  /** In execution order. Empty if there are errors. */
+  /** The commands, in execution order. Empty if there are errors. */
   commands: readonly SingleCommand[];
   errors: readonly LineError[];
   /** Skipped or adjusted rows, with the reason. */

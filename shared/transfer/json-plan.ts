@@ -16,7 +16,7 @@ export type JsonPlan = Readonly<{
   creates: readonly PlannedRecord[];
   /** Records that already exist, by id or as the same product, and are left unchanged. */
   same: readonly PlannedRecord[];
-  /** In execution order. Empty if there are errors. */
+  /** The commands, in execution order. Empty if there are errors. */
   commands: readonly SingleCommand[];
   errors: readonly PathNote[];
   /** Data that is altered or skipped on import. */

@@ -22,7 +22,7 @@ function rowOf(shop: State, print: Print, endedAt: number) {
 }
 type Row = ReturnType<typeof rowOf>;
 
-/** Empty if nothing is known, not even a guess. */
+/** Formats an amount in grams. Empty if nothing is known, not even a guess. */
 const grams = (mg: number, source: string) => (mg === 0 && source === 'unknown' ? null : mg / 1_000);
 
 /** Yields the file's lines: one per ended print, the archived ones first. */

@@ -122,7 +122,7 @@ class RestorePlanner {
     }));
   }
 
-  /** These keep the time of their creation, which tells them from others with the same id. */
+  /** Restores an order, product or part. It keeps its creation time, which tells it from another with the same id. */
   restoreOrderRecord({ table, record: { id, createdAt }, command }: OrderRecord): void {
     const existing = this.#shop[table].get(id);
     const path = formatPath([table, id]);

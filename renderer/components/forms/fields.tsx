@@ -108,7 +108,7 @@ const CREDENTIAL_INPUTS = {
 type CredentialFieldProps = FieldProps &
   Readonly<{ kind: keyof typeof CREDENTIAL_INPUTS; autoFocus?: boolean; placeholder?: string }>;
 
-/** Never register it with a `CommandForm`, which stores its input. */
+/** A field for a password, PIN or key. Never register it with a `CommandForm`, which stores its input. */
 export function CredentialField({ kind, autoFocus, placeholder, ...field }: CredentialFieldProps) {
   const inputProps = { name: field.name, autoFocus, placeholder, ...CREDENTIAL_INPUTS[kind] };
   return <Field {...field}>{(control) => <TextInput control={control} {...inputProps} />}</Field>;

@@ -14,7 +14,9 @@ export type PickerProps = FieldProps &
   Readonly<{
     /** The values to offer, best first. It is called only while the list is shown. */
     values: () => readonly string[];
-    /** It must also describe a value that is chosen but no longer offered, so that the shop can refuse it. */
+    /**
+     * Describes a value. It must also handle one that is chosen but no longer offered, so that the shop can refuse it.
+     */
     describe: (value: string) => PickerOption;
     /** Called when the user picks an option, but not when a draft is restored. */
     onPick?: (value: string) => void;

@@ -11,7 +11,7 @@ export type PickerOption = Readonly<{
   /** Shown at the end of the row. */
   amount?: string;
   icon?: ReactNode;
-  /** Further words that find it. */
+  /** Further words by which a search finds the option. */
   terms?: string;
   /** Options with the same key are interchangeable, and share a row. */
   group?: string;

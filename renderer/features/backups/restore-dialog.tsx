@@ -19,7 +19,7 @@ const PassphraseForm = z.object({ passphrase: RestoreRequest.shape.passphrase })
 type RestoreDialogProps = Readonly<{
   /** This workstation's name in the restored shop. */
   name: string;
-  /** Skips choosing one. */
+  /** A backup that was offered, so that the person need not choose one. */
   offered?: BackupFile | null;
   onClose: () => void;
 }>;

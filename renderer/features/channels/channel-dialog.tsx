@@ -81,7 +81,7 @@ const suggestPrefix = (shop: string) =>
   }`;
 
 type ChannelDialogProps = Readonly<{
-  /** Omit it to add a channel. */
+  /** The channel to edit. Omit it to add one. */
   channel?: ChannelView;
   send: (action: ChannelAction) => Promise<Answer>;
   onClose: () => void;

@@ -40,8 +40,8 @@ function watchShop(listener: () => void): () => void {
 const MAX_AGE_MS = 2.5 * TICK_MS;
 
 /**
- * Has no result until the records have loaded, since that of an empty shop would pass for the real one. The last result
- * is kept for the next screen that needs it.
+ * Creates a store for a computation on the shop. It has no result until the records have loaded, since an empty shop's
+ * would pass for the real one. The last result is kept for the next screen that needs it.
  */
 export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T>) {
   let last: Readonly<{ inputs: readonly unknown[]; at: number; value: T }> | undefined;
@@ -73,10 +73,10 @@ const planStore = storeOf(function* (input) {
   };
 });
 
-/** By printer. Undefined until they have been computed. */
+/** The next job of each printer, by printer id. Undefined until they have been computed. */
 export const useNextJobs = () => useSyncExternalStore(agendaStore.subscribe, agendaStore.get)?.next;
 
-/** Null until it has been computed. */
+/** The forecast, or null until it has been computed. */
 export const useForecast = () => useSyncExternalStore(forecastStore.subscribe, forecastStore.get);
 
 function useSelection<S, T>(store: SlicedStore<S>, select: (value: NonNullable<S>) => T): T | null {

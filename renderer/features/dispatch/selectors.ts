@@ -15,7 +15,7 @@ export const countAutomatic = weakMemo(
   (printers: Shop['printers']) => activePrinters(printers).filter(isAutomatic).length,
 );
 
-/** Changes when the statuses do in a way that matters to preflight, and not with mere progress or temperatures. */
+/** A key that changes when the statuses do in a way that matters to preflight, not with progress or temperatures. */
 export const availabilityKey = ({ tables, statuses }: LiveShop): string =>
   activePrinters(tables.printers)
     .map((printer) => printerKeys(printer)(statuses.get(printer.id) ?? OFFLINE_REPORT))

@@ -58,7 +58,7 @@ export const materialsOf = weakMemo((filaments: Shop['filaments']): readonly str
   ),
 );
 
-/** The same with what only a product's name states, as a job must ask for them. */
+/** Like `materialsOf`, but includes the variants that only a product's name states, as a job must ask for them. */
 export const fullMaterialsOf = weakMemo((filaments: Shop['filaments']): readonly string[] =>
   distinct(
     filamentsInOrder(filaments)

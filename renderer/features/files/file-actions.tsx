@@ -15,7 +15,7 @@ import { useClients } from '../../store/clients.ts';
 
 type QueueButtonProps = Readonly<{
   file: LibraryFile;
-  /** Omit it to queue every plate. */
+  /** The plate to queue. Omit it to queue every plate. */
   plateIndex?: number;
   /** A quiet button shows only its icon. */
   kind?: 'primary' | 'plain' | 'quiet';

@@ -55,7 +55,7 @@ export function jobsFor(
     });
     const materials = materialsOf(filaments);
     if (!materials.every(isMaterialComplete)) return job;
-    // Without colours, so that the file's apply.
+    // The job is sent without colours, so that the file's colours apply.
     return {
       ...job,
       materials: materials.map(({ tool, material, weightMg }) => ({ tool, material, weightMg })),

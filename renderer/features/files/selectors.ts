@@ -13,9 +13,9 @@ export type FileColumn = (typeof FILE_COLUMNS)[number];
 export type FileOrder = Readonly<{ column: FileColumn; descending: boolean }>;
 export type FileFilter = Readonly<{
   search: string;
-  /** Null shows all files, and an empty name those in no folder. */
+  /** The folder to show. Null shows all files, and an empty name those in no folder. */
   folder: string | null;
-  /** Null shows all files. */
+  /** The tag to filter by. Null shows all files. */
   tag: string | null;
   order: FileOrder;
 }>;

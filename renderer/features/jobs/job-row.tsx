@@ -27,7 +27,7 @@ import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
 import { useWaiting } from './use-waiting.ts';
 
-/** In pixels. */
+/** The height of a job's row, in pixels. */
 export const JOB_ROW_HEIGHT = 42;
 
 type JobProps = Readonly<{ job: Job }>;
@@ -162,7 +162,7 @@ function Byline({ job }: JobProps) {
   );
 }
 
-/** The filaments of its latest print, or else those that it asks for. */
+/** The filaments of the job's latest print, or else those that the job asks for. */
 export function JobMaterials({ job }: JobProps) {
   const [printed] = useReplica(useShallow(({ tables }) => materialsPrinting(tables, job)));
   return (

@@ -40,7 +40,7 @@ export function JobLateness({ job }: JobProps) {
   return job.completedAt === null && outlook && <Lateness outlook={outlook} />;
 }
 
-/** Renders nothing if it is on time. */
+/** Shows how late a job or order is. Renders nothing if it is on time. */
 export function Lateness({ outlook }: Readonly<{ outlook: Parameters<typeof formatLateness>[1] }>) {
   const translator = useTranslator();
   if (!outlook.late) return null;

@@ -44,7 +44,7 @@ export function dropOn(queue: readonly Job[], id: string, over: string): Move | 
   return positionOf(applyMove(queue, move), id) === from ? null : move;
 }
 
-/** Zero-based. */
+/** A job's position in the queue, counted from 0. */
 export const positionOf = (queue: readonly Job[], id: string): number =>
   queue.findIndex((job) => job.id === id);
 

@@ -33,12 +33,12 @@ type Supply = Readonly<{
   mapping: readonly MappedMaterial[];
   /** The number of spools that the person has to load or move first. */
   loads: number;
-  /** Those among them that the printer reports already. */
+  /** The spools to load that the printer already reports, so they only have to be linked. */
   links: readonly string[];
   clearPlate: boolean;
-  /** Accepted by starting anyway. */
+  /** The blockers that a person accepts by starting anyway. */
   warnings: readonly Blocker[];
-  /** Nothing starts while there are any. */
+  /** The blockers that cannot be accepted. Nothing starts while there are any. */
   blockers: readonly Blocker[];
   /** Records the loads and starts. It accepts no blocker but `warnings`. */
   command: CommandInput;
@@ -49,7 +49,7 @@ type Supply = Readonly<{
 export type StartPlan = Readonly<{
   requirements: Requirements;
   slots: readonly SlotState[];
-  /** With two, the person has to choose. */
+  /** The ways to feed the tools. If there are two, the person has to choose. */
   supplies: readonly Supply[];
   /** The chosen supply, or else the first. */
   shown: Supply;

@@ -20,7 +20,7 @@ const getSpools = () => useReplica.getState().tables.spools;
 /** Opens the spool whose label is scanned. */
 export function listenForScans(): Scanner {
   let burst = '';
-  /** The same keys in the US layout. */
+  /** The keys of the burst as they would read in the US layout. */
   let usBurst = '';
   let lastKeyAt = 0;
   /** The focused field's text before the burst. */

@@ -8,7 +8,7 @@ type Table = ReadonlyMap<string, Readonly<{ customer: string }>>;
 
 const collator = new Intl.Collator(undefined, { numeric: true });
 
-/** By `customerKey`. The first spelling wins. */
+/** Maps each `customerKey` to the first spelling of that customer's name. */
 function spellings(names: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const name of distinct(names))

@@ -6,7 +6,7 @@ import { Fact } from '../../components/fact.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-/** Empty if it is for nobody in particular. */
+/** Names whom a job prints for. Empty if it is for nobody in particular. */
 export function formatOwner({ t }: Translator, { order, part, customer }: Job): string {
   if (order !== null) return joinFacts(customer, order);
   return part === null ? customer : t('orderScreens.forStock');

@@ -48,7 +48,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
   );
 }
 
-/** The customer reads it, so it has no amounts of money and not the order's note. */
+/** The slip itself. The customer reads it, so it shows neither money nor the order's note. */
 function PackingSlip({ order }: OrderProps) {
   const { t, day } = useTranslator();
   const now = useNow();

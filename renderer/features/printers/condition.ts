@@ -20,7 +20,7 @@ type Items = readonly AttentionItem[];
 const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'off', 'maintenance', 'retired'] as const;
 export type Tone = (typeof TONES)[number];
 
-/** `item` is what the printer needs most. It then gives the printer its word and its tone. */
+/** A printer's state and tone. `item` is its most urgent need, if any, which then decides the word and tone shown. */
 export type Condition = Readonly<{ tone: Tone; state: LiveState; item: AttentionItem | null }>;
 
 const STATE_TONES: Readonly<Record<LiveState, Tone>> = {

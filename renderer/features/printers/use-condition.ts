@@ -11,7 +11,7 @@ import { findPrinters, type PrinterScope } from './group-selectors.ts';
 
 export type ShownCondition = Condition & ItemText;
 
-/** Undefined if there is no such printer. */
+/** A printer's condition. Undefined if there is no such printer. */
 export function useCondition(printer: string): ShownCondition | undefined {
   const translator = useTranslator();
   const items = usePrinterAttention(printer);
@@ -34,13 +34,13 @@ export function useNextJob(printer: string) {
   return planned && job ? { planned, job } : null;
 }
 
-/** The printer's state, or one of its items, says these already. */
+/** The waits that the printer's state, or one of its items, already explains. */
 const EVIDENT: ReadonlySet<Wait['code']> = new Set([
   ...(['manual', 'onTrial', 'busy', 'plate', 'unconfirmed', 'failures', 'fault', 'maintenance'] as const),
   ...(['offline', 'switchedOff', 'inUse', 'retired', 'noJob', 'needsSpool', 'identityInDoubt'] as const),
 ]);
 
-/** Why a printer with automatic dispatch starts nothing now. Empty if that needs no saying. */
+/** Why a printer with automatic dispatch starts nothing now. Empty if that is already evident. */
 export function useDelay(printer: string): string {
   const translator = useTranslator();
   const text = usePlan(({ printers, now }) => {

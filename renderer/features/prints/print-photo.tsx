@@ -37,7 +37,7 @@ export function PrintPhoto({ print }: Props) {
   );
 }
 
-/** From the library, or else from the printer, which may have none. */
+/** The slicer's picture, from the library or else from the printer, which may have none. */
 function SlicerPicture({ print }: Props) {
   const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
   const [hasFailed, setHasFailed] = useState(false);

@@ -4,7 +4,7 @@ import { SKIPPED } from '#shared/domain/prints/rejects.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
-/** By job, the parts that its printers were told to leave out. */
+/** The number of parts that each job's printers were told to leave out, by job id. */
 export const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<string, number> => {
   const counts = new Map<string, number>();
   for (const { job, rejects } of prints.values()) {

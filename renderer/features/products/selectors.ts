@@ -30,7 +30,7 @@ export const partsOf = (parts: Shop['parts'], product: Product): ProductPart[] =
     return part ? { ...part, quantity } : [];
   });
 
-/** By part, what the open stock jobs have yet to print. */
+/** The number of each part that the open stock jobs have yet to print, by part id. */
 const comingParts = weakMemo((jobs: Shop['jobs']) => {
   const counts = new Map<string, number>();
   for (const { part, order, completedAt, parts, copies, partsPerPlate, goodParts } of jobs.values())

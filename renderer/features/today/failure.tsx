@@ -23,7 +23,7 @@ import { allOf, useDirectStart } from './direct-start.ts';
 import { PrintSummary } from './print-summary.tsx';
 
 const FAILURES = ['spaghetti', 'detached', 'clog', 'layerShift', 'warped', 'other'] as const;
-/** These do not count against the printer or the job. */
+/** The reasons that do not count as a failure of the printer or the job. */
 const CHANGES_OF_MIND = ['wrongFile', 'notNeeded'] as const;
 
 export function FailureDialog({ id }: Readonly<{ id: string }>) {

@@ -6,7 +6,7 @@ import { amount, WHOLE } from '../../components/forms/parse-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
-/** It takes what it shows as parameters, because the replica has no archived jobs. */
+/** The dialog that repeats a job. It takes what it shows as parameters, because the replica has no archived jobs. */
 export function RepeatJob({ id, file, copies }: Readonly<{ id: string; file: string; copies: number }>) {
   const { t, number } = useTranslator();
   const { decimal } = useSchemas();

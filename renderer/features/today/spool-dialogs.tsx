@@ -47,9 +47,9 @@ export function useSpoolStartsPrint(printer: string): boolean {
 
 type ChangeProps = Readonly<{
   printer: Printer;
-  /** By default, the one that has most likely run out. */
+  /** The slot to change. By default, the one that has most likely run out. */
   slot?: number | undefined;
-  /** By default, the one that the printer's next job needs. */
+  /** The spool to load. By default, the one that the printer's next job needs. */
   spool?: string | undefined;
 }>;
 

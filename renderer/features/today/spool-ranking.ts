@@ -13,7 +13,7 @@ type Stock = Pick<Shop, 'spools' | 'filaments'>;
 export type Wish = Readonly<{
   /** These spools come first, in this order. */
   first?: readonly string[];
-  /** The filament that it continues. */
+  /** The filament that the spool is to continue. */
   like?: Filament | undefined;
   material?: string | null | undefined;
   /** A name or `#rrggbb`. */

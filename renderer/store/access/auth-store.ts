@@ -11,7 +11,7 @@ import { useOperators } from '../preferences/operator-store.ts';
 import { useReplica } from '../replica/replica-store.ts';
 
 type Auth = Readonly<{
-  /** Null until the workstation has answered. */
+  /** The session, or null until the workstation has answered. */
   session: SessionState | null;
   /** The identity has changed, and the page shows nothing until it has reloaded. */
   ended: boolean;

@@ -9,7 +9,7 @@ import { DAY_MS } from '#shared/lib/time.ts';
 
 /** Idempotency keys last a day. A later retry would apply the command again. */
 export const MAX_RETRY_AGE_MS = DAY_MS / 2;
-/** In characters. Fits any single form, but not a batch of hundreds of commands. */
+/** The largest entry, in characters. It fits any single form, but not a batch of hundreds of commands. */
 const MAX_LENGTH = 32_768;
 
 /** Validates without applying defaults, so that a retry is identical to the original. */

@@ -44,7 +44,7 @@ export type LiveState =
 const isRunning = (status: PrinterStatus | undefined) =>
   status?.state === 'printing' || status?.state === 'paused';
 
-/** Null unless the plug explains why the printer is not there. */
+/** The state to show if the plug explains why the printer is unreachable, and otherwise null. */
 function powerStateOf(printer: Printer, status: PrinterStatus | undefined): LiveState | null {
   const phase = shutdownOf(printer)?.phase;
   if (isRunning(status) || printer.print !== null) return null;

@@ -4,7 +4,7 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Pushes } from '#shared/contract/protocol.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 
-/** By printer id. Unchanged statuses, and unchanged parts of a status, keep their identity. */
+/** The statuses by printer id. Unchanged statuses, and unchanged parts of a status, keep their identity. */
 export type Statuses = ReadonlyMap<string, PrinterStatus>;
 
 export const useLive = create<Readonly<{ statuses: Statuses }>>()(() => ({ statuses: new Map() }));

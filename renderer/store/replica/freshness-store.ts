@@ -3,7 +3,7 @@ import type { StoreApi } from 'zustand';
 import { freshUntil } from './freshness.ts';
 import type { Replica } from './replica-store.ts';
 
-/** `until`: see `freshUntil`. */
+/** When the state was last known to be current. See `freshUntil`. */
 export const useFreshness = create<{ until: number | null }>()(() => ({ until: null }));
 
 /** Updates the freshness from the replica until the returned function is called. */

@@ -27,5 +27,5 @@ export const useReplica = create<Replica>()(() => ({
 
 /** Whether `tables` is the shop. Until then it is empty or partial, which a screen must not show as an empty shop. */
 export const selectHasRecords = ({ index, health }: Replica): boolean =>
-  // Index 0 is the empty state from before joining, which outlasts the news of the join.
+  // Index 0 is the empty state from before joining, which may still be shown just after the join.
   (index ?? 0) > 0 && health?.awaitingRecords !== true;

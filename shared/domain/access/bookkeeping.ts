@@ -66,7 +66,7 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
     edited.push(id);
   }
   for (const id of edited) edit(draft, 'spools', id, { doubt: 'edited' });
-  // Activity must say who caused the doubt.
+  // The command gets its usual activity, so that the log says who caused the doubt.
   if (edited.length > 0) draft.event = null;
 
   if (!touched.some(({ table }) => STOCK.includes(table))) return null;
@@ -74,7 +74,10 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
   return start && refuse({ code: 'wouldStart', params: start });
 }
 
-/** A report can move a print to another spool. What the first one gets back must not start a job unchecked. */
+/**
+ * Puts refunded spools in doubt. A report can move a print to another spool, and what the first spool gets back must
+ * not start a job unchecked.
+ */
 function doubtRefunds(draft: Draft, { at }: Meta): null {
   const refunded = draft.touched().filter((change) => {
     if (change.table !== 'spools' || change.before === undefined) return false;
@@ -90,7 +93,7 @@ function doubtRefunds(draft: Draft, { at }: Meta): null {
 /** The tables that decide how much filament each job can have. */
 const STOCK: readonly TableName[] = ['filaments', 'spools', 'jobs'];
 
-/** More filament is a claim that nobody has checked, like another material. Less is what printing does. */
+/** Whether an edit makes an unchecked claim about a spool, such as more filament. Less is what printing does anyway. */
 const isMadeDifferent = (before: Spool, after: Spool) =>
   after.filament !== before.filament || after.remainingMg > before.remainingMg;
 

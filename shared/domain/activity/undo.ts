@@ -59,7 +59,7 @@ const involvesMachine = ({ action, changes }: Activity) =>
   (action === 'printer.changeSpool' && changes.some(({ table }) => table !== 'spools')) ||
   changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
 
-/** Cancel the jobs instead. */
+/** Whether an order's or product's activity only queued parts. It cannot be undone: the jobs are cancelled instead. */
 const onlyQueuedParts = (activity: Activity) =>
   orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
 

@@ -38,7 +38,7 @@ function create(draft: Draft, id: Id, product: Product, at: number): Filament {
   return filament;
 }
 
-/** Returns the filament that a description means, completed from the description, or a new one. */
+/** Returns the filament that matches a description, completed from that description, or else a new one. */
 export function findOrCreate(draft: Draft, product: Product, at: number): Filament {
   const existing = findProduct(filamentsNamed(draft, product), product);
   if (existing === undefined) return create(draft, draft.newId('filaments'), product, at);

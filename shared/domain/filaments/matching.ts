@@ -129,9 +129,9 @@ const parseName = memoize((name) => {
   const known = words.filter(isColourWord);
   const plainKey = keyOf(known);
   return {
-    /** Equal for names that differ only in spelling or word order. */
+    /** A key that is equal for names that differ only in spelling or word order. */
     key: keyOf(words) || lowerCase(name),
-    /** Equal for names that differ only in spacing. */
+    /** A key that is equal for names that differ only in spacing. */
     joined: words.join('') || lowerCase(name),
     /** The key without a maker's words: `black` for Galaxy Black. */
     plainKey,
@@ -152,7 +152,7 @@ export const colourHex = (colour: string): string | null =>
 
 type Coloured = Pick<Filament, 'colour' | 'hex'>;
 
-/** Two makers' reds are closer than this; red and orange are not. */
+/** Colours closer than this match: two makers' reds do, but red and orange do not. */
 const TOLERANCE = 10;
 /** Greater than any difference between known colours. */
 const UNKNOWN_DISTANCE = 200;
@@ -173,7 +173,7 @@ function mayBeCalled(hex: string, named: NamedColour): boolean {
   return hueOf(parseHex(hex).nearest.name) === hueOf(named.name) || describes(named, hex);
 }
 
-/** Whoever takes one of a colour picker's presets means "blue", and not that very shade. */
+/** Whether a value is one of a colour picker's presets, which stands for "blue", say, and not for that very shade. */
 const isPreset = (hex: string) => /^#(00|80|ff){3}$/.test(hex) || SCREEN_COLOURS.includes(hex);
 
 /** Compares a `#rrggbb` in lower case with a filament's name and value. */
@@ -216,7 +216,7 @@ export function colourMatches(wanted: string, filament: Coloured): boolean {
   return key === actual.plainKey || (!actual.isBasic && hex !== null && describes(byKey.get(key), hex));
 }
 
-/** No value can express these. */
+/** The finishes that no hex value can express. */
 const FINISHES = /\b(clear|natural|silver|gold|bronze|copper)\b/;
 
 /** Returns the colour to ask for to get more of this one from any maker: `Black` for Jet Black, or else its value. */

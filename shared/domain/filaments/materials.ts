@@ -38,7 +38,7 @@ const CERTAIN = patterns({
 /** Words that state a variant in a product's name, but could mean anything in a printer's. */
 const LIKELY = patterns({
   CF: `${POLYMER} CARBON(?! (?:ROD )?${COLOUR})|CARBON ${POLYMER}`,
-  // After another grade, as in Matte PLA Wood, it is a colour.
+  // After another grade, as in Matte PLA Wood, Wood is a colour.
   WOOD: `(?:(?<!(?:MATTE|SILK|LW) )${POLYMER} |^(?=WOOD ))(?:WOOD|HOLZ)(?! (?:BROWN|BRAUN|COLO|LOOK|EFFECT))|(?:WOOD|HOLZ) ${POLYMER}`,
   // Luminous Bright Orange is a RAL colour.
   GLOW: 'GLOW|LUMINOUS(?! BRIGHT)',
@@ -47,7 +47,7 @@ const LIKELY = patterns({
   FLEX: `(?:SOFT|FLEX|FLEXIBLE) PLA|PLA FLEX(?:IBLE)?(?! PLATE)`,
 });
 
-/** A profile is named after its product. As the whole name of a spool, these are usually its colour. */
+/** Words that state a variant only in a profile's name. As the whole name of a spool, they are usually its colour. */
 const IN_PROFILES = patterns({ CF: `CARBON(?! (?:ROD )?${COLOUR})`, WOOD: `WOOD(?! ${COLOUR})` });
 
 /** Printers, nozzles and denials, whose words say nothing about the filament. */

@@ -14,9 +14,9 @@ type Step = Readonly<{ filament: Id; demand: Demand; previous: Step | null }>;
 
 export class StockPool {
   readonly #free: Map<Id, number>;
-  /** By filament: what each demand has taken from it. */
+  /** For each filament id, the mg that each demand has taken from it. */
   readonly #taken = new Map<Id, Map<Demand, number>>();
-  /** The changes made during a trial. */
+  /** The changes made during a trial, so that they can be reverted. Null outside a trial. */
   #journal: (readonly [Demand, Id, number])[] | null = null;
 
   /** @param free milligrams by filament */

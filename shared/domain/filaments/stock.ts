@@ -24,7 +24,7 @@ export type FilamentStock = Readonly<{
   reservedMg: number;
   /** This filament's share of what is allocated to jobs without an assigned spool. */
   demandedMg: number;
-  /** Unreserved. Negative if a weighing found less than is reserved. */
+  /** The unreserved stock. Negative if a weighing found less than is reserved. */
   freeMg: number;
   /** What waiting jobs lack and this filament is the best match for. */
   shortMg: number;
@@ -67,7 +67,7 @@ export function stockOf(shop: Inventory): readonly FilamentStock[] {
 /** The shortfalls of all jobs for one material family and colour. */
 export type Shortage = Shortfall &
   Readonly<{
-    /** In queue order. */
+    /** The ids of the jobs that are short, in queue order. */
     jobs: readonly Id[];
     /** The filament to reorder, or null if the shop has none that matches. */
     filament: Id | null;

@@ -22,7 +22,7 @@ export function fileIdsOf(job: Job): Id[] {
   return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
 }
 
-/** A job for a plate answers the question that a watched folder left open. */
+/** Removes a job's plate from those that a watched folder left for a person to queue. */
 export function markQueued(draft: Draft, { fileId, plateIndex }: Job): void {
   const file = fileId === null ? undefined : draft.get('files', fileId);
   if (file?.unqueuedPlates.length)

@@ -28,9 +28,9 @@ export const PlateFilament = z.strictObject({
   profileId: requiredLine(40).optional(),
   /** The colour is the slicer's factory default, so nobody chose it. */
   defaultColour: z.literal(true).optional(),
-  /** The nozzle that prints it. If absent, the file's `nozzleUm` applies. */
+  /** The nozzle that prints this filament. If absent, the file's `nozzleUm` applies. */
   nozzleUm: Nozzle.optional(),
-  /** Present on a printer whose slots are shared between two nozzles. */
+  /** The side of that nozzle, on a printer whose slots are shared between two nozzles. */
   side: z.enum(['left', 'right']).optional(),
 });
 export type PlateFilament = z.output<typeof PlateFilament>;
@@ -42,7 +42,7 @@ export const Plate = z.strictObject({
   /** The plate's number in the slicer, counted from 1. Unsliced plates are left out, so there can be gaps. */
   index: Count.min(1),
   estimateSeconds: Seconds.nullable(),
-  /** In tool order. */
+  /** The filaments that the plate uses, in tool order. */
   filaments: z.array(PlateFilament).max(MAX_TOOLS),
   objectCount: Count.min(1).nullable(),
   /** Whether the plate has a picture. */
@@ -62,10 +62,10 @@ export const FileMetadata = z.strictObject({
   format: z.enum(FILE_FORMATS),
   slicer: requiredLine(80).nullable(),
   slicerVersion: requiredLine(80).nullable(),
-  /** As the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
+  /** The printer model as the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
   printerModel: requiredLine(80).nullable(),
   nozzleUm: Nozzle.nullable(),
-  /** Empty for a project that has not been sliced. */
+  /** The sliced plates. Empty for a project that has not been sliced. */
   plates: z.array(Plate).max(MAX_PLATES),
 });
 export type FileMetadata = z.output<typeof FileMetadata>;

@@ -41,7 +41,7 @@ export function typicalDensity(material: string): number | undefined {
     .find((density) => density !== undefined);
 }
 
-/** In mm². */
+/** A filament's cross-section, in mm². */
 export const crossSection = (diameterMm = USUAL_DIAMETER_MM) => (Math.PI * diameterMm * diameterMm) / 4;
 
 /**

@@ -24,7 +24,7 @@ export const MAX_SKIPPED_FILES = 500;
 const NOT_WATCHED = refuse({ code: 'notWatched', params: NO_PARAMS });
 const OfWorkstation = z.object({ workstation: Id });
 
-/** Only the workstation itself sends this, because a path must not come from the network. */
+/** Sets a workstation's folder. Only that workstation sends this, because a path must not come from the network. */
 export const watchFolder = command(
   { permission: 'settings.manage' },
   OfWorkstation.extend({ path: FolderPath, includeExisting: z.boolean() }),

@@ -5,7 +5,10 @@ import { Sha256 } from '../files/schema.ts';
 import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 
-/** More would bury everything else in Today. The rest are listed as these are dealt with. */
+/**
+ * The most rejected files to list, since more would bury everything else in Today. The rest follow as these are dealt
+ * with.
+ */
 export const MAX_REJECTED_FILES = 10;
 
 export const FolderPath = requiredLine(4_096);

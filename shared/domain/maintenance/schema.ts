@@ -3,7 +3,7 @@ import { input, managed, type RecordOf } from '../fields.ts';
 import { Count, Interval } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
 
-/** Older completions remain in the activity log. */
+/** The completions that a task keeps. Older ones remain in the activity log. */
 export const MAX_LOG_ENTRIES = 25;
 
 const LogEntry = z.strictObject({

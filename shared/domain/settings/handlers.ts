@@ -23,7 +23,7 @@ export const editSettings = command(
       logAccessEvent(draft, meta, next.v1Enabled ? 'v1.enable' : 'v1.disable');
     if (next.printerControl !== current.printerControl) {
       logAccessEvent(draft, meta, next.printerControl ? 'control.enable' : 'control.disable');
-      // Also when it is turned on, because a restore turns it off without this command.
+      // Confirmations are also voided when control is turned on, because a restore turns it off without this command.
       for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
         editConfirmation(draft, id, { voided: 'controlOff' });
         // A backup's count of spare plates may be days old.

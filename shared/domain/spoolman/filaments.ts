@@ -13,7 +13,7 @@ import { updateSpool } from './handlers.ts';
 import { AnyDiameter, ColourDirection, ExternalId, Originals, type Vendor } from './schema.ts';
 
 const FilamentUpdate = editSchema(filamentFields).omit({ maker: true }).extend({
-  /** Spoolman's id. It decides the maker. */
+  /** The vendor's Spoolman id, which decides the maker. */
   vendor: Count.nullable().optional(),
   diameterUm: AnyDiameter.optional(),
   externalId: ExternalId.optional(),

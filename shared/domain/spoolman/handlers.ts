@@ -20,7 +20,7 @@ const isChange = <T>(value: T | undefined, current: T): value is T =>
 
 const SpoolUpdate = editSchema(omitFields(spoolFields, 'tag')).extend({
   filament: Id.optional(),
-  /** An alternative to `remainingMg`. It may exceed the total. */
+  /** The weight used, as an alternative to `remainingMg`. It may exceed the total. */
   usedMg: Mg.optional(),
   /** The weight comes from a scale, so it counts even if it is unchanged. */
   measured: z.literal(true).optional(),

@@ -20,7 +20,7 @@ export function newSpoolmanId(draft: Draft, table: 'spools' | 'filaments', id: I
   return isFree ? Number(digits) : takeNumber(draft, `spoolman.${table}`, FIRST_SPARE_ID);
 }
 
-/** Names are trimmed, so none looks like this. */
+/** The key of a vendor that is stored under its number. Names are trimmed, so no name looks like this. */
 const numberKey = (spoolmanId: number) => ` ${spoolmanId}`;
 
 /**

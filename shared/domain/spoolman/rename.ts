@@ -11,7 +11,7 @@ import { FieldKey, FieldValue } from './schema.ts';
 
 const Location = spoolFields.location.schema.unwrap().min(1);
 
-/** It unloads nothing, so a spool that is located at its printer stays there. */
+/** Renames a location. It unloads nothing, so a spool that is located at its printer stays there. */
 export const renameLocation = command(
   { permission: 'filament.manage' },
   z.object({ from: Location, to: Location }),

@@ -36,7 +36,7 @@ export type ExtraField = Readonly<z.infer<typeof ExtraField>>;
 
 export const extraFieldFields = {
   id: managed(FieldEntity),
-  /** In the order in which they were defined. */
+  /** The fields, in the order in which they were defined. */
   fields: managed(z.array(ExtraField)),
 };
 
@@ -99,7 +99,10 @@ export const NEW_SPOOL = {
   extra: [],
 };
 
-/** In µm. Spoolman takes diameters that our forms would reject as typing errors. Such a filament fits no printer. */
+/**
+ * A diameter in µm. Spoolman takes diameters that our forms would reject as typing errors. Such a filament fits no
+ * printer.
+ */
 export const AnyDiameter = z.int().min(1).max(100_000);
 export const ColourDirection = z.enum(['coaxial', 'longitudinal']);
 export const ExternalId = line(256);
@@ -135,5 +138,5 @@ export const vendorFields = {
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
-/** Every filament's maker has one. Clients can add more, whose names may be empty or repeated. */
+/** A Spoolman vendor. Every filament's maker has one. Clients can add more, whose names may be empty or repeated. */
 export type Vendor = RecordOf<typeof vendorFields>;

@@ -10,7 +10,7 @@ import { balanceOf } from '../spools/schema.ts';
 import { Id } from '../text.ts';
 import { setBalance } from './handlers.ts';
 
-/** Makers wind on a little more than the label says. */
+/** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
 const MAX_OVERDRAW = 1.1;
 
 /** Deducts reported usage, unless a print has already been charged for it. A negative `mg` gives some back. */
@@ -18,9 +18,9 @@ export const use = command(
   { permission: 'filament.manage' },
   ById.extend({
     mg: z.int().min(-MAX_MG).max(MAX_MG),
-    /** It was given as a length, as printers do. */
+    /** Whether the amount was given as a length, as printers do. */
     isLength: z.boolean().optional(),
-    /** The printer whose address it came from, if the token names none. */
+    /** The printer whose address the report came from, if the token names none. */
     sender: Id.optional(),
     /** For reports that a workstation has collected: their print, and the age of the last one. */
     held: z.object({ print: Id, ageMs: Count }).optional(),

@@ -52,7 +52,7 @@ export const deleteVendor = command(
   },
 );
 
-/** The oldest other vendor with its name takes over its key. */
+/** Removes a vendor. The oldest other vendor with the same name takes over its key. */
 function remove(draft: Draft, { id, name }: Vendor): void {
   draft.remove('vendors', id);
   const [next] = [...draft.all('vendors')]

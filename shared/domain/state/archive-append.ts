@@ -20,7 +20,7 @@ export function logActivity(
   const { event } = draft;
   if (event === 'unlogged') return;
   const changes = [...collectChanges(draft)];
-  // An empty change puts the event in the printer's history.
+  // An empty change makes the event appear in the printer's history.
   if (event !== null && !changes.some(({ table }) => table === 'printers'))
     changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });
   if (changes.length === 0) return;
@@ -73,7 +73,8 @@ function noteOf(command: SingleCommand | InternalCommand): string | null {
  */
 export function* archiveFinishedJobs(draft: Draft, commands: number): Generator<undefined, void> {
   const backlog = draft.finishedCount() - RECENT_JOBS;
-  // A batch clears what earlier ones left, or jobs would pile up. What it finishes itself can still be undone.
+  // A batch archives the backlog of earlier ones, or jobs would pile up. The jobs that it finishes stay, so it can be
+  // undone.
   const limit = Math.max(MAX_ARCHIVED_PER_COMMAND, Math.min(backlog, commands * MAX_ARCHIVED_PER_COMMAND));
   let excess = backlog;
   let reopened = 0;

@@ -43,7 +43,7 @@ export class Draft {
 
   readonly #state: State;
   readonly #version: number;
-  /** In `TABLES` order. Filled lazily, since every command needs a draft and most touch one table. */
+  /** The pending changes of each table, in `TABLES` order. Filled lazily, since most commands touch only one table. */
   #pending: readonly TableChanges[] = NONE;
   readonly #appends: ArchiveAppend[] = [];
   /** Indexes the first `count` appends by archive and id. Built lazily, since most commands never need it. */

@@ -28,7 +28,7 @@ function columnsOf(currency: string): Record<string, (row: Row) => string | numb
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),
     Currency: () => currency,
-    // Unknown while the SKU is.
+    // The number of parts is unknown while the SKU is.
     Parts: ({ part }) => (part.items.length === 0 ? null : part.wanted),
     'Good parts': ({ part }) => part.good,
     'From stock': ({ part }) => part.fromStock,

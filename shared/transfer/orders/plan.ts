@@ -86,7 +86,7 @@ class OrderPlanner {
   readonly #same: PlannedRow[] = [];
   readonly #errors: LineError[] = [];
   readonly #warnings: LineError[] = [];
-  /** Listed last, because a year's export has thousands. */
+  /** The warnings about shipped orders. They are listed last, because a year's export has thousands. */
   readonly #shipped: LineError[] = [];
   /** Warnings that are given once for the whole file. */
   readonly #said = new Set<string>();

@@ -10,7 +10,7 @@ import type { RowIssue, TableLayout } from '../sheets/sheet.ts';
 import type { OrderRow } from './layouts.ts';
 
 export type OrderFileRow = Omit<Row, 'given'> & Readonly<{ given: OrderRow }>;
-/** Its rows need not be next to each other in the file. */
+/** An order in the file. Its rows need not be next to each other. */
 export type FileOrder = Readonly<{ number: string; rows: [OrderFileRow, ...OrderFileRow[]] }>;
 
 type OrdersRead = Readonly<{

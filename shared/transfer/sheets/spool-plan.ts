@@ -19,7 +19,7 @@ export type SpoolRow = Partial<Spool> &
   Readonly<{
     usedMg?: number;
     grossMg?: number;
-    /** Both in thousandths of a percent. */
+    /** `remainingPercent` and `usedPercent` are in thousandths of a percent. */
     remainingPercent?: number;
     usedPercent?: number;
     spoolName?: string;

@@ -10,7 +10,7 @@ import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
-/** No printer has this id, because ids are trimmed. */
+/** The drop zone of an order. No printer has this id, because ids are trimmed. */
 const ORDER_ZONE = ' order';
 
 /** What becomes of sliced files that are dropped outside any zone. */

@@ -142,12 +142,12 @@ function Overview({ job }: JobProps) {
   );
 }
 
-/** The status says these already. */
+/** The waits that the job's status already explains. */
 const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
   ...(['held', 'unapproved', 'failedStarts', 'shortfall', 'noFreePrinter', 'noPrinter'] as const),
 ]);
 
-/** Why its next copy has not started, and what would change that. */
+/** Why the job's next copy has not started, and what would change that. */
 function Waits({ job }: JobProps) {
   const translator = useTranslator();
   const { t, upcoming } = translator;

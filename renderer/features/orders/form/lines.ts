@@ -37,7 +37,7 @@ export function lineKeys(values: Partial<Values>): string[] {
   return [...splitKeys(values.stored).filter((key) => !removed.includes(key)), ...splitKeys(values.added)];
 }
 
-/** Undefined for a new line. */
+/** The id of a stored line, from its key. Undefined for a new line. */
 export const storedIdOf = (key: string) => (/^\d+$/.test(key) ? Number(key) : undefined);
 
 /** The text of a line's fields. Those that are left out are blank. */
@@ -77,7 +77,7 @@ export const lineForProduct = ({ sku, priceCents }: Product, decimal: DecimalSep
   priceCents: formatPriceInput(priceCents, decimal),
 });
 
-/** Returns the values to set. */
+/** Returns the form values that add these lines. */
 export function addLines(values: Partial<Values>, lines: readonly LineTexts[]): Values {
   const added = splitKeys(values.added);
   const next = Math.max(0, ...added.map((key) => Number(key.slice(1)))) + 1;
@@ -88,7 +88,7 @@ export function addLines(values: Partial<Values>, lines: readonly LineTexts[]): 
   };
 }
 
-/** Returns the values to set. */
+/** Returns the form values that remove a line. */
 export function removeLine(values: Partial<Values>, key: string): Values {
   return storedIdOf(key) === undefined
     ? {

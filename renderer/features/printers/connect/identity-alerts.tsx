@@ -77,7 +77,7 @@ export function AddressAlert({ printer }: Props) {
   const [error, setError] = useState('');
   const kind = DRIVER_KINDS.find((one) => one === connection?.kind);
   if (connection === undefined || kind === undefined) return null;
-  // A serial number does not change, so that is another printer for certain.
+  // A serial number does not change, so a different one is certainly another printer.
   if (found === undefined && (!hasChanged || connection.traits.uniqueIdentity)) return null;
 
   const save = async (input: Omit<ConnectionInput, 'kind'>) => {

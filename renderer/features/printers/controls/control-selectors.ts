@@ -28,7 +28,7 @@ export type Panel = Pick<PrinterStatus, 'file' | 'runId' | 'light' | 'speedPerce
     speeds: readonly number[];
     /** How many objects the running print leaves out. */
     skipped: number;
-    /** In epoch ms. */
+    /** When the preheat ends, in epoch ms. Null if there is none. */
     preheatUntil: number | null;
     /** `dryingC` suits the most delicate filament in it. */
     units: readonly (FilamentUnit & Readonly<{ dryingC: number }>)[];
@@ -47,7 +47,7 @@ function isOffered(action: ControlAction, { printer, print }: LivePrinter, statu
   return action !== 'preheat' || printer.fault === null;
 }
 
-/** Null if there is nothing to show. */
+/** Returns what a printer's controls show, or null if there is nothing to show. */
 export function panelOf(live: LivePrinter): Panel | null {
   const { printer, status } = live;
   if (status === undefined) return null;

@@ -1,7 +1,7 @@
 import type { PlateLayout, PlateObject } from '#shared/contract/printer-control.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
-/** Both are shares of the picture's longer side. */
+/** This size and the next are shares of the picture's longer side. */
 const MARGIN = 0.06;
 const FONT_SIZE = 0.05;
 

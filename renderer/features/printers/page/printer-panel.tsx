@@ -121,7 +121,7 @@ function Now({ printer }: Readonly<{ printer: Printer }>) {
   if (!condition) return null;
   const { state, item: main } = condition;
   const isConnected = printer.connection !== null;
-  // These have sections of their own.
+  // These kinds of item have sections of their own.
   const listed = items.filter(({ kind }) => kind !== 'slots' && kind !== 'maintenance' && kind !== 'overdue');
   return (
     <section aria-label={t('printers.page.state', { printer: id })}>

@@ -81,7 +81,7 @@ function Subtitle({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** What can wait, such as due maintenance, unless something cannot. */
+/** Shows a need that can wait, such as due maintenance, unless there is one that cannot. */
 function Note({ id, condition }: Readonly<{ id: string; condition: ShownCondition }>) {
   const translator = useTranslator();
   const [item] = usePrinterAttention(id);

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 const ROTATION_MS = 15_000;
 
 export type PageRotation = Readonly<{
-  /** Zero-based. */
+  /** The current page, counted from 0. */
   page: number;
   paused: boolean;
   pause: (paused: boolean) => void;
