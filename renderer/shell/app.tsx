@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { CommandPalette } from './command-palette.tsx';
 import { Dialogs } from './dialogs.tsx';
 import { OnboardingPage } from '../features/onboarding/onboarding-page.tsx';
 import { ActivityScreen } from '../features/activity/activity-screen.tsx';
@@ -13,20 +14,19 @@ import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
-import { closeDialog } from '../store/ui-store.ts';
+import { closeDialog, setNotice } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import { closeOverlay } from './overlay-store.ts';
+import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { selectHasRecords, useReplica } from '../store/replica/replica-store.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
+import { usePageActions } from './page-actions.ts';
+import { ShortcutsDialog } from './shortcuts-dialog.tsx';
 import { useFocusRecovery } from './use-focus-recovery.ts';
-import { JoinLink } from './join-link.tsx';
 import { JoinRequests } from './join-requests.tsx';
-import { Overlays } from './overlays.tsx';
 import { usePageFocus } from './use-page-focus.ts';
-import { movedTo, routeHref, useHash, useRoute, useWallRoute } from './route.ts';
-import type { Screen } from './route.ts';
+import { movedTo, routeHref, type Screen, useHash, useRoute, useWallRoute } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
 import { LoadingScreen } from './loading-screen.tsx';
@@ -37,6 +37,7 @@ import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
 import { useAuth } from '../store/access/auth-store.ts';
 import { KeptRecordsNotice } from '../features/recovery/rejoin.tsx';
+import { useShortcuts } from './use-shortcuts.ts';
 
 const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   today: TodayScreen,
@@ -154,4 +155,35 @@ function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
   const Content = SCREENS[screen];
   // Settings are local and do not need the records to load.
   return loaded || screen === 'settings' ? <Content /> : <LoadingScreen />;
+}
+
+/** Shows a notice and discards a join link opened on a workstation that is already in a shop. */
+function JoinLink() {
+  const { t } = useTranslator();
+  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const isInvited = useHash().startsWith('#/join');
+  useEffect(() => {
+    // Keep the invitation until we know that there is a shop.
+    if (!isInvited || shop === '') return;
+    setNotice('page', { text: t('settings.join.member', { shop }), unconfirmed: null });
+    // An invitation is a secret, so remove it from the URL.
+    location.replace('#/today');
+  }, [isInvited, shop, t]);
+  return null;
+}
+
+/** Renders the command palette or the shortcuts dialog, and installs the global shortcuts. */
+function Overlays() {
+  const open = useOverlay((overlay) => overlay.open);
+  const actions = usePageActions();
+  useShortcuts(actions);
+  switch (open) {
+    case 'palette':
+    case 'weigh':
+      return <CommandPalette key={open} weigh={open === 'weigh'} actions={actions} onClose={closeOverlay} />;
+    case 'shortcuts':
+      return <ShortcutsDialog onClose={closeOverlay} />;
+    case null:
+      return null;
+  }
 }

@@ -2,22 +2,21 @@ import { Command } from 'cmdk';
 import { CornerDownLeft, FileBox, Layers, ListChecks, Package, Printer, Search, Weight } from 'lucide-react';
 import { Dialog } from 'radix-ui';
 import { useRef, useState } from 'react';
-import type { PageActionId } from '#shared/contract/actions.ts';
 import { MAX_SEARCH } from '#shared/contract/protocol.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { MiddleCut } from '../components/middle-cut.tsx';
+import { setFilter } from '../features/filters-store.ts';
+import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
-import { showRecord } from './show-record.ts';
-import { searchPalette, searchSpools } from './palette-selectors.ts';
-import type { PaletteSection } from './palette-selectors.ts';
+import { getRecordRoute, type PaletteSection, searchPalette, searchSpools } from './palette-selectors.ts';
 import type { RecordMatch } from './record-search.ts';
 import { KeyCaps } from './key-caps.tsx';
 import { useAllows } from '../store/access/auth-store.ts';
-import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
+import { PAGE_ACTIONS, type PageActionId } from '#shared/contract/actions.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 
 type CommandPaletteProps = Readonly<{
@@ -191,4 +190,14 @@ function OlderJobs({ text, onRecord }: Pick<ResultGroupProps, 'onRecord'> & Read
       ))}
     </Command.Group>
   );
+}
+
+/** Navigates to a record, resetting any filters that would hide it. */
+function showRecord(found: RecordMatch): void {
+  const { address, search } = getRecordRoute(found);
+  if (search === 'filament') {
+    setFilter('filament', { search: found.id });
+    setListFilter(NO_FILTER);
+  }
+  location.hash = address;
 }

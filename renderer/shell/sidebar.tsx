@@ -1,10 +1,13 @@
-import { Search } from 'lucide-react';
+import { LoaderCircle, Search } from 'lucide-react';
+import { ToneIcon } from '../components/tone-icon.tsx';
+import { useHealthSummary } from '../components/use-health-summary.ts';
+import { useSlowCommands } from '../store/commands/slow-commands-store.ts';
+import { formatPending } from '../store/commands/format-pending.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
+import { useSlowTasks } from '../store/slow-tasks-store.ts';
 import { openOverlay } from './overlay-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
-import { HealthLink } from './health-link.tsx';
 import { Navigation } from './navigation.tsx';
-import { PendingIndicator } from './pending-indicator.tsx';
 import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
@@ -45,5 +48,56 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
         <ThemeMenu />
       </div>
     </header>
+  );
+}
+
+/** A short health status that links to the Shop screen. */
+function HealthLink() {
+  const { t } = useTranslator();
+  const { tone, short, message } = useHealthSummary();
+  return (
+    <a
+      href="#/shop"
+      className="health-link"
+      data-tone={tone}
+      aria-label={t('shell.health', { short })}
+      title={message}
+    >
+      <ToneIcon tone={tone} />
+      <span>{short}</span>
+    </a>
+  );
+}
+
+/** Shows commands and exports that are taking noticeably long. */
+function PendingIndicator() {
+  const translator = useTranslator();
+  const commands = useSlowCommands((slow) => slow.commands);
+  const { files, members } = useSlowTasks();
+  const { message, subject } = formatPending(translator, commands);
+  return (
+    // Screen readers only announce a live region that existed before its content.
+    <div role="status" className="pending-note">
+      {commands.length > 0 && (
+        <p>
+          <LoaderCircle aria-hidden size={14} className="spin" />
+          <span>
+            {message} <span className="muted">{subject}</span>
+          </span>
+        </p>
+      )}
+      {members > 0 && (
+        <p>
+          <LoaderCircle aria-hidden size={14} className="spin" />
+          {translator.t('shell.pending.saving', { count: members })}
+        </p>
+      )}
+      {files > 0 && (
+        <p>
+          <LoaderCircle aria-hidden size={14} className="spin" />
+          {translator.t('shell.pending.file')}
+        </p>
+      )}
+    </div>
   );
 }

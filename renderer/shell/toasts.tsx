@@ -4,13 +4,11 @@ import { toast, Toaster } from 'sonner';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { TextWithIds } from '../components/text-with-ids.tsx';
 import { useUndo } from '../store/commands/command-context.ts';
-import { dismissToast, useUndoStore } from '../store/undo/undo-store.ts';
-import type { CompletedAction } from '../store/undo/undo-store.ts';
+import { type CompletedAction, dismissToast, useUndoStore } from '../store/undo/undo-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { formatBatch } from '../lib/activity-batches.ts';
 import { formatOwnAction, formatOwnUndo } from '../features/activity/format-activity.ts';
 import { formatUndoHint } from '../store/undo/format-undo.ts';
-import { useCountdown } from './use-countdown.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 
 /** The change remains available under Activity afterwards. */
@@ -145,4 +143,22 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
       </div>
     </div>
   );
+}
+
+/** Calls `onEnd` after `ms`, not counting time spent `paused`. */
+function useCountdown(ms: number, paused: boolean, onEnd: () => void): void {
+  const remaining = useRef(ms);
+  const latest = useRef(onEnd);
+  useEffect(() => {
+    latest.current = onEnd;
+  });
+  useEffect(() => {
+    if (paused) return;
+    const startedAt = performance.now();
+    const timer = setTimeout(() => latest.current(), remaining.current);
+    return () => {
+      clearTimeout(timer);
+      remaining.current -= performance.now() - startedAt;
+    };
+  }, [paused]);
 }

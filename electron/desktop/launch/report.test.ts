@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { createReport } from './report.ts';
-import type { AppReport } from './report.ts';
+import { type AppReport, createReport, describeEarlyExit, type EarlyExit, isNoise } from './report.ts';
 
 const NOISE = '[590:1125/205959.641934:ERROR:bus.cc(407)] Failed to connect to the bus';
 
@@ -83,5 +82,94 @@ describe('app stderr', () => {
     expect(report.explainEarlyExit({ code: null, signal: 'SIGSEGV' })).toContain(
       'Cannot connect to the display',
     );
+  });
+});
+
+// The lines below are real output from Chromium, glibc and Electron.
+const prefix = '[29656:1125/205340.422554:';
+const early = (exit: Partial<EarlyExit>): EarlyExit => ({ code: null, signal: null, lines: [], ...exit });
+
+describe('describeEarlyExit', () => {
+  it.each<[string, Partial<EarlyExit>, string]>([
+    [
+      'a display that does not answer',
+      {
+        signal: 'SIGSEGV',
+        lines: [`${prefix}ERROR:ozone_platform_x11.cc(245)] Missing X server or $DISPLAY`],
+      },
+      'Cannot connect to the display (it is not running, or access was denied)',
+    ],
+    [
+      'a missing library',
+      {
+        code: 127,
+        lines: [
+          '/e/electron: error while loading shared libraries: libgtk-3.so.0: cannot open shared object file: No such file or directory',
+        ],
+      },
+      'Electron needs libgtk-3.so.0, which is not installed',
+    ],
+    [
+      'a sandbox that needs its helper',
+      {
+        signal: 'SIGTRAP',
+        lines: [
+          `${prefix}FATAL:setuid_sandbox_host.cc(163)] The SUID sandbox helper binary was found, but is not configured correctly. Rather than run without sandboxing I'm aborting now. You need to make sure that /e/chrome-sandbox is owned by root and has mode 4755.`,
+        ],
+      },
+      "Electron is not allowed to create its sandbox (to fix this, run: sudo chown root '/e/chrome-sandbox' && sudo chmod 4755 '/e/chrome-sandbox')",
+    ],
+    [
+      'no sandbox at all',
+      {
+        code: 133,
+        lines: [`${prefix}FATAL:zygote_host_impl_linux.cc(128)] No usable sandbox! Update your kernel`],
+      },
+      'Electron is not allowed to create its sandbox',
+    ],
+    [
+      'a crash that a shell reports',
+      { code: 139 },
+      'The app exited before its window opened (exit code 139: most likely the display or graphics driver)',
+    ],
+    [
+      'a silent crash',
+      { signal: 'SIGABRT' },
+      'The app exited before its window opened (SIGABRT: most likely the display or graphics driver)',
+    ],
+    ['a plain error exit', { code: 1 }, 'The app exited before its window opened (exit code 1)'],
+    ['an external kill', { signal: 'SIGKILL' }, 'The app exited before its window opened (SIGKILL)'],
+  ])('explains %s', (_, exit, expected) => {
+    expect(describeEarlyExit(early(exit))).toBe(expected);
+  });
+});
+
+describe('isNoise', () => {
+  it.each([
+    '[590:1125/205959.641934:ERROR:bus.cc(407)] Failed to connect to the bus: No such file or directory',
+    '[615:1125/210000.146625:ERROR:viz_main_impl.cc(181)] Exiting GPU process due to errors during initialization',
+    '[1125/205339.837838:WARNING:vaapi_wrapper.cc(12)] nothing',
+    '[29927:0100/000000.656231:ERROR:zygote_linux.cc(678)] write: Broken pipe (32)',
+    '[590:12:1125/205959.641934:ERROR:dbus/bus.cc:407] Failed to connect to the bus',
+    '(electron:4711): Gtk-WARNING **: 20:00:00.000: Theme parsing error',
+    'Gtk-Message: 20:00:00.000: Failed to load module "canberra-gtk-module"',
+    '(electron:4711): GLib-GIO-CRITICAL **: 20:00:00.000: g_settings_schema_source_lookup',
+    'libva error: /usr/lib/dri/iHD_drv_video.so init failed',
+  ])('suppresses %s', (line) => {
+    expect(isNoise(line)).toBe(true);
+  });
+
+  it.each([
+    '[1125/205339.837838:FATAL:electron_main_delegate.cc(287)] Running as root without --no-sandbox is not supported.',
+    'printraft: /data is in use by another PrintRaft (process 12).',
+    'PrintRaft is already running; showing its window.',
+    'The renderer process exited (crashed).',
+    '/e/electron: error while loading shared libraries: libgtk-3.so.0: cannot open shared object file',
+    'DevTools listening on ws://127.0.0.1:1/devtools/browser/x',
+    '[ERROR] of somebody else',
+    'Error: of a script',
+    '',
+  ])('shows %j', (line) => {
+    expect(isNoise(line)).toBe(false);
   });
 });

@@ -2,6 +2,7 @@ import { Circle, CircleCheck } from 'lucide-react';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
+import type { Shop } from '#shared/domain/model.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
@@ -10,7 +11,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { openDialog, useUiStore } from '../../store/ui-store.ts';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
-import { type SetupProgress, setupProgress, type Step, STEPS } from './selectors.ts';
+import { isSample } from '../samples/sample-data.ts';
 
 /** The id of the shop whose checklist was completed or hidden in this browser. */
 const useClosed = create<{ shop: string }>()(persist(() => ({ shop: '' }), { name: 'printraft.checklist' }));
@@ -90,4 +91,36 @@ function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenS
       </p>
     </>
   );
+}
+
+const STEPS = ['printer', 'spool', 'print', 'computer'] as const;
+type Step = (typeof STEPS)[number];
+
+type SetupProgress = Readonly<{
+  done: Readonly<Record<Step, boolean>>;
+  /** The shop's only printer, which the first step connects instead of adding another. */
+  onlyPrinter: string | null;
+  hasOpenJob: boolean;
+}>;
+
+const own = <R extends Readonly<{ id: string }>>(table: ReadonlyMap<string, R>) =>
+  [...table.values()].filter(({ id }) => !isSample(id));
+
+/** How far a new shop has got with its setup. Sample data does not count. */
+function setupProgress(
+  shop: Pick<Shop, 'printers' | 'spools' | 'jobs'>,
+  workstations: number,
+): SetupProgress {
+  const printers = own(shop.printers).filter(({ retired }) => !retired);
+  const jobs = own(shop.jobs);
+  return {
+    done: {
+      printer: printers.some(({ connection }) => connection !== null),
+      spool: own(shop.spools).some(({ retired }) => !retired),
+      print: jobs.some(({ done }) => done > 0),
+      computer: workstations > 1,
+    },
+    onlyPrinter: printers.length === 1 ? (printers[0]?.id ?? null) : null,
+    hasOpenJob: jobs.some(({ completedAt }) => completedAt === null),
+  };
 }

@@ -1,4 +1,4 @@
-import { Layers, Plus } from 'lucide-react';
+import { Layers, LayoutGrid, Plus, Rows3 } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { CheckBox } from '../../components/check-box.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -10,15 +10,13 @@ import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useSpoolList } from './spool-list-store.ts';
-import { anyRetired, stock } from './selectors.ts';
-import { formatStock } from './format-stock.ts';
+import { setView, useSpoolList, type View, VIEWS } from './spool-list-store.ts';
+import { anyRetired, formatStock, stock } from './selectors.ts';
 import { SpoolList } from './list/spool-list.tsx';
 import { FilamentGrid } from './filament-grid.tsx';
 import { ReorderList } from './reorder-list.tsx';
 import { SpoolPage } from './spool-page.tsx';
 import { useRoute } from '../../shell/route.ts';
-import { ViewSwitch } from './view-switch.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 
 export function FilamentScreen() {
@@ -140,5 +138,25 @@ function AddSpool() {
         {t('filament.addSpool')}
       </button>
     </Allowed>
+  );
+}
+
+const ICONS = { products: LayoutGrid, spools: Rows3 } as const;
+
+/** Switches between the grouped and list views. The browser remembers the choice. */
+function ViewSwitch({ view }: Readonly<{ view: View }>) {
+  const { t } = useTranslator();
+  return (
+    <div className="segments" role="group" aria-label={t('filament.views.label')}>
+      {VIEWS.map((option) => {
+        const Icon = ICONS[option];
+        return (
+          <button key={option} type="button" aria-pressed={option === view} onClick={() => setView(option)}>
+            <Icon aria-hidden size={15} />
+            {t(`filament.views.${option}`)}
+          </button>
+        );
+      })}
+    </div>
   );
 }

@@ -4,15 +4,15 @@ import {
   coloursOf,
   filamentGroups,
   filamentsInOrder,
+  formatSpoolLocation,
+  formatStock,
   freeMg,
   getSpoolWarning,
   materialsOf,
-  formatSpoolLocation,
   shortages,
   spoolsOf,
   stock,
 } from './selectors.ts';
-import { formatStock } from './format-stock.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 
 const german = createTranslator({ language: 'de', locale: 'de' });

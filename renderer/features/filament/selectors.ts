@@ -198,3 +198,15 @@ export const stock = weakMemo((spools: Shop['spools'] | readonly Spool[]): Stock
 export const anyRetired = weakMemo((table: Shop['filaments'] | Shop['spools']): boolean =>
   [...table.values()].some(({ retired }) => retired),
 );
+
+/** Returns, for example, `40 spools, 21.4 kg left, 6 running low`. */
+export function formatStock(
+  { t, number, roundedWeight: roughly }: Translator,
+  { spools, remainingMg, lowStock }: Stock,
+): string {
+  if (spools === 0) return t('filament.stock.none');
+  const params = { count: spools, spools: number(spools), left: roughly(remainingMg) };
+  return lowStock === 0
+    ? t('filament.stock.all', params)
+    : t('filament.stock.low', { ...params, little: number(lowStock) });
+}

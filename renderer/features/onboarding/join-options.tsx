@@ -1,12 +1,10 @@
 import { ArchiveRestore, CircleAlert, KeyRound, LogIn, Plus } from 'lucide-react';
-import { useCallback, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { BackupFile } from '#shared/contract/backups.ts';
 import type { MembershipAction, UnjoinedState } from '#shared/contract/membership.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
-import { checkAddress, checkName } from './format-onboarding.ts';
-import type { ValidationResult } from './format-onboarding.ts';
-import { useJoinLink } from './use-join-link.ts';
+import { checkAddress, checkName, type ValidationResult } from './format-onboarding.ts';
 import { extractInvitation } from './extract-invitation.ts';
 import { DiscoveredShops } from './discovered-shops.tsx';
 import { InlineForm } from './inline-form.tsx';
@@ -157,4 +155,31 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
       )}
     </>
   );
+}
+
+/** The deep link `#/join/INVITATION`. */
+const JOIN = /^#\/join\/(.+)$/s;
+
+/** Removes the invitation from the URL and returns it, or null if there is none. */
+function consumeJoinLink(): string | null {
+  const [, text = null] = JOIN.exec(location.hash) ?? [];
+  // An invitation is a secret, so keep it out of the URL and the history.
+  if (text !== null) history.replaceState(null, '', location.pathname + location.search);
+  return text;
+}
+
+/**
+ * Calls `onInvitation` with the raw text of the current or any later join link. It may be encoded or have
+ * surrounding text.
+ */
+function useJoinLink(onInvitation: (text: string) => void): void {
+  useEffect(() => {
+    const check = () => {
+      const text = consumeJoinLink();
+      if (text !== null) onInvitation(text);
+    };
+    check();
+    addEventListener('hashchange', check);
+    return () => removeEventListener('hashchange', check);
+  }, [onInvitation]);
 }

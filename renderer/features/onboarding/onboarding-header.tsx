@@ -1,8 +1,9 @@
 import { Info } from 'lucide-react';
 import { useState } from 'react';
-import { isShopless } from '#shared/contract/actions.ts';
-import type { ShoplessActionId } from '#shared/contract/actions.ts';
+import { isShopless, type ShoplessActionId } from '#shared/contract/actions.ts';
+import type { DesktopStatus } from '#shared/contract/desktop.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
+import { Modal } from '../../components/modal.tsx';
 import { LanguageMenu } from '../../shell/language-menu.tsx';
 import { THEME_ACTIONS } from '../../shell/page-actions.ts';
 import { ThemeMenu } from '../../shell/theme-menu.tsx';
@@ -10,7 +11,7 @@ import { useMenuActionHandler } from '../../shell/use-menu-action-handler.ts';
 import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { AboutDialog } from './about-dialog.tsx';
+import { AboutRows } from '../settings/about.tsx';
 
 type OnboardingHeaderProps = Readonly<{
   title: string;
@@ -58,5 +59,21 @@ export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
       <ErrorAlert message={problem} />
       {isAboutOpen && about !== null && <AboutDialog about={about} onClose={() => setAboutOpen(false)} />}
     </>
+  );
+}
+
+type AboutDialogProps = Readonly<{ about: DesktopStatus['about']; onClose: () => void }>;
+
+/** The About section as a dialog, so users who cannot join a shop can still get diagnostics. */
+function AboutDialog({ about, onClose }: AboutDialogProps) {
+  const { t } = useTranslator();
+  const { request, problem } = useDesktopRequest();
+  return (
+    <Modal title={t('settings.about.title')} onClose={onClose}>
+      <div className="settings-rows onboarding-about">
+        <AboutRows about={about} request={request} />
+      </div>
+      <ErrorAlert message={problem} />
+    </Modal>
   );
 }

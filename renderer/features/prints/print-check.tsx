@@ -1,8 +1,10 @@
 import { TriangleAlert } from 'lucide-react';
-import type { Job } from '#shared/domain/model.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
+import { SKIPPED } from '#shared/domain/prints/rejects.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
+import { weakMemo } from '../../lib/collections.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { skippedByJob } from './selectors.ts';
 
 /** Says why a job is still open after a print that left out some parts. */
 export function SkippedParts({ job }: Readonly<{ job: Job }>) {
@@ -18,3 +20,13 @@ export function SkippedParts({ job }: Readonly<{ job: Job }>) {
     </p>
   );
 }
+
+/** The number of parts that each job's printers were told to leave out, by job id. */
+const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<string, number> => {
+  const counts = new Map<string, number>();
+  for (const { job, rejects } of prints.values()) {
+    const skipped = rejects.filter(({ reason }) => reason === SKIPPED);
+    if (job !== null && skipped.length > 0) counts.set(job, (counts.get(job) ?? 0) + sumBy(skipped, 'parts'));
+  }
+  return counts;
+});

@@ -1,7 +1,8 @@
-import { ArrowLeft, ChevronRight } from 'lucide-react';
+import { ArrowLeft, ChevronRight, Download } from 'lucide-react';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
+import { languageOptions } from '../../lib/language-options.ts';
 import {
   routeHref,
   SETTINGS_SECTIONS,
@@ -12,8 +13,13 @@ import {
 import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
-import { type DesktopRequestFn, useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
+import {
+  changeLanguage,
+  type DesktopRequestFn,
+  useDesktopRequest,
+} from '../../store/desktop/use-desktop-request.ts';
+import { useLanguage, useTranslator } from '../../store/preferences/language-store.ts';
+import { setTheme, THEMES, useTheme } from '../../store/preferences/theme-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { IntegrationSettings } from '../access/integration-settings.tsx';
 import { PeopleSettings } from '../access/people-settings.tsx';
@@ -22,11 +28,11 @@ import { TokenSettings } from '../access/token-settings.tsx';
 import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
+import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { About, BrowserAbout } from './about.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
-import { Appearance } from './appearance.tsx';
-import { DataSettings } from './data-settings.tsx';
 import { OperatorSettings } from './operator-settings.tsx';
+import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
 import { ShopSettings } from './shop-settings.tsx';
 import { UpdateSettings } from './update-settings.tsx';
 
@@ -112,4 +118,49 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
     updates: managesApp && <UpdateSettings status={desktop} />,
     about: desktop === null ? !inApp && <BrowserAbout /> : <About about={desktop.about} request={request} />,
   };
+}
+
+/** Theme and language. Both apply immediately. */
+function Appearance({ inApp, request }: Readonly<{ inApp: boolean; request: DesktopRequestFn }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const theme = useTheme((state) => state.theme);
+  const choice = useLanguage((state) => state.choice);
+  return (
+    <SettingsGroup title={t('settings.appearance.title')}>
+      <RadioSetting
+        name={t('settings.appearance.theme')}
+        description={t('settings.appearance.themeDescription')}
+        options={THEMES.map((value) => ({ value, label: t(`settings.appearance.${value}`) }))}
+        value={theme}
+        choose={setTheme}
+      />
+      <RadioSetting
+        name={t('settings.appearance.language')}
+        description={t(
+          inApp ? 'settings.appearance.languageDescriptionApp' : 'settings.appearance.languageDescription',
+        )}
+        options={languageOptions(translator)}
+        value={choice}
+        choose={(language) => changeLanguage(request, language)}
+      />
+    </SettingsGroup>
+  );
+}
+
+/** Full export and import of the shop's data. */
+function DataSettings() {
+  const { t } = useTranslator();
+  const save = useExport();
+  return (
+    <SettingsGroup title={t('settings.sections.data')} description={t('settings.data.description')}>
+      <div className="settings-row">
+        <button type="button" className="button" onClick={() => save('everything')}>
+          <Download aria-hidden size={16} />
+          {t('settings.data.everything')}
+        </button>
+        <ImportButton />
+      </div>
+    </SettingsGroup>
+  );
 }

@@ -1,4 +1,5 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
+import { useState } from 'react';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
@@ -12,8 +13,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { formatHealthDetail } from '../../store/replica/format-health.ts';
-import { ClearWarning } from './clear-warning.tsx';
 import { Details } from './details.tsx';
+import { ActionDialog } from './members/action-dialog.tsx';
 import { Invitations } from './members/invitations.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
@@ -142,5 +143,27 @@ function HealthPanel() {
         )}
       </div>
     </section>
+  );
+}
+
+/** Clears a warning about missing changes on every workstation, after confirmation. */
+function ClearWarning({ id, name }: Readonly<{ id: string; name: string }>) {
+  const { t } = useTranslator();
+  const [isConfirming, setConfirming] = useState(false);
+  return (
+    <Allowed needs="workstations.manage">
+      <button type="button" className="button" onClick={() => setConfirming(true)}>
+        {t('shop.clearWarning.submit')}
+      </button>
+      {isConfirming && (
+        <ActionDialog
+          title={t('shop.clearWarning.title')}
+          description={t('shop.clearWarning.description', { name })}
+          submit={t('shop.clearWarning.submit')}
+          action={{ action: 'clearWarning', id }}
+          onClose={() => setConfirming(false)}
+        />
+      )}
+    </Allowed>
   );
 }

@@ -1,9 +1,7 @@
 /** A paged view of an archive: keeps the newest records up to date and loads older ones on demand. */
-import { createStore } from 'zustand';
-import type { StoreApi } from 'zustand';
-import type { Page } from '#shared/contract/protocol.ts';
+import { createStore, type StoreApi } from 'zustand';
+import type { Page, PageOf } from '#shared/contract/protocol.ts';
 import type { ArchiveName } from '#shared/domain/model.ts';
-import { withNewest, withOlder } from './merge-pages.ts';
 import type { ArchiveReader } from './archive-reader.ts';
 import type { Replica } from '../replica/replica-store.ts';
 
@@ -101,4 +99,21 @@ export function openArchive<A extends ArchiveName>(
       store.setState({ loading: false });
     },
   };
+}
+
+/** Appends an older page. */
+export function withOlder<R>(loaded: PageOf<R>, older: PageOf<R>): PageOf<R> {
+  return { ...loaded, records: [...loaded.records, ...older.records], next: older.next };
+}
+
+/**
+ * Prepends new records. Returns only the newest page if merging could leave a gap or the archive was
+ * replaced.
+ */
+export function withNewest<R>(loaded: PageOf<R> | null, newest: PageOf<R>): PageOf<R> {
+  const added = newest.length - (loaded?.length ?? 0);
+  if (loaded === null || added < 0 || added >= newest.records.length) return newest;
+  if (added === 0) return loaded;
+  const records = [...newest.records.slice(0, added), ...loaded.records];
+  return { records, next: loaded.next, length: newest.length };
 }

@@ -3,9 +3,10 @@
  * backup. Only the owner can read the files; loosened permissions are restored on read.
  */
 import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
-import { randomBytes } from 'node:crypto';
+import { hkdfSync, randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { decrypt, encrypt } from '../../../platform/aes-gcm.ts';
 import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../../../platform/files.ts';
 import { BootId, nextBoot } from '../../transport/boot.ts';
 import { Roster } from '../roster/types.ts';
@@ -13,7 +14,6 @@ import type { Authority } from './authority.ts';
 import { MAX_CERTIFICATE_BYTES, MAX_CHAIN } from './verify-certificate.ts';
 import { restrictDirectory, restrictFile } from './permissions.ts';
 import type { TrustState } from './trust.ts';
-import { unwrap, wrap } from './key-wrap.ts';
 
 const FORMAT = 1;
 
@@ -210,5 +210,26 @@ function parse<T>(path: string, text: string, schema: z.ZodType<T>): T {
   throw new IdentityError(
     where === '' ? errorDetail('damaged', { path }) : errorDetail('damagedAt', { path, where }),
     { cause: parsed.error },
+  );
+}
+
+/**
+ * Encrypts a CA key at rest with AES-256-GCM, using a key derived from the node's private key.
+ * @param secret the CA key, base64 PKCS8
+ * @param nodeKey the node key, base64 PKCS8
+ * @param label associated data, so that one wrapped key cannot be substituted for another
+ */
+function wrap(secret: string, nodeKey: string, label: string): string {
+  return encrypt(wrappingKey(nodeKey), Buffer.from(secret, 'base64'), label);
+}
+
+/** Reverses `wrap`. Throws if the key or label is wrong or the data was modified. */
+function unwrap(wrapped: string, nodeKey: string, label: string): string {
+  return decrypt(wrappingKey(nodeKey), wrapped, label).toString('base64');
+}
+
+function wrappingKey(nodeKey: string): Buffer {
+  return Buffer.from(
+    hkdfSync('sha256', Buffer.from(nodeKey, 'base64'), '', 'printraft authority key at rest', 32),
   );
 }

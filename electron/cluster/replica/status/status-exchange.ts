@@ -2,7 +2,6 @@
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Index, NodeId } from '../../raft/types.ts';
 import { ClockJumpDetector } from './clock-jump-detector.ts';
-import { StatusThrottle } from './status-throttle.ts';
 import type { Clock } from '../timestamper.ts';
 import type { PeerStatus } from './status.ts';
 import type { WireMessageOf } from '../wire.ts';
@@ -145,5 +144,31 @@ export class StatusExchange {
   #resetClockOffsets(): void {
     this.#throttle.reset();
     for (const [peer, status] of this.#peers) this.#peers.set(peer, { ...status, clockAheadMs: null });
+  }
+}
+
+/**
+ * An unchanged status is resent after this many calls, to cover message loss and clock drift. Kept rare
+ * because it wakes every peer.
+ */
+const RESEND_EVERY = 120;
+
+/** Decides when to send this replica's status to peers: on every change, and occasionally otherwise. */
+export class StatusThrottle {
+  #lastSent: string | null = null;
+  #skipped = 0;
+
+  /** @param status the status to send, without fields that change over time */
+  isDue(status: object): boolean {
+    const text = JSON.stringify(status);
+    if (text === this.#lastSent && ++this.#skipped < RESEND_EVERY) return false;
+    this.#lastSent = text;
+    this.#skipped = 0;
+    return true;
+  }
+
+  /** Forces the next send, for example after a clock jump. */
+  reset(): void {
+    this.#lastSent = null;
   }
 }

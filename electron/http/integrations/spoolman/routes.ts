@@ -11,6 +11,7 @@ import type { Accepted, RefusalCode } from '#shared/domain/results.ts';
 import { parseValue } from '#shared/domain/spoolman/extra-fields.ts';
 import { FieldEntity, FieldKey } from '#shared/domain/spoolman/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { writeCsv } from '#shared/transfer/csv.ts';
 import { Unavailable, UnknownOutcome } from '../../../api/workstation-interface.ts';
 import type { Caller } from '../../auth/authenticator.ts';
 import { toHttpError } from '../../error-handler.ts';
@@ -21,8 +22,7 @@ import { sendJson, streamBody } from '../../responses.ts';
 import { translatorFor } from '../../v2/errors.ts';
 import { admit, identify, type IntegrationOptions } from '../access.ts';
 import { serveEvents } from './events.ts';
-import { exportParts } from './export.ts';
-import { findField, listFields, saveField } from './extra-fields.ts';
+import { fieldsOf, findField, listFields, saveField } from './extra-fields.ts';
 import { type Filter, parseFilters } from './filters.ts';
 import { HeldReports } from './held-reports.ts';
 import { groupSpools, parseListOrder } from './lists.ts';
@@ -32,10 +32,13 @@ import { getSetting, saveSetting, SETTING_KEYS } from './settings.ts';
 import { InvalidRequest, parse } from './validation.ts';
 import {
   allOf,
+  columnsOf,
   extraAt,
   FILAMENTS,
   findById,
+  PARENTS,
   type Resource,
+  type ResourceName,
   SPOOLS,
   valueAt,
   VENDORS,
@@ -358,3 +361,30 @@ function* jsonArray(items: readonly object[]): Generator<string, undefined> {
 /** @param total the number of items on all pages */
 const sendList = (reply: FastifyReply, total: number, items: readonly object[]) =>
   sendJson(reply.header('x-total-count', total), streamBody(reply.raw, joined(jsonArray(items))));
+
+/** Yields an export in parts: a flat row for each record, with keys like `filament.vendor.name`. */
+function* exportParts(
+  shop: Shop,
+  resource: ResourceName,
+  views: readonly View[],
+  format: 'csv' | 'json',
+): Generator<string, undefined> {
+  const extras = PARENTS[resource].flatMap(([prefix, entity]) =>
+    fieldsOf(shop, entity).map(({ key }) => `${prefix}extra.${key}`),
+  );
+  const columns = [...columnsOf(resource), ...extras].sort();
+  if (format === 'csv') {
+    yield* writeCsv([columns]);
+    for (const view of views) yield* writeCsv([columns.map((name) => String(valueAt(view, name) ?? ''))]);
+    return;
+  }
+  yield '[';
+  for (const [position, view] of views.entries()) {
+    const row = columns.map((name) => [
+      name,
+      valueAt(view, name) ?? (extras.includes(name) ? undefined : null),
+    ]);
+    yield (position === 0 ? '' : ',') + JSON.stringify(Object.fromEntries(row));
+  }
+  yield ']';
+}

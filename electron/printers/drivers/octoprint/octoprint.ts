@@ -1,7 +1,7 @@
 /** The driver for OctoPrint 1.x and 2.0. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
-import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
 import { NO_MARKS } from '#shared/domain/printers/identity.ts';
 import {
   type CameraSource,
@@ -15,7 +15,6 @@ import { heatCommands, SpeedFactor } from '../gcode.ts';
 import { HttpClient, type StatusProblems, optionalJson, parseJson } from '../http.ts';
 import { Poller, withLifetime } from '../poller.ts';
 import { cancelObjects, coolCommands, limitsOf, readLayout } from './controls.ts';
-import { extrudersOf } from './extruders.ts';
 import {
   CancelledObjects,
   CancellingError,
@@ -24,6 +23,7 @@ import {
   FreeBytes,
   Job,
   LastPrint,
+  MAX_TOOLS,
   Printer,
   type Profile,
   SerialPort,
@@ -336,4 +336,19 @@ export function cameraOf(webcam: Settings['webcam'], base: URL): CameraSource | 
     return { kind, url: url.href };
   }
   return null;
+}
+
+/** OctoPrint knows only what its printer profile says, and always feeds tool n from its own extruder. */
+function extrudersOf(profile: Profile | null): Pick<PrinterReport, 'nozzles' | 'trays'> {
+  if (!profile?.extruder) return { nozzles: [], trays: [] };
+  const { count, nozzleDiameter, sharedNozzle } = profile.extruder;
+  const tools = Array.from({ length: Math.min(count ?? 1, MAX_TOOLS) }, (_, tool) => tool);
+  const trays = tools.map((tool) => ({
+    ...unknownTray(tool + 1, `T${tool}`),
+    nozzles: [sharedNozzle ? 0 : tool],
+  }));
+  return {
+    nozzles: (sharedNozzle ? [0] : tools).map(() => ({ diameterUm: nozzleDiameter, type: null, side: null })),
+    trays: tools.length > 1 ? trays : [],
+  };
 }

@@ -4,6 +4,8 @@ import {
   type DragEndEvent,
   type DragOverEvent,
   type DragStartEvent,
+  KeyboardSensor,
+  type KeyboardSensorProps,
   type Modifier,
   PointerSensor,
   useSensor,
@@ -16,7 +18,6 @@ import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { dropOn } from '../queue-moves.ts';
 import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from '../format-reorder.ts';
-import { BufferedKeyboardSensor } from './buffered-keyboard-sensor.ts';
 
 type SortableQueueProps = Readonly<{
   /** The whole queue in its own order. */
@@ -102,4 +103,24 @@ export function SortableQueue({ queue, shown, children }: SortableQueueProps) {
       )}
     </DndContext>
   );
+}
+
+/**
+ * dnd-kit's keyboard sensor only starts listening on the next tick, so it misses fast key presses. This
+ * subclass captures them and replays them in order.
+ */
+class BufferedKeyboardSensor extends KeyboardSensor {
+  constructor(props: KeyboardSensorProps) {
+    super(props);
+    const deferKey = (event: KeyboardEvent) => {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      setTimeout(() => event.target?.dispatchEvent(new KeyboardEvent(event.type, event)));
+    };
+    // The key that started the drag is already past the capture phase.
+    window.addEventListener('keydown', deferKey, { capture: true });
+    setTimeout(() => {
+      window.removeEventListener('keydown', deferKey, { capture: true });
+    });
+  }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Health, type Mode, NO_SHOP } from '#shared/contract/health.ts';
-import { freshUntil } from './freshness.ts';
+import { freshUntil } from './freshness-store.ts';
 
 const NOW = 1_700_000_000_000;
 
