@@ -23,7 +23,10 @@ export type PacketVerdict = 'ours' | 'foreign' | PacketFault;
 const MAX_BYTES = 9000;
 const MAX_QUESTIONS = 32;
 const MAX_RECORDS = 192;
-/** Compression needs one or two. Pointers cost time but do not count towards the name length limit. */
+/**
+ * The most compression pointers in a name. Real names need one or two, and pointers cost time but do not count towards
+ * the length limit.
+ */
 const MAX_POINTERS = 16;
 /** dns-js mistakes a larger TXT string length for a pointer. */
 const MAX_TEXT = 0xbf;

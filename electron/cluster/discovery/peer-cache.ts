@@ -14,7 +14,7 @@ export type FreshPeer = Readonly<{ node: string; seconds: number }>;
 type CacheEntry = Readonly<{ announcement: Announcement; until: number }>;
 
 export class PeerCache {
-  /** By node, then by source address, oldest first. */
+  /** The cached entries by node id and then by source address, oldest first. */
   readonly #nodes = new Map<string, Map<string, CacheEntry>>();
   readonly #onDrop: (reason: DropReason) => void;
   /** No entry expires before this time. */

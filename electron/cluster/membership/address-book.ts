@@ -5,7 +5,7 @@
 import type { Address, Peer } from '../transport/types.ts';
 import type { NodeId } from '../raft/types.ts';
 
-/** Per member. */
+/** The most addresses kept for each member. */
 const MAX_ADDRESSES = 12;
 
 export type AddressSource = 'connected' | 'reported' | 'seen' | 'roster';

@@ -49,7 +49,7 @@ export class CaRotation {
   readonly #ports: CaRotationPorts;
   /** Keys distributed by any leader. An earlier one may still be committed. */
   #candidates: readonly string[] = [];
-  /** Kept because it may commit long after its submission timed out. */
+  /** The CA that this node has proposed. It is kept because it may commit long after its submission timed out. */
   #proposed: Proposal | null = null;
   /** The last pair found to match. The check is too expensive to run on every tick. */
   #checked: { certificate: string; key: string } | null = null;

@@ -63,7 +63,10 @@ export class VoterManager {
   readonly #rules: PolicyRules;
   readonly #stability = new Map<NodeId, Stability>();
   readonly #caughtUp = new Map<NodeId, number | null>();
-  /** Separate from `#stability`, so that a disk spinning up does not count as flapping. */
+  /**
+   * For each peer whose disk has stalled, when the stall began. This is separate from `#stability`, so that a disk
+   * spinning up does not count as flapping.
+   */
   readonly #stalledSince = new Map<NodeId, number>();
   readonly #quitting = new Set<NodeId>();
   readonly #reach = new PeerReach();

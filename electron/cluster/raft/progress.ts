@@ -16,6 +16,15 @@ type SnapshotTransfer = {
   wasResent: boolean;
 };
 
+/**
+ * The leader's record of one peer. These invariants hold between steps:
+ * - `match < next`.
+ * - `match` never decreases, except that `resetOnDisconnect` sets it to 0.
+ * - `inflight` is empty unless `state` is `replicate`. Its `last` indexes ascend, and all lie above `match` and below
+ *   `next`.
+ * - `transfer` is set exactly when `state` is `snapshot`.
+ * - `ackedRound` never decreases.
+ */
 export type PeerProgress = {
   /**
    * probe: searching for the last matching index, one append at a time.
@@ -39,7 +48,7 @@ export type PeerProgress = {
   transfer: SnapshotTransfer | null;
   /** Highest heartbeat round acknowledged. */
   ackedRound: number;
-  /** Highest commit index sent. */
+  /** The commit index sent with the last append, capped at that append's last index. */
   sentCommit: Index;
   /** The peer has confirmed that it uses the longer learner timeout. */
   patient: boolean;

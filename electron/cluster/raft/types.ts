@@ -308,7 +308,7 @@ export type CoreView = Readonly<{
   lastTerm: Term;
   /** Highest index on this node's disk. */
   stable: Index;
-  /** The newest in the log, committed or not. */
+  /** The newest configuration in the log, committed or not. */
   configuration: Configuration;
   /** Index of the configuration's entry or snapshot; 0 for the fallback. */
   configurationIndex: Index;
@@ -318,7 +318,7 @@ export type CoreView = Readonly<{
   /** Target of the leadership transfer in progress. */
   transferringTo: NodeId | null;
   damaged: boolean;
-  /** Filled on the leader only. */
+  /** Each peer's replication progress. Filled on the leader only. */
   progress: ReadonlyMap<NodeId, Progress>;
 }>;
 

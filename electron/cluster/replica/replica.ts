@@ -366,7 +366,7 @@ export class Replica {
       const stamped = { at, age, body: body.type === 'open' ? { ...body, timeZone } : body };
       const data = encodeEnvelope(stamped, machine.version);
       if (isReadable(data)) return [{ kind: 'command' as const, data }];
-      // It would stop every node. Its submitter gets a timeout.
+      // An invalid command would stop every node, so it is dropped. Its submitter gets a timeout.
       this.#components.dropped('invalid command');
       return [];
     });

@@ -70,7 +70,7 @@ export type JoinClientPorts = Readonly<{
   /** The addresses at which this node will accept peers. */
   addresses: () => readonly Address[];
   discoveredPeers: () => readonly DiscoveredPeer[];
-  /** Subscribes to changes of `seen`. Returns an unsubscribe function. */
+  /** Subscribes to changes of `discoveredPeers`. Returns an unsubscribe function. */
   watchDiscovery: (listener: () => void) => () => void;
   save: JoinOptions['save'];
   /** Called once the membership has been saved. */

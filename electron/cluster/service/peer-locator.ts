@@ -84,7 +84,7 @@ export class PeerLocator {
     return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
   }
 
-  /** The last polled value of `own`. */
+  /** The last polled value of `ownAddresses`. */
   get cachedAddresses(): readonly Address[] {
     return this.#cachedAddresses;
   }

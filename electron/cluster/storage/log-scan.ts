@@ -20,7 +20,7 @@ export type SegmentInfo = {
   /** The number of its first write, which is also its name. */
   readonly firstWrite: number;
   documents: number;
-  /** Up to the end of the last intact line. */
+  /** The file's length up to the end of the last intact line. */
   bytes: number;
   /** Upper bound of the entry indexes in the segment. */
   maxIndex: Index;
@@ -33,7 +33,7 @@ export type LogScan = Readonly<{
   /** All segments, oldest first. Their counts stop at the damage. */
   segments: readonly SegmentInfo[];
   log: ReplayedLog;
-  /** From the last line; null if there is none or it is damaged. */
+  /** The hard state in the last line. Null if there is none or it is damaged. */
   hardState: HardState | null;
   /** Number of the last intact write before any damage; null if there is none. */
   lastWrite: number | null;

@@ -25,7 +25,7 @@ export class Log {
   readonly #segmentBytes: number;
   /** Oldest first; the last one is open. */
   readonly #segments: SegmentInfo[];
-  /** Null after a failed write, until the next one has rewritten the segment. */
+  /** The segment being appended to. Null after a failed write, until the next one has rewritten it. */
   #open: Segment | null;
   #lastIndex: Index;
   #lastWrite: number;

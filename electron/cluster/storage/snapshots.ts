@@ -72,9 +72,9 @@ export async function cleanUpSnapshots(directory: string, newest: SnapshotMeta |
 
 type StoredSnapshot = {
   readonly meta: SnapshotMeta;
-  /** Absent if this process wrote the snapshot. */
+  /** The file's CRC-32 from an earlier verification. Absent if this process wrote the snapshot. */
   readonly crc?: number;
-  /** Whether it has been sent in full since the last verification. */
+  /** Whether the snapshot has been sent in full since the last verification. */
   wasSent?: boolean;
   /** The latest verification. Rejects if the file is corrupt. */
   verification?: Promise<unknown>;

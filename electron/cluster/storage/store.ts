@@ -14,7 +14,7 @@ import type { Log } from './log.ts';
 import type { Snapshots } from './snapshots.ts';
 import type { Append, Chunk, Opened, SnapshotWriter, Storage } from './types.ts';
 
-/** These leave the state intact, or are undone by the next write. */
+/** The errors that leave the state intact, or are undone by the next write. */
 const RECOVERABLE = [NewerFormatError, SnapshotTooLargeError, LogFullError];
 
 export class Store implements Storage {

@@ -1,7 +1,10 @@
 /** Identifies one start of a workstation, so that a cloned disk or a rolled-back machine can be detected. */
 import { z } from 'zod';
 
-/** A workstation that restarts more often than this while a peer is away is trusted by that peer. */
+/**
+ * The most earlier starts to remember. A workstation that restarts more often than this while a peer is away is trusted
+ * by that peer.
+ */
 const MAX_PREVIOUS = 100;
 
 const Nonce = z.string().min(1).max(64);

@@ -9,7 +9,7 @@ const MAX_CLOSING = 64;
 
 export class ConnectionTracker {
   readonly #all = new Set<Connection>();
-  /** Oldest first. */
+  /** The accepted connections that have yet to send a hello, oldest first. */
   readonly #pending = new Set<Connection>();
   /** Connections that are flushing their final frame. */
   readonly #closing = new Set<Connection>();

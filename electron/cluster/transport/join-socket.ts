@@ -23,13 +23,13 @@ import type { Address, TlsIdentity } from './types.ts';
 
 export const MAX_JOIN_FRAME = 16 * 1024;
 const MAX_JOIN_BACKLOG = 256 * 1024;
-/** Same as between members. */
+/** Ticks without input before a timeout, the same as between members. */
 const SILENT_TICKS = 7;
 const PING = encodeFrame(null);
 
 export type FramedSocket = Readonly<{
   remoteAddress: string;
-  /** DER. */
+  /** This side's certificate, in DER. */
   ownCertificate: Uint8Array;
   /** DER, or null if the peer presented none. Only possession of the key has been verified. */
   peerCertificate: Uint8Array | null;

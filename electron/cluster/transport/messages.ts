@@ -5,7 +5,7 @@ import type { Configuration, Lineage, Message, MessageOf, NodeId } from '../raft
 const MAX_ENTRIES = 10_000;
 const MAX_MEMBERS = 1_000;
 const MAX_ID_LENGTH = 64;
-/** Logs can be compared across this many elections. */
+/** The most tenures in a lineage. Logs can be compared across this many elections. */
 export const MAX_TENURES = 1_000;
 
 const uint = z.int().refine((value) => value >= 0 && !Object.is(value, -0));

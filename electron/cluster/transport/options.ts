@@ -4,7 +4,7 @@ import type { RateLimit } from '../../platform/rate-limit/token-buckets.ts';
 import type { OnJoin } from './join-socket.ts';
 import type { Address, Hello, PeerVerifier, TlsIdentity, Peer } from './types.ts';
 
-/** Milliseconds. */
+/** The transport's time limits, in milliseconds. */
 export type TransportTiming = Readonly<{
   /** A connection without a hello is closed after this time. */
   hello: number;

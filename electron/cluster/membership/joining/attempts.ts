@@ -25,7 +25,7 @@ type FailureRecord = Readonly<{ failures: number; last: number }>;
 
 export type Attempts = Readonly<{
   total: FailureRecord | null;
-  /** By method and address, most recently seen last. */
+  /** The failure records by method and address, most recently seen last. */
   sources: ReadonlyMap<string, FailureRecord>;
 }>;
 

@@ -6,7 +6,7 @@ import { ANCHOR_BYTES } from './trust-anchor.ts';
 import { SECRET_BYTES } from './secrets.ts';
 
 const MAX_HINTS = 4;
-/** In UTF-8. Longer names are truncated, since they only need to be recognisable. */
+/** The longest shop name, in UTF-8 bytes. Longer names are truncated, since they only need to be recognisable. */
 const MAX_SHOP_BYTES = 32;
 const ShopName = requiredLine(80);
 const MAX_HOST_BYTES = 255;

@@ -13,7 +13,7 @@ export type Stability = Readonly<{
 
 /** How long a disconnect counts, so that shutting down overnight is not flapping. */
 const FLAP_WINDOW_MS = HOUR_MS;
-/** More would make no difference, since the backoff is capped. */
+/** The most disconnects to remember. More would make no difference, since the backoff is capped. */
 const MAX_LOSSES = 16;
 
 export function initialStability(online: boolean, now: number): Stability {

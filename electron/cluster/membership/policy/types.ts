@@ -29,11 +29,11 @@ export type MemberState = Readonly<{
   readsVersion: boolean;
   /** The member lost log data and must not vote until it is repaired. */
   damaged: boolean;
-  /** Its wall clock is implausible, so it should not lead. */
+  /** Whether the member's wall clock is implausible, in which case it should not lead. */
   hasWrongClock?: boolean;
   /** A group that fails together, such as a room or power circuit. Null if unknown. */
   failureDomain: string | null;
-  /** On mains power; null: unknown. */
+  /** Whether the member is on mains power. Null if unknown. */
   onMainsPower: boolean | null;
   /** Fraction of the last 14 days spent online, 0 to 1 (see `roster/presence.ts`). */
   presence: number;

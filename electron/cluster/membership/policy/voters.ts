@@ -12,7 +12,7 @@ type Departure = Readonly<{ member: MemberState; absence: Absence }>;
 
 export type VoterPlan = Readonly<{
   voters: readonly MemberState[];
-  /** The most urgent first. */
+  /** The voters that are departing, the most urgent first. */
   departures: readonly Departure[];
   /** If set, removals are blocked until a majority of these prospective voters is available. */
   removalNeeds: readonly MemberState[] | null;

@@ -80,7 +80,7 @@ export const Invitation = z
     kind: z.enum(['invitation', 'keyFile']),
     /** Public key that verifies the joiner's proof (see `joining/secrets.ts`). */
     verifier: z.string().min(1).max(128),
-    /** Null for unlimited. */
+    /** How many more times the invitation can be used. Null means unlimited. */
     usesLeft: z.int().nonnegative().nullable(),
     until: Age,
   })
@@ -95,10 +95,10 @@ export type Divergence = z.output<typeof Divergence>;
 
 export const Roster = z
   .strictObject({
-    /** In the order in which they were admitted. */
+    /** The members, in the order in which they were admitted. */
     members: z.array(MemberRow).max(MAX_MEMBERS).readonly(),
     tombstones: z.array(Tombstone).readonly(),
-    /** Oldest first. */
+    /** The shop's CAs, oldest first. */
     authorities: z.array(Authority).readonly(),
     invitations: z.array(Invitation).max(MAX_INVITATIONS).readonly(),
     /** Which members were online in each hour of log age. */

@@ -61,7 +61,7 @@ const ASK_INTERVAL_MS = 100;
 export class RollbackGuard {
   readonly #options: RollbackGuardOptions;
   readonly #peers = new Map<NodeId, Peer>();
-  /** Of the whole log, committed or not. */
+  /** The lineage of the whole log, committed or not. */
   #lineage: Lineage;
   /** The registered boot, and an index at or after its entry. */
   #registered: Readonly<{ boot: BootId | null; index: Index }> = { boot: null, index: 0 };
@@ -190,7 +190,10 @@ export class RollbackGuard {
     return fork.reusesTerm || fork.index <= this.#options.view().commit;
   }
 
-  /** Such a node, like either of two voters, holds every committed entry, so any vote for it is safe. */
+  /**
+   * Whether this node is in every quorum. Such a node, like either of two voters, holds every committed entry, so any
+   * vote for it is safe.
+   */
   #isInEveryQuorum(): boolean {
     const { id, configuration } = this.#options.view();
     return configuration.outgoing.length === 0 && !isQuorum(configuration, (voter) => voter !== id);

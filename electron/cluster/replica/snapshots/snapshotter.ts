@@ -10,7 +10,10 @@ import { loadSnapshot, writeSnapshot } from './snapshots.ts';
 /** When idle, snapshot at a tenth of the command threshold, to shorten replay at the next startup. */
 const IDLE_THRESHOLD_DIVISOR = 10;
 
-/** Most commands take less. Those that scan the queue of a large shop take many times as long. */
+/**
+ * The time, in ms, that counts as one command towards the snapshot threshold. Most commands take less, but those that
+ * scan the queue of a large shop take many times as long.
+ */
 const COMMAND_MS = 0.5;
 
 /** What an entry took to apply, and so would take to replay. */
@@ -40,7 +43,7 @@ export class Snapshotter {
   readonly #shouldDefer: ShouldDefer;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
-  /** Applied since the last attempt started, so that a full disk does not cause an immediate retry. */
+  /** The commands applied since the last attempt started, so that a full disk does not cause an immediate retry. */
   #commands = 0;
   #bytes = 0;
   /** Size of the last local snapshot, in characters. */

@@ -18,7 +18,7 @@ export const keyItem = ({ key, command, age, answer }: KeyRecord): string =>
   canonical(['key', key, command, age, answer]);
 
 export class IdempotencyKeys {
-  /** In log order, so the oldest key comes first. */
+  /** The records by key, in log order, so the oldest key comes first. */
   readonly #records = new Map<string, KeyRecord>();
   readonly #sum: HashSum;
 

@@ -105,7 +105,7 @@ export class StateMachine {
   #configuration: Configuration = { voters: [], outgoing: [], learners: [] };
   #lineage: Lineage = [];
   #age = 0;
-  /** Not in snapshots or the digest, so no command may depend on it. */
+  /** When the last command was logged. It is not in snapshots or the digest, so no command may depend on it. */
   #time: number | null = null;
   #version = 1;
   #bootstrap: BootstrapRecord | null = null;
@@ -260,7 +260,8 @@ export class StateMachine {
       if (body.to > this.#version) this.#setVersion(body.to);
       return emptyResult({ index });
     }
-    // Not for a session, which a leader may open before it has replayed the log and can judge its clock.
+    // Opening a session does not set the time: a leader may do that before it has replayed the log and can judge its
+    // clock.
     this.#time = at;
     let done = NO_CHANGES;
     const run = (): LogResult => {
