@@ -62,8 +62,8 @@ export type DesktopOptions = Readonly<{
   /** Starts with only the tray icon, as at login. */
   hidden: boolean;
   /**
-   * Starts the workstation. May be called again after a rejection or a call to `fatal`.
-   * @param startsOver archive the existing data first and start without a shop
+   * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
+   * @param startOver archive the existing data first and start without a shop
    */
   start: (onFatal: (cause: unknown) => void, startOver: boolean) => Promise<DesktopNode>;
   log: Logger;

@@ -1,7 +1,7 @@
 import { safeStorage } from 'electron';
 import type { Keychain } from '../platform/keychain.ts';
 
-/** All that older versions of Electron have. These methods block the event loop during a prompt. */
+/** The only storage methods that older versions of Electron have. They block the event loop during a prompt. */
 type SyncStorage = Readonly<{
   isEncryptionAvailable: () => boolean;
   encryptString: (text: string) => Buffer;

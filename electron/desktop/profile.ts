@@ -3,7 +3,10 @@ import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** More than Chromium writes before the window opens. */
+/**
+ * The size of the file that tests whether the profile is writable. It is more than Chromium writes before the window
+ * opens.
+ */
 const PROBE_BYTES = 256 * 1024;
 
 /**

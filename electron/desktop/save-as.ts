@@ -31,7 +31,10 @@ export type SaveAsOptions = Readonly<{
   now?: () => number;
 }>;
 
-/** Above normal use, but low enough that the user can still reach the menu during abuse. */
+/**
+ * The most save dialogs in a minute. This is above normal use, but low enough that the user can still reach the menu
+ * during abuse.
+ */
 const MAX_DIALOGS_PER_MINUTE = 10;
 
 const failed = (message: string): SaveResult => ({ outcome: 'failed', message });

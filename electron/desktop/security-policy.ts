@@ -14,7 +14,7 @@ export function secureSession(session: Session, reportViolation: ViolationReport
     reportViolation(`asked for the permission "${permission}"`);
     callback(false);
   });
-  // Checks are separate from requests.
+  // Electron handles permission checks separately from permission requests.
   session.setPermissionCheckHandler(() => false);
   session.setDevicePermissionHandler(() => false);
   session.webRequest.onBeforeRequest(({ url }, callback) => {

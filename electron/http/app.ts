@@ -24,11 +24,14 @@ import { problemBody, HttpError, errorBody, unknownRoute } from './errors.ts';
 import { isProxied, leaderOf } from './v1/routes.ts';
 import { checkUnknownFields } from './v2/unknown-fields.ts';
 
-/** Eight times the largest meaningful body. Parsing 1 MiB would block the event loop. */
+/** The largest request body: eight times the largest meaningful one. Parsing 1 MiB would block the event loop. */
 const MAX_BODY_BYTES = 64 * 1024;
-/** Longer than any percent-encoded id of 64 characters. */
+/** The longest path parameter. It is longer than any percent-encoded id of 64 characters. */
 const MAX_PARAM_LENGTH = 2048;
-/** Also the listen backlog: a client dropped by the kernel takes seconds to retry. */
+/**
+ * The most open connections. This is also the listen backlog, because a client dropped by the kernel takes seconds to
+ * retry.
+ */
 export const MAX_CONNECTIONS = 1024;
 const CLOSE_TIMEOUT_MS = 2_000;
 

@@ -5,6 +5,6 @@ export async function within<T, const L>(ms: number, promise: Promise<T>, late: 
   return Promise.race([promise, limit]).finally(() => clearTimeout(timer));
 }
 
-/** Does not keep the process running. */
+/** Resolves after `ms`, without keeping the process running. */
 export const sleep = (ms: number): Promise<null> =>
   new Promise((resolve) => setTimeout(resolve, ms, null).unref());

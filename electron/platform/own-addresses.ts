@@ -4,7 +4,7 @@ import type { Address } from '#shared/contract/address.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { rankAddresses } from './interfaces.ts';
 
-/** The roster's limit per member. */
+/** The most addresses to report, which is the roster's limit for each member. */
 const MAX_ADDRESSES = 8;
 
 export type Interfaces = Readonly<Record<string, readonly NetworkInterfaceInfo[] | undefined>>;

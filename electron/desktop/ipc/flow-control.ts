@@ -13,7 +13,7 @@ export type FlowControl = Readonly<{
   end: () => void;
 }>;
 
-/** All lengths are in characters. */
+/** Creates the flow control for one connection. All lengths are in characters. */
 export function createFlowControl(): FlowControl {
   let sent = 0;
   let acknowledged = 0;

@@ -5,7 +5,7 @@ import { type RateLimit, TokenBuckets } from '../../platform/rate-limit/token-bu
 import { isUiUrl } from '../origin.ts';
 import type { ViolationReporter } from '../security-policy.ts';
 
-/** IPC messages per page. Far above anything the UI sends. */
+/** The rate limit on one page's IPC messages. It is far above anything the UI sends. */
 const MESSAGE_RATE: RateLimit = { burst: 1_000, perSecond: 200 };
 
 export type IpcGuard = Readonly<{

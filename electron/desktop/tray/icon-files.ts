@@ -4,7 +4,7 @@
 export const TRAY_STATES = ['healthy', 'degraded', 'standalone', 'readOnly', 'starting'] as const;
 export type TrayState = (typeof TRAY_STATES)[number];
 
-/** In pixels. The first is for standard density. */
+/** The icon sizes, in pixels. The first is for standard density. */
 export const TRAY_SIZES = [16, 20, 24, 32, 48, 64] as const;
 /** macOS uses 1x and 2x images. */
 export const TEMPLATE_SIZES = [16, 32] as const;
@@ -14,7 +14,9 @@ export function colourIcon(state: TrayState, size: (typeof TRAY_SIZES)[number] =
   return `tray-${state}${scaleSuffix(size)}.png`;
 }
 
-/** Black with alpha. macOS tints images whose names end in `Template` to match the menu bar. */
+/**
+ * The template icon, which is black with alpha. macOS tints images whose names end in `Template` to match the menu bar.
+ */
 export function templateIcon(
   state: TrayState,
   size: (typeof TEMPLATE_SIZES)[number] = TEMPLATE_SIZES[0],

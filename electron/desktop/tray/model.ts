@@ -28,7 +28,7 @@ const MAX_TOOLTIP_LENGTH = 127;
 const MAX_LABEL_LENGTH = 100;
 const ALLOW_ALL: Allows = () => true;
 const MAX_ITEMS = 5;
-/** The menu begins with the shop's health, which says this already. */
+/** The kinds of item that the menu leaves out, because the shop's health at its top already reports them. */
 const IN_HEALTH: readonly AttentionItem['kind'][] = ['readOnly', 'workstationDown', 'joinRequest'];
 const SEPARATOR = { kind: 'separator' } as const;
 
@@ -124,7 +124,7 @@ function textItem(label: string): TrayItem {
   return { kind: 'text', label: escapeMenuLabel(sanitiseLine(label, MAX_LABEL_LENGTH)) };
 }
 
-/** In menu order. */
+/** The tray's actions, in menu order. */
 const ACTIONS = ['show', 'newJob', 'wall', 'quit'] as const satisfies readonly TrayAction[];
 const ACTIONS_WITHOUT_SHOP: readonly TrayAction[] = ['show', 'quit'];
 

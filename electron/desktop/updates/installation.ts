@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { PackageType } from './manifest.ts';
 
-/** What electron-updater tries, before a plain `sudo`. */
+/** The graphical password prompts that electron-updater tries before a plain `sudo`. */
 const PASSWORD_PROMPTS = ['gksudo', 'kdesudo', 'pkexec', 'beesu'];
 
 const run = (file: string, ...args: string[]) => promisify(execFile)(file, args, { timeout: 10_000 });

@@ -8,14 +8,17 @@ import { DAY_MS } from '#shared/lib/time.ts';
 
 export const MANIFEST_FILE = 'release.json';
 export const MAX_MANIFEST_BYTES = 64 * 1024;
-/** Keeps a signature that the same key made for another purpose from counting. */
+/** A prefix of the signed text, so that a signature that the same key made for another purpose does not count. */
 const CONTEXT = 'PrintRaft release manifest 1\n';
 /** A manifest from further in the future would make every later one look replayed. */
 const MAX_CLOCK_ERROR_MS = DAY_MS;
 
 export type PackageType = 'nsis' | 'mac' | 'appImage' | 'deb' | 'rpm';
 
-/** `type` and `arch` are open, so that a later release can add to them. `arch` is as in `process.arch`. */
+/**
+ * One downloadable package. `type` and `arch` accept any string, so that a later release can add values. `arch` is as
+ * in `process.arch`.
+ */
 const Package = z.object({
   type: z.string(),
   arch: z.string(),

@@ -23,7 +23,7 @@ const isMismatch = (cause: unknown) =>
 
 type Release = Readonly<{
   version: string;
-  /** Of the package. Null if `download` is. */
+  /** The package's SHA-512. Null if `download` is null. */
   sha512: string | null;
   /**
    * Resolves once the file is complete and verified. Otherwise deletes it and rejects. Null if this installation cannot
@@ -212,7 +212,8 @@ export class UpdateService {
           blocker === null ? { phase: 'restarting', version } : { phase: 'waiting', version, blocker },
         ),
     });
-    // The wait is longest when the release has broken another workstation, which is when it gets withdrawn.
+    // Check the offer again after the wait, which is longest when the release has broken another workstation and may
+    // have been withdrawn.
     if (isPrepared) await this.#install(await this.#isStillOffered(signal));
     else this.#report(signal, { phase: 'ready', version });
   }

@@ -39,13 +39,13 @@ const UPDATERS = {
   rpm: RpmUpdater,
 };
 
-/** For one check and download. The library does not end a redirect loop itself. */
+/** The most HTTP requests for one check and download. The library does not end a redirect loop itself. */
 const MAX_REQUESTS = 20;
 
 /** Uses Node's HTTP client, because Chromium's is cut off from the network. Also checks links and redirects. */
 class SecureExecutor extends ElectronHttpExecutor {
   requests = 0;
-  /** The most that a response may hold. The library would fill the memory or the disk. */
+  /** The largest response accepted. Without a limit, the library could fill the memory or the disk. */
   maxBytes = 0;
 
   override createRequest(options: RequestOptions, onResponse: (response: IncomingMessage) => void) {

@@ -10,7 +10,7 @@ const MAX_ACCOUNTS = 10_000;
 
 export class AttemptLimiter {
   readonly #now: () => number;
-  /** Least recently failed first. */
+  /** For each account, its consecutive failures and when its delay ends. The least recently failed comes first. */
   readonly #failures = new Map<string, Readonly<{ count: number; blockedUntil: number }>>();
   readonly #running = new Set<Readonly<{ account: string }>>();
 

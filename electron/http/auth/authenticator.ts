@@ -31,11 +31,11 @@ export const ownerCaller = (channel: Channel): Caller => ({ principal: OWNER, ch
 export type NewSession = Readonly<{ ok: true; principal: Principal; cookie: string; lifetimeMs: number }>;
 
 export type AuthenticatorOptions = Readonly<{
-  /** Unrestricted, because the hashes are in a private table. */
+  /** The workstation without access checks, because the hashes are in a private table. */
   workstation: Workstation;
   ownerToken: string;
   sessions: SessionStore;
-  /** For tests. */
+  /** The clock, in ms. Replaced in tests. */
   now?: () => number;
   cost?: ScryptCost;
 }>;
@@ -60,7 +60,7 @@ export class Authenticator {
   readonly #attempts: AttemptLimiter;
   /** Anonymous clients have their own queue, so that a flood of them delays nobody else. */
   readonly #hashers: Readonly<Record<'anonymous' | 'trusted', PasswordHasher>>;
-  /** Expiry times by the digest of the code. */
+  /** When each unused sign-in link expires, by the digest of its code. */
   readonly #links = new Map<string, number>();
   readonly #listeners = new Set<() => void>();
   readonly #unwatch: () => void;

@@ -7,7 +7,7 @@ import { type Library, LibraryError } from '../../api/library-interface.ts';
 import { HttpError } from '../errors.ts';
 
 export type UploadForm = Readonly<{
-  /** As sent. The library may already have the file under another name. */
+  /** The file name as sent. The library may already have the file under another name. */
   name: string;
   file: LibraryFile;
   fields: Readonly<Record<string, string>>;

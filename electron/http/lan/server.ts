@@ -50,7 +50,7 @@ export type LanOptions = Readonly<{
   /** Shared with the loopback server. */
   metrics?: () => Promise<string>;
   log: Logger;
-  /** For tests. */
+  /** Returns the machine's names and addresses. Replaced in tests. */
   names?: () => MachineNames;
   limits?: ListenerLimits;
   renewMs?: number;

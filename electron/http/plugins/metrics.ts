@@ -1,11 +1,11 @@
-/** `/metrics`, as Prometheus asks for it. */
+/** Serves `/metrics` for Prometheus. */
 import type { FastifyInstance } from 'fastify';
 
 const PATH = '/metrics';
-/** Its text format. */
+/** The content type of Prometheus's text format. */
 const TYPE = 'text/plain; version=0.0.4; charset=utf-8';
 
-/** @param text all there is now */
+/** @param text returns all current metrics in Prometheus's text format */
 export function registerMetrics(app: FastifyInstance, text: () => Promise<string>): void {
   app.get(PATH, async (_request, reply) =>
     reply

@@ -8,7 +8,7 @@ import { rawErrorResponse, HttpError, errorBody } from '../errors.ts';
 /** Timeouts for a whole request and for its headers. Node checks them every 30 s. */
 export const REQUEST_TIMEOUTS_MS = { request: 60_000, head: 30_000 } as const;
 
-/** By Node error code. Any other code means malformed HTTP. */
+/** The status and message for each of Node's error codes. Any other code means malformed HTTP. */
 const CLIENT_ERRORS: Readonly<Record<string, readonly [status: number, words: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'Path and headers together must be at most 16 KiB'],
   ERR_HTTP_REQUEST_TIMEOUT: [

@@ -29,7 +29,7 @@ export function requestHeadOf({
 /** The origins under which a server may be reached. */
 export type Site = Readonly<{
   scheme: 'http' | 'https';
-  /** With the port, in lower case. */
+  /** The accepted values of the Host header, with the port and in lower case. */
   hosts: readonly string[];
   /** Paths that other sites may link to. */
   documents: ReadonlySet<string>;

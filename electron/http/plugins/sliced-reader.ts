@@ -5,7 +5,7 @@
  */
 import type { Readable } from 'node:stream';
 
-/** A few requests, or 170 empty frames. */
+/** The size of one read. It holds a few requests, or 170 empty frames. */
 export const CHUNK_BYTES = 1_024;
 const SLICE_MS = 2;
 

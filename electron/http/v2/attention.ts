@@ -10,13 +10,16 @@ import { runInSlices } from '../../api/clients/time-slices.ts';
 import { liveInput } from '../../api/live-input.ts';
 import { translatorFor } from './errors.ts';
 
-/** As often as Today follows the progress of prints. */
+/** How long a forecast is reused. The Today screen follows the progress of prints at the same interval. */
 const FORECAST_MS = 20_000;
 
 type Recent = Readonly<{ basis: readonly unknown[]; at: number; late: Promise<Lateness> }>;
 const recent = new WeakMap<PlanInput['shop'], Recent>();
 
-/** Leaves out what changes all the time while printers run: progress, and the filament that is left. */
+/**
+ * The inputs whose change makes a cached forecast stale. Leaves out what changes all the time while printers run:
+ * progress, and the filament that is left.
+ */
 const basisOf = ({ shop, statuses, halt }: PlanInput): unknown[] => [
   halt,
   ...shop.jobs.values(),

@@ -21,12 +21,12 @@ import { abortWhenStalled, streamBody } from '../responses.ts';
 import { Binary, IdParams, mediaResponse, problems } from './schemas.ts';
 
 const DOWNLOAD_MS = 5 * 60_000;
-/** Each one keeps a version of the state in memory. */
+/** The most backups waiting to be downloaded. Each one keeps a version of the state in memory. */
 const MAX_PREPARED = 8;
 const ZIP = 'application/zip';
 const config = { permission: 'backups.manage' } as const;
 
-/** Unlisted codes are 422. */
+/** The HTTP status for each error code. Unlisted codes are 422. */
 const STATUS: Readonly<Partial<Record<SystemErrorCode, number>>> = {
   backupLocalOnly: 403,
   backupInUse: 409,

@@ -14,11 +14,11 @@ export const DEFAULT_BUFFER_LIMITS: ChangeBufferLimits = { changes: 10_000, byte
 type BufferEntry = {
   readonly from: number;
   readonly to: number;
-  /** At least 1, so that empty batches are bounded too. */
+  /** The number of changes in the batch. At least 1, so that empty batches are bounded too. */
   readonly changes: number;
-  /** Null once serialisation starts, or after eviction. */
+  /** The batch. Null once serialisation starts, or after eviction. */
   batch: ChangeBatch | null;
-  /** Null until serialised, and after eviction. */
+  /** The serialised event. Null until the batch is serialised, and after eviction. */
   bytes: Buffer | null;
   isEvicted: boolean;
 };

@@ -36,7 +36,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
 export const translatorFor = ({ printers }: Pick<Shop, 'printers'>): Translator =>
   withNames(ENGLISH, { printerName: printerNames(printers) });
 
-/** @param blockers those of a refused start, unless the refusal has its own */
+/** @param blockers why a start was refused; used unless the refusal lists its own blockers */
 export function refusalToHttpError(
   refusal: Refusal,
   translator = ENGLISH,

@@ -14,7 +14,7 @@ import { createConcurrencyLimit } from '../concurrency-limit.ts';
 import { refusalToHttpError } from './errors.ts';
 import { mediaResponse, problems, ReadQuery } from './schemas.ts';
 
-/** Per server. Each export holds a read snapshot, which adds work to every write. */
+/** The most concurrent exports on one server. Each holds a read snapshot, which adds work to every write. */
 export const MAX_EXPORTS = 8;
 
 /** The routes return 503 while `MAX_EXPORTS` exports are in flight. */

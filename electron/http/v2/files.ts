@@ -15,7 +15,7 @@ import { abortWhenStalled, onResponseClosed } from '../responses.ts';
 import { locationOf } from './collections.ts';
 import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
 
-/** Per server. Each upload holds a buffer and an open file. */
+/** The most concurrent uploads on one server. Each holds a buffer and an open file. */
 export const MAX_UPLOADS = 64;
 const BYTES = 'application/octet-stream';
 

@@ -67,7 +67,7 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
   };
 }
 
-/** @param mayBeOpen false saves the forecast */
+/** @param mayBeOpen whether any of the orders may still be open. If not, the forecast is skipped. */
 async function presenter(input: Input, mayBeOpen: boolean): Promise<(order: Order) => Order & OrderFigures> {
   const { shop, now } = input;
   const outlooks: JobOutlooks | null = mayBeOpen ? { ...(await runInSlices(forecast(input))), now } : null;

@@ -7,7 +7,10 @@ import { authError, type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problems } from './schemas.ts';
 
-/** Per address, on top of the limit per account. It stops one password from being tried on many names. */
+/**
+ * The most password attempts from one address, on top of the limit per account. It stops one password from being tried
+ * on many names.
+ */
 export const PASSWORDS_PER_MINUTE = 30;
 /** Fits the longest name and password, even if every character is escaped. */
 const MAX_SIGN_IN_BYTES = 4096;

@@ -21,8 +21,8 @@ export const UNAUTHENTICATED_TIME_BUDGET: RateLimit = { burst: 100, perSecond: 5
  */
 export const MAX_HANDSHAKE_BYTES = 8 * 1024;
 /**
- * Per connection, until it is trusted. The largest hello uses a quarter of this, and ten minutes of waiting
- * for approval 6 kB.
+ * The most bytes that a connection may send until it is trusted. The largest hello uses a quarter of this, and ten
+ * minutes of waiting for approval 6 kB.
  */
 export const MAX_UNAUTHENTICATED_BYTES = 256 * 1024;
 const SLICE_BYTES = 2 * 1024;

@@ -14,7 +14,7 @@ type Bucket = Readonly<{ tokens: number; at: number }>;
 
 export class TokenBuckets {
   readonly #limit: RateLimit;
-  /** Least recently used first. */
+  /** The bucket of each address, least recently used first. */
   readonly #buckets = new Map<string, Bucket>();
 
   constructor(limit: RateLimit) {

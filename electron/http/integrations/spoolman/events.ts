@@ -17,7 +17,7 @@ import { allOf, FILAMENTS, type Resource, type ResourceName, VENDORS } from './v
 
 const TOPIC = `(?:spool|filament|vendor)(?:/\\d+)?|setting(?:/(?:${SETTING_KEYS.join('|')}))?`;
 const PATH = new RegExp(`^/spoolman/([^/]+)/api/v1(?:/(${TOPIC}))?/?$`);
-/** One for each printer, and one for each open Fluidd. */
+/** The most open WebSockets. Each printer needs one, and so does each open Fluidd. */
 const MAX_SOCKETS = 512;
 const MAX_BUFFERED_BYTES = 2 * 1024 * 1024;
 const KEEP_ALIVE_MS = 30_000;

@@ -17,26 +17,29 @@ import { type Resource, SPOOLS } from './views.ts';
 export type Report = Extract<InternalCommand, { type: 'spoolman.use' }>;
 type Sender = Pick<AuthorizedWorkstation, 'execute' | 'principal'>;
 
-/** More than a printer extrudes in five seconds. Such a report follows an outage, and may cover earlier prints. */
+/**
+ * The largest report that is held back, which is more than a printer extrudes in five seconds. A larger one follows an
+ * outage, and may cover earlier prints.
+ */
 const MAX_HELD_MG = 5_000;
 
 type Held = {
   readonly print: string;
   readonly spool: string;
-  /** Acts with the client's token. */
+  /** Sends the report to the log with the client's token. */
   readonly sender: Sender;
   mg: number;
   /** The part of `mg` that came after the spool's weighing at `weighedAt`. */
   sinceWeighingMg: number;
   weighedAt: number | null;
-  /** From `performance.now`. */
+  /** When the latest report arrived, by `performance.now`. */
   lastAt: number;
 };
 
 export class HeldReports {
   static readonly #instances = new WeakMap<Workstation, HeldReports>();
 
-  /** A workstation's listeners share one, so that they all show the same weight. */
+  /** Returns the workstation's instance. Its listeners share one, so that they all show the same weight. */
   static of(workstation: Workstation): HeldReports {
     const reports = this.#instances.get(workstation) ?? new HeldReports(workstation);
     this.#instances.set(workstation, reports);
@@ -46,7 +49,7 @@ export class HeldReports {
   readonly #workstation: Workstation;
   readonly #listeners = new Set<(spool: Spool) => void>();
   #held: readonly Held[] = [];
-  /** Sent without an answer. They are repeated with the same key. */
+  /** Functions that resend the reports whose outcome is unknown, each with its original idempotency key. */
   #unanswered: (() => Promise<void>)[] = [];
   #unwatch: (() => void) | null = null;
 

@@ -87,7 +87,7 @@ export const parseListOrder = (shop: Shop, resource: ResourceName, input: unknow
     [at('id')],
   );
 
-/** The field that makes a group, and the one that names it. */
+/** For each way of grouping, the field that defines a group and the field that names it. */
 const GROUPS = new Map<string, readonly [SortKey<View>, SortKey<View>?]>([
   ['filament', [at('filament.id'), at('filament.name')]],
   ['vendor', [at('filament.vendor.id'), at('filament.vendor.name')]],

@@ -340,7 +340,7 @@ async function* slices<T>(items: Iterable<T>): AsyncGenerator<T[]> {
   if (slice.length > 0) yield slice;
 }
 
-/** In the order of their ids. */
+/** Returns the views of a resource's records, in the order of their ids. */
 async function viewsOf<R>(resource: Resource<R>, shop: Shop, matches: Filter = () => true): Promise<View[]> {
   const views: View[] = [];
   for await (const records of slices(allOf(resource, shop)))

@@ -18,7 +18,7 @@ const Query = z.object({
 });
 const MAX_TERMS = 8;
 
-/** From the best match to the worst. Extra fields come last. */
+/** The fields searched in each resource, from the best match to the worst. Extra fields come last. */
 const SEARCHED: Readonly<Record<ResourceName, readonly (readonly string[])[]>> = {
   spool: [['comment', 'location', 'lot_nr']],
   filament: [['name', 'material', 'article_number', 'comment'], ['vendor.name']],

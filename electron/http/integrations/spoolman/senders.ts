@@ -14,10 +14,13 @@ const CACHE_MS = 10 * 60_000;
 const LOOKUP_MS = 1_000;
 
 export class Senders {
-  /** By host name. */
+  /** The IP addresses that each printer's host name resolves to. */
   readonly #addresses = new Map<string, Promise<readonly string[]>>();
 
-  /** Resolves with undefined if the token or the spool says enough, or the address does not. */
+  /**
+   * Resolves with the id of the printer that sent a report, judging by its source address. Resolves with undefined if
+   * the token or the spool already identifies the printer, or if the address does not.
+   */
   async printerOf(
     { shop, printers, principal }: AuthorizedWorkstation,
     { id, isLength }: Report,
