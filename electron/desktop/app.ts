@@ -339,7 +339,8 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     const stopping = running;
     running = null;
     unwatchSession?.();
-    windowSession = unwatchSession = null;
+    windowSession = null;
+    unwatchSession = null;
     // A failed start leaves nothing to stop, and a fatal error has already been reported.
     await stopping?.then((node) => node.stop()).catch(() => undefined);
   };

@@ -73,7 +73,8 @@ contextBridge.exposeInMainWorld(BRIDGE, {
   listen(callback) {
     session = crypto.randomUUID();
     listener = callback;
-    received = acknowledged = 0;
+    received = 0;
+    acknowledged = 0;
     resolveUpload?.(INTERRUPTED);
     resolveUpload = null;
     ipcRenderer.send(CHANNELS.open, session);

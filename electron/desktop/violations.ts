@@ -18,7 +18,8 @@ export function createViolationReporter(
     if (now() - windowStart >= MINUTE_MS) {
       if (suppressed > 0) log.warn(`Suppressed ${suppressed} more policy violations.`);
       windowStart = now();
-      logged = suppressed = 0;
+      logged = 0;
+      suppressed = 0;
     }
     if (logged >= MAX_LOGGED_PER_MINUTE) {
       suppressed += 1;

@@ -99,9 +99,10 @@ export class AlarmLedger {
   rearm(printer: string): void {
     for (const [key, entry] of this.#told) {
       if (printerOfKey(key) !== printer) continue;
-      if (this.#standing.has(key) && !entry.isOver)
-        Object.assign(entry, { isAttended: true, endsAfter: -Infinity });
-      else this.#told.delete(key);
+      if (this.#standing.has(key) && !entry.isOver) {
+        entry.isAttended = true;
+        entry.endsAfter = -Infinity;
+      } else this.#told.delete(key);
     }
   }
 

@@ -95,7 +95,8 @@ export class AlarmWorker {
   /** Ends the current attempt. */
   stop(): void {
     this.#session?.abort();
-    this.#session = this.#retry = null;
+    this.#session = null;
+    this.#retry = null;
     this.#failures = 0;
   }
 

@@ -83,7 +83,8 @@ export class ChannelWorker {
       await this.#fail(toDeliveryError(cause), head);
       return false;
     }
-    this.#failures = this.#rejections = 0;
+    this.#failures = 0;
+    this.#rejections = 0;
     if (next === undefined) {
       if (kind === 'mqtt' && !hasAlarms() && (error !== null || deliveredAt === null))
         await report(null, null);

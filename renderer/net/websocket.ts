@@ -14,7 +14,9 @@ export function openWebSocket(url: string, listener: ChannelListener): Channel {
   return {
     send: (text) => socket.send(text),
     close() {
-      socket.onopen = socket.onmessage = socket.onclose = null;
+      socket.onopen = null;
+      socket.onmessage = null;
+      socket.onclose = null;
       socket.close();
     },
   };

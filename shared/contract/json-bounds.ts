@@ -38,7 +38,8 @@ export function hasTooManyValues(text: string): boolean {
     switch (text.charAt(index)) {
       case '"':
         from = index;
-        index = to = closingQuote(text, index);
+        index = closingQuote(text, index);
+        to = index;
         break;
       case ',':
         if ((separators += 1) > MAX_SEPARATORS) return true;

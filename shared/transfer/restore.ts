@@ -114,7 +114,10 @@ class RestorePlanner {
     const printer = file.printers.get(task.printer);
     if (task.retired || printer?.retired === true) return;
     const existing = this.#shop.tasks.get(id);
-    if (existing?.printer === task.printer) return void this.#builder.same.push({ path: 'tasks', id });
+    if (existing?.printer === task.printer) {
+      this.#builder.same.push({ path: 'tasks', id });
+      return;
+    }
     this.#create('tasks', id, () => ({
       ...task,
       type: 'task.create',
@@ -185,8 +188,10 @@ class RestorePlanner {
     } = plan(Object.fromEntries(given) as Fields, dryRun.shop);
     if (issues[0] !== undefined) return this.#builder.skip(path, issues[0]);
     const refused = this.#try(create === null ? before : [...before, create]);
-    if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct')
-      return void errors.push({ path, ...fileMessage('filamentExists', { id: refused.refusal.params.id }) });
+    if (table === 'filaments' && refused?.refusal?.code === 'duplicateProduct') {
+      errors.push({ path, ...fileMessage('filamentExists', { id: refused.refusal.params.id }) });
+      return;
+    }
     if (refused !== undefined) return this.#builder.skip(path, refused.issue);
     creates.push({ path: table, id });
     const rest = [...after(id), ...(deferred?.(id) ?? [])];

@@ -101,7 +101,8 @@ function readName(bytes: Buffer, from: number, decode = false): Name | null {
       pointers += 1;
       if (target >= run || target < HEADER_BYTES || pointers > MAX_POINTERS) return null;
       if (end < 0) end = offset + 2;
-      offset = run = target;
+      offset = target;
+      run = target;
       continue;
     }
     length += head + 1;

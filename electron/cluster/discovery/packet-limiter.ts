@@ -47,7 +47,8 @@ export class PacketLimiter {
   #advance(now: number): void {
     if (now - this.#sliceStart >= SLICE_MS) {
       this.#sliceStart = now;
-      this.#total = this.#firstPackets = 0;
+      this.#total = 0;
+      this.#firstPackets = 0;
     }
     if (now - this.#windowStart >= WINDOW_MS) {
       this.#windowStart = now;

@@ -34,17 +34,18 @@ const MAX_UNKNOWN_INVITATION_REFUSALS = 3;
 
 /** Refusals that an unattended join retries. */
 const RETRYABLE_CODES: readonly RejectionReason[] = [
-  ...([
-    'busy',
-    'noMajority',
-    'failed',
-    'timedOut',
-    'connectionLost',
-    'tooManyAttempts',
-    'removedId',
-  ] as const),
+  'busy',
+  'noMajority',
+  'failed',
+  'timedOut',
+  'connectionLost',
+  'tooManyAttempts',
+  'removedId',
   // These are specific to one member; another may accept.
-  ...(['otherShop', 'updateMember', 'malformed', 'unknownInvitation'] as const),
+  'otherShop',
+  'updateMember',
+  'malformed',
+  'unknownInvitation',
 ];
 
 export type JoinMethod =

@@ -145,7 +145,8 @@ export function createUpdater(type: PackageType, configFile: string, app: AppAda
   return {
     async readManifest(feed, signal) {
       signal.throwIfAborted();
-      Object.assign(httpExecutor, { requests: 0, maxBytes: MAX_MANIFEST_BYTES });
+      httpExecutor.requests = 0;
+      httpExecutor.maxBytes = MAX_MANIFEST_BYTES;
       const { protocol, hostname, port, pathname: path } = inFeed(feed, MANIFEST_FILE);
       const token = new CancellationToken();
       signal.addEventListener('abort', () => token.cancel());

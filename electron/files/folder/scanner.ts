@@ -105,7 +105,10 @@ export class Scanner {
     const hash = await hashEntry(entry, this.#signal);
     file.id = hash ?? fallbackId(entry);
     // Some systems update a file's times only when its writer closes it.
-    if (before !== null && before !== file.id) Object.assign(file, { since: now, outcome: null });
+    if (before !== null && before !== file.id) {
+      file.since = now;
+      file.outcome = null;
+    }
     const quietMs = now - file.since;
     const outcome = await this.#outcomeOf(file, hash, quietMs >= QUIET_MS);
     file.outcome = outcome;

@@ -19,13 +19,15 @@ const POINT = 46;
 const ZERO = 48;
 const NINE = 57;
 const SEMICOLON = 59;
-/** Letters are compared after setting the bit that makes them lower case. */
+
+// Letters are compared after setting the bit that makes them lower case.
 const LOWER_CASE = 32;
 const E = 101;
 const G = 103;
 const M = 109;
 const N = 110;
 const T = 116;
+
 const isDigit = (byte: number) => byte >= ZERO && byte <= NINE;
 
 /** A file may label its objects in several ways at once. A printer goes by the highest one. */

@@ -132,7 +132,10 @@ function createStreamLimiter(server: Server, budget: TokenBuckets) {
     // HTTP removes its error listener when it rejects CONNECT, but Electron's TLS can still emit errors for
     // trailing data.
     socket.on('error', () => undefined);
-    if (emitting === null) return void socket.destroy();
+    if (emitting === null) {
+      socket.destroy();
+      return;
+    }
     streams.set(socket, emitting);
     emitting.attachTls(socket);
     emitting.markSecured();

@@ -38,8 +38,10 @@ export class KeyframeCollector {
   addPacket(packet: Buffer): Keyframe | null {
     const flags = packet.readUInt16BE(0);
     const sequence = packet.readUInt16BE(2);
-    if (this.#sequence !== null && sequence !== (this.#sequence + 1) % 2 ** 16)
-      this.#slices = this.#fragments = null;
+    if (this.#sequence !== null && sequence !== (this.#sequence + 1) % 2 ** 16) {
+      this.#slices = null;
+      this.#fragments = null;
+    }
     this.#sequence = sequence;
     let start = 12 + 4 * ((flags >> 8) & 15);
     if (flags & 0x1000) start += 4 + 4 * packet.readUInt16BE(start + 2);
@@ -89,7 +91,10 @@ export class KeyframeCollector {
     const type = typeOf(start);
     const keyframe = (isSlice(start) ? beginsPicture(start) : type >= 6 && type <= 9) ? this.#finish() : null;
     if (isSlice(start) && beginsKeyframe(start)) this.#slices = [];
-    if (this.#slices === null || this.#slices.length === 0) this.#bytes = this.#parts = 0;
+    if (this.#slices === null || this.#slices.length === 0) {
+      this.#bytes = 0;
+      this.#parts = 0;
+    }
     const isKept = isSlice(start) ? this.#slices !== null : type === SEQUENCE_SET || type === PICTURE_SET;
     this.#fragments = isKept ? [] : null;
     this.#append(start);

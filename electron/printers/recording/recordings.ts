@@ -165,7 +165,9 @@ export class Recordings {
     const { kind: driver, url, identity } = connection;
     const running = source.start({ seconds, driver, model: `${maker} ${model}`, secret, url, identity });
     const done = running.text.then(
-      (text) => void (held.text = text),
+      (text) => {
+        held.text = text;
+      },
       (err: unknown) => {
         log.error({ err }, `Could not finish the recording of printer ${printer}.`);
         this.#held.delete(printer);

@@ -5,7 +5,8 @@ import type { SimulatedPrinter } from './printer.ts';
 const WIDTH = 640;
 const HEIGHT = 360;
 const QUALITY = 80;
-/** The part, in pixels. It stands at the origin. */
+
+// The sizes of the part, in pixels. It stands at the origin.
 const HALF = 56;
 const WALL = 5;
 const TALL = 96;

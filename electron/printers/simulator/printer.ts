@@ -182,7 +182,8 @@ export class SimulatedPrinter {
     const { hasStorage = true } = settings;
     this.settings = { printMs, prepareMs, capacityBytes, ignoreStarts, hasStorage };
     this.now = now;
-    this.bootedAt = this.firmwareStartedAt = now - FIRST_UPTIME_MS;
+    this.bootedAt = now - FIRST_UPTIME_MS;
+    this.firmwareStartedAt = this.bootedAt;
   }
 
   /** The print that is preparing, printing or paused. */
@@ -312,7 +313,11 @@ export class SimulatedPrinter {
     const run = this.active;
     if (run?.state !== 'paused' || this.#emptyTool !== null) return false;
     this.#step = 0;
-    Object.assign(run, { state: 'printing', elapsedMs: 0, progress: 0, byte: 0, layer: 0 });
+    run.state = 'printing';
+    run.elapsedMs = 0;
+    run.progress = 0;
+    run.byte = 0;
+    run.layer = 0;
     this.#emit('resumed');
     return true;
   }
@@ -335,7 +340,8 @@ export class SimulatedPrinter {
   /** Stops the firmware, which fails any print. */
   halt(fault: PrinterFault = { kind: 'temperature', code: '', text: 'Thermal runaway' }): void {
     this.halted = true;
-    this.nozzle.target = this.bed.target = 0;
+    this.nozzle.target = 0;
+    this.bed.target = 0;
     if (this.active) this.active.haltedBy = fault;
     this.fault = fault;
     this.#end('failed', fault);
@@ -422,8 +428,10 @@ export class SimulatedPrinter {
     this.fault = null;
     this.halted = false;
     this.task = null;
-    this.flow = this.speed = 1;
-    this.nozzle.target = this.bed.target = 0;
+    this.flow = 1;
+    this.speed = 1;
+    this.nozzle.target = 0;
+    this.bed.target = 0;
   }
 
   advance(ms: number): void {

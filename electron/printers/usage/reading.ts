@@ -110,9 +110,9 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
     restsOnFlushing(plan, uses, measured);
   const source = worst(stop.source, planSource, isEstimate ? 'estimated' : 'measured');
 
-  // Macros purge the same with or without skipped objects.
   const usedMm = sum(uses.map(({ mm }) => mm));
   const fileMm = sum(extruded(plan, 0, stop.place).values());
+  // Macros purge the same with or without skipped objects.
   const surplus = (measured?.factor ?? 1) - 1;
   const factor =
     1 + (surplus > 0 && skipped.length > 0 && usedMm > 0 ? (surplus * fileMm) / usedMm : surplus);

@@ -79,7 +79,9 @@ function ChannelRow({ channel, send }: ChannelRowProps) {
     });
     setOutcome(answer.ok ? '' : answer.message);
   };
-  const [Icon, ToggleIcon] = enabled ? [error ? TriangleAlert : Bell, BellOff] : [BellOff, Bell];
+  const EnabledIcon = error ? TriangleAlert : Bell;
+  const Icon = enabled ? EnabledIcon : BellOff;
+  const ToggleIcon = enabled ? BellOff : Bell;
   const turnOff = backlog > 0 ? 'channels.turnOffAndDiscard' : 'channels.turnOff';
   return (
     <li className="settings-row channel">

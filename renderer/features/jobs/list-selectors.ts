@@ -20,9 +20,16 @@ export const NO_CRITERIA: JobCriteria = { subset: null, material: '', printer: '
 
 /** `status` puts trouble first, and `place` is the order of the queue. */
 export const SORT_COLUMNS = [
-  ...(['status', 'place', 'name', 'customer', 'parts'] as const),
-  ...(['filament', 'time', 'finish', 'due'] as const),
-];
+  'status',
+  'place',
+  'name',
+  'customer',
+  'parts',
+  'filament',
+  'time',
+  'finish',
+  'due',
+] as const;
 export type JobOrder = Readonly<{ column: (typeof SORT_COLUMNS)[number]; descending: boolean }>;
 
 /** `forecast` is null until it has been computed. `self` is the id of the person who is signed in. */

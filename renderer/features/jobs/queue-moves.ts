@@ -82,9 +82,11 @@ export type Moves = Readonly<{ top?: string; up?: string; down?: string | null; 
 export function availableMoves(queue: readonly Job[], id: string): Moves {
   const at = positionOf(queue, id);
   if (at < 0) return {};
-  const [first, job, previous, next, afterNext] = [0, at, at - 1, at + 1, at + 2].map(
-    (index) => queue[index],
-  );
+  const first = queue[0];
+  const previous = queue[at - 1];
+  const job = queue[at];
+  const next = queue[at + 1];
+  const afterNext = queue[at + 2];
   const canEnd = next !== undefined && next.priority === job?.priority;
   const goesFurther = canEnd && afterNext !== undefined && afterNext.priority === job.priority;
   return {

@@ -36,8 +36,21 @@ export function useNextJob(printer: string) {
 
 /** The waits that the printer's state, or one of its items, already explains. */
 const EVIDENT: ReadonlySet<Wait['code']> = new Set([
-  ...(['manual', 'onTrial', 'busy', 'plate', 'unconfirmed', 'failures', 'fault', 'maintenance'] as const),
-  ...(['offline', 'switchedOff', 'inUse', 'retired', 'noJob', 'needsSpool', 'identityInDoubt'] as const),
+  'manual',
+  'onTrial',
+  'busy',
+  'plate',
+  'unconfirmed',
+  'failures',
+  'fault',
+  'maintenance',
+  'offline',
+  'switchedOff',
+  'inUse',
+  'retired',
+  'noJob',
+  'needsSpool',
+  'identityInDoubt',
 ]);
 
 /** Why a printer with automatic dispatch starts nothing now. Empty if that is already evident. */

@@ -286,7 +286,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
   );
 }
 
-/** The choices that are not spools. */
+// The choices that are not spools.
 const ADD = '+';
 const UNLOAD = '/';
 

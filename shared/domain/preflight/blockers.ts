@@ -121,18 +121,19 @@ export type BlockerOf<C extends BlockerCode> = Blocker & Readonly<{ code: C }>;
 export type Severity = 'hard' | 'soft' | 'manual';
 
 const SOFT = new Set<BlockerCode>([
-  ...([
-    'heaters',
-    'slots',
-    'plateType',
-    'tag',
-    'ejectHeight',
-    'colour',
-    'notAllowed',
-    'spoolElsewhere',
-    'slotInDoubt',
-  ] as const),
-  ...(['grams', 'shortfall', 'runsOut', 'neededLater'] as const),
+  'heaters',
+  'slots',
+  'plateType',
+  'tag',
+  'ejectHeight',
+  'colour',
+  'notAllowed',
+  'spoolElsewhere',
+  'slotInDoubt',
+  'grams',
+  'shortfall',
+  'runsOut',
+  'neededLater',
 ]);
 const MANUAL = new Set<BlockerCode>(['settling', 'unknownModel', 'sharedSpool', 'unlinked']);
 
@@ -161,9 +162,21 @@ export function severityOf(blocker: Blocker): Severity {
 export const isHard = (blocker: Blocker): boolean => severityOf(blocker) === 'hard';
 
 const UNAVAILABLE = [
-  ...(['busy', 'plate', 'maintenance', 'retired', 'fault', 'offline', 'switchedOff', 'inUse'] as const),
-  ...(['noStorage', 'notReady', 'heaters', 'settling', 'identityInDoubt', 'faultReported'] as const),
-];
+  'busy',
+  'plate',
+  'maintenance',
+  'retired',
+  'fault',
+  'offline',
+  'switchedOff',
+  'inUse',
+  'noStorage',
+  'notReady',
+  'heaters',
+  'settling',
+  'identityInDoubt',
+  'faultReported',
+] as const;
 
 /** A blocker that is about the printer's present state, and so applies to every job alike. */
 export type Unavailability = BlockerOf<(typeof UNAVAILABLE)[number]>;

@@ -140,7 +140,10 @@ export function matchHeaders(
     const [best] = names
       .map(keyOf)
       .flatMap((key) => candidates.filter((item) => item.name === key || item.key === key));
-    if (best !== undefined) Object.assign(best, { column, isExact: false });
+    if (best !== undefined) {
+      best.column = column;
+      best.isExact = false;
+    }
   }
   return all.map((item) => {
     const { header, column, unit, isExact } = item;

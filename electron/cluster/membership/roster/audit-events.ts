@@ -16,8 +16,8 @@ export function toAuditEvent(
   after: Roster,
   command: RosterCommand,
 ): MembershipAuditEvent | null {
-  const [previous, current] =
-    'id' in command ? [findMember(before, command.id), findMember(after, command.id)] : [null, null];
+  const previous = 'id' in command ? findMember(before, command.id) : null;
+  const current = 'id' in command ? findMember(after, command.id) : null;
   switch (command.type) {
     case 'roster.admit': {
       const { id } = command.member;

@@ -76,7 +76,8 @@ export class Snapshotter {
     const machine = await loadSnapshot(this.#storage, shouldContinue, this.#knownSegments);
     if (machine === null) return null;
     this.#index = Math.max(this.#index, machine.index);
-    this.#commands = this.#bytes = 0;
+    this.#commands = 0;
+    this.#bytes = 0;
     return machine;
   }
 
@@ -102,7 +103,8 @@ export class Snapshotter {
 
   #begin(machine: StateMachine): boolean {
     if (this.#stopped || this.#busy !== null) return false;
-    this.#commands = this.#bytes = 0;
+    this.#commands = 0;
+    this.#bytes = 0;
     this.#busy = this.#take(machine.freeze());
     return true;
   }

@@ -49,7 +49,10 @@ export class RowDigest {
     const cached = (this.#caches[table] ??= { newer: new Map<string, Row>(), older: new Map<string, Row>() });
     this.#remove(table, id, cached.newer.get(id) ?? cached.older.get(id));
     cached.older.delete(id);
-    if (entity === null) return void cached.newer.delete(id);
+    if (entity === null) {
+      cached.newer.delete(id);
+      return;
+    }
     if (cached.newer.size >= this.#capacity) {
       cached.older = cached.newer;
       cached.newer = new Map<string, Row>();

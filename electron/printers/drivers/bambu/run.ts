@@ -72,7 +72,8 @@ export class Run {
     };
     if (previous !== null) {
       for (const key of FOLLOWED) this.#leftOver.set(key, String(before[key]));
-      Object.assign(this.facts, { progress: 0, layer: 0 });
+      this.facts.progress = 0;
+      this.facts.layer = 0;
     } else if (isActive(before) && (!isRunning(before) || !NO_STAGE.includes(before.stg_cur ?? 0))) {
       // The run may still be heating or levelling. Only a pause proves otherwise.
       if (before.gcode_state !== 'PAUSE') this.#leftOver.set('layer_num', String(before.layer_num));
@@ -169,7 +170,8 @@ export class Run {
   #forgetCommand(): void {
     this.command = null;
     this.#mapping = '';
-    Object.assign(this.facts, { plateIndex: null, toolSlots: [] });
+    this.facts.plateIndex = null;
+    this.facts.toolSlots = [];
   }
 
   #readCommand(command: Print, status: Print): void {

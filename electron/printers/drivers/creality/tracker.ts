@@ -22,9 +22,15 @@ export const RENAME_MS = 5000;
 const LAST_PERCENT = 99;
 
 const KEPT = [
-  ...(['state', 'printFileName', 'printStartTime'] as const),
-  ...(['printProgress', 'printJobTime', 'printLeftTime', 'usedMaterialLength', 'layer'] as const),
-];
+  'state',
+  'printFileName',
+  'printStartTime',
+  'printProgress',
+  'printJobTime',
+  'printLeftTime',
+  'usedMaterialLength',
+  'layer',
+] as const;
 type Kept = (typeof KEPT)[number];
 
 const RESULTS: readonly (number | null)[] = [STATE.complete, STATE.failed, STATE.aborted];

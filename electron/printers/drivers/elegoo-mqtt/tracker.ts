@@ -19,10 +19,12 @@ type Run = Pick<
   'file' | 'runId' | 'outcome' | 'progress' | 'layer' | 'elapsedSeconds' | 'filamentUsedMm'
 >;
 
-/** Values of `status`, and what the others mean. The codes are from the SDK. */
+// Values of `status`, from the SDK.
 const IDLE = 1;
 const JOB = 2;
 const HALTED = 14;
+
+/** What the other values of `status` mean. */
 const TASKS: Partial<Record<number, BusyWith['kind']>> = {
   3: 'filament',
   4: 'filament',
@@ -41,7 +43,7 @@ const OTHER_TASKS: Partial<Record<number, string>> = {
   15: 'Recovering from a power cut',
 };
 
-/** Values of `sub_status` in a job. */
+// Values of `sub_status` in a job.
 const PRINTING = 2075;
 const STOPPING = 2503;
 const PAUSING = 2501;

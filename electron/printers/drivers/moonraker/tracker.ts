@@ -166,7 +166,9 @@ export class Tracker {
     this.#halt = null;
     this.#raw = {};
     this.#status = {};
-    this.#progress = this.#running = this.#secondsAtPause = null;
+    this.#progress = null;
+    this.#running = null;
+    this.#secondsAtPause = null;
   }
 
   /** Adds the filament sensors among Klipper's objects to `fields`. */
@@ -209,7 +211,9 @@ export class Tracker {
       (isActive(status) && !isActive(before)) ||
       status.print_stats?.filename !== before.print_stats?.filename
     ) {
-      this.#progress = this.#running = this.#secondsAtPause = null;
+      this.#progress = null;
+      this.#running = null;
+      this.#secondsAtPause = null;
       if (this.job?.status !== 'in_progress') this.job = null;
     }
     const progress = status.virtual_sdcard?.progress ?? null;

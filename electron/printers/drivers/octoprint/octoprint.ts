@@ -188,7 +188,8 @@ async function open(options: ConnectOptions): Promise<Driver> {
         else if (event && /^(PrinterProfile|Connected$)/.test(event.type)) void status();
       },
       onClose() {
-        server.hasSocket = server.isChecked = false;
+        server.hasSocket = false;
+        server.isChecked = false;
         terminal.reset();
         resolve();
       },

@@ -64,7 +64,11 @@ export class Terminal {
   }
 
   reset(): void {
-    this.#command = this.#keepalive = this.#prompt = this.#draft = this.portError = null;
+    this.#command = null;
+    this.#keepalive = null;
+    this.#prompt = null;
+    this.#draft = null;
+    this.portError = null;
   }
 
   /** Version 1 marks lines with `Send:` and `Recv:`, and version 2.0 with `>>>` and `<<<`. */
@@ -106,7 +110,10 @@ export class Terminal {
   }
 
   #onReceived(line: string): void {
-    if (line === 'start') this.flow = this.speedPercent = null;
+    if (line === 'start') {
+      this.flow = null;
+      this.speedPercent = null;
+    }
     this.#setFlow(/^echo:E0 Flow: (\d+)%/.exec(line)?.[1]);
     // Klipper, behind OctoPrint.
     this.#skip(/^\/\/ Excluding object (.+)/.exec(line)?.[1]);
@@ -116,8 +123,10 @@ export class Terminal {
     // A `wait` may have been on its way when the command was sent. Idle firmware repeats it every second.
     if (line === 'wait' && this.#within(this.#command, GRACE_MS) !== null) return;
     // `wait` means that the firmware has nothing to do, and `start` that it has been reset.
-    if (/^(ok\b|wait$)/.test(line)) this.#command = this.#keepalive = null;
-    else if (line === 'start') this.reset();
+    if (/^(ok\b|wait$)/.test(line)) {
+      this.#command = null;
+      this.#keepalive = null;
+    } else if (line === 'start') this.reset();
     else if (busy?.startsWith('paused')) this.#keepalive = { kind: 'question', text: busy, at };
     else if (/ W:[?\d]/.test(line)) this.#keepalive = { kind: 'heating', text: '', at };
     else if (busy !== undefined) {
@@ -140,7 +149,10 @@ export class Terminal {
 
   #onState(state: string): void {
     if (state.startsWith('Starting')) this.skipped.clear();
-    if (/^(Opening|Detecting|Connecting)/.test(state)) this.flow = this.speedPercent = null;
+    if (/^(Opening|Detecting|Connecting)/.test(state)) {
+      this.flow = null;
+      this.speedPercent = null;
+    }
     if (/^(Opening|Detecting|Connecting)/.test(state)) this.reset();
     else if (/^(Operational|Starting|Resuming|Printing)/.test(state)) this.#prompt = null;
   }

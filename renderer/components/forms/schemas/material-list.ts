@@ -54,7 +54,8 @@ export function materialList(decimal: DecimalSeparator) {
       const text = (field: string) => values[toolField(tool, field)] ?? '';
       const spool = text('spool');
       // A specific spool replaces the material and colour, whose fields are then hidden.
-      const [material, colour] = spool === '' ? [text('material'), text('colour')] : ['', ''];
+      const material = spool === '' ? text('material') : '';
+      const colour = spool === '' ? text('colour') : '';
       if (spool === '' && material.trim() === '') {
         const params: Reason = { reason: 'empty' };
         context.addIssue({ code: 'custom', path: [toolField(tool, 'material')], params });

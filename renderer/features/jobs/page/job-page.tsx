@@ -144,7 +144,12 @@ function Overview({ job }: JobProps) {
 
 /** The waits that the job's status already explains. */
 const PLAIN_WAITS: ReadonlySet<Wait['code']> = new Set([
-  ...(['held', 'unapproved', 'failedStarts', 'shortfall', 'noFreePrinter', 'noPrinter'] as const),
+  'held',
+  'unapproved',
+  'failedStarts',
+  'shortfall',
+  'noFreePrinter',
+  'noPrinter',
 ]);
 
 /** Why the job's next copy has not started, and what would change that. */

@@ -47,7 +47,8 @@ export function LineRows(props: LineRowsProps) {
 function useSubject(line: string, order: Order | undefined) {
   const source = parseSource(useValue(lineField(line, 'source')));
   const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
-  const [sku, fileId] = 'sku' in source ? [source.sku, null] : [null, source.fileId];
+  const sku = 'sku' in source ? source.sku : null;
+  const fileId = 'sku' in source ? null : source.fileId;
   const files = useReplica(({ tables }) => tables.files);
   const product = useReplica(({ tables }) =>
     stored || sku === null

@@ -13,10 +13,14 @@ export type FullScreen = Readonly<{
   toggle: () => void;
 }>;
 
+function exitFullScreen(): void {
+  if (document.fullscreenElement !== null) void document.exitFullscreen();
+}
+
 /** Controls full-screen mode and exits it on unmount. */
 export function useFullScreen(): FullScreen {
   const on = useSyncExternalStore(subscribe, () => document.fullscreenElement !== null);
-  useEffect(() => () => void (document.fullscreenElement !== null && document.exitFullscreen()), []);
+  useEffect(() => exitFullScreen, []);
   return {
     supported: getBridge(window) === null && document.fullscreenEnabled,
     on,

@@ -21,7 +21,7 @@ const Questions = z
     reqHistory: One,
     reqGcodeFile: One,
     reqElapseVideoList: One,
-    // These get no answer here.
+    // The next four get no answer here.
     reqGcodeList: One,
     reqPrintObjects: One,
     reqMaterialBoxsInfo: One,

@@ -60,7 +60,10 @@ function serveSocket(socket: WebSocket, { firmware, settings, reject }: Context)
   socket.on('close', () => clearInterval(heartbeat)).on('error', () => socket.terminate());
   socket.on('message', (data: Buffer, isBinary) => {
     const text = data.toString();
-    if (text === 'ok') return void (unanswered = 0);
+    if (text === 'ok') {
+      unanswered = 0;
+      return;
+    }
     const request = isBinary ? undefined : Request.safeParse(readJson(text)).data;
     if (request === undefined) return reject(text);
     if ('ModeCode' in request) {
@@ -102,8 +105,10 @@ async function serveWeb(
 
 const createCamera = ({ camera }: ServerOptions, firmware: Firmware) =>
   createServer((request, response) => {
-    if (camera === undefined || firmware.status().webrtcSupport === 1 || request.url !== '/?action=stream')
-      return void response.writeHead(404).end();
+    if (camera === undefined || firmware.status().webrtcSupport === 1 || request.url !== '/?action=stream') {
+      response.writeHead(404).end();
+      return;
+    }
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace;boundary=boundarydonotcross' });
     sendFrames(response, camera, '--boundarydonotcross', FRAME_INTERVAL_MS);
   });

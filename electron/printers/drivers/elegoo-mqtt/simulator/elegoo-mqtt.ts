@@ -63,7 +63,10 @@ function createBroker(
   }
 
   const server = createServer({ noDelay: true }, (socket) => {
-    if (!printer.powered) return void socket.destroy();
+    if (!printer.powered) {
+      socket.destroy();
+      return;
+    }
     const client: Subscriber = { id: null, filters: [] };
     const packets = parser()
       .on('packet', (packet) => handle(socket, client, packet))
@@ -85,7 +88,10 @@ function createBroker(
 /** Streams on any path. */
 const createCamera = (camera: (() => Uint8Array) | undefined) =>
   createHttpServer((_, response) => {
-    if (camera === undefined) return void response.writeHead(404).end();
+    if (camera === undefined) {
+      response.writeHead(404).end();
+      return;
+    }
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace; boundary=frame' });
     sendFrames(response, camera, '--frame', FRAME_INTERVAL_MS);
   });

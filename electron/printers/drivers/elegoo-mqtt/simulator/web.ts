@@ -66,7 +66,10 @@ export function createWebServer({ printer, firmware, serial, password, quirks }:
   }
 
   return createServer((request, response) => {
-    if (!printer.powered) return void request.destroy();
+    if (!printer.powered) {
+      request.destroy();
+      return;
+    }
     buffer(request).then(
       (body) => {
         const reply = route(request, body);

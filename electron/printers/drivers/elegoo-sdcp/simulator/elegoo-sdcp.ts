@@ -134,8 +134,14 @@ class Sdcp {
 function cameraServer(printer: SimulatedPrinter, { camera }: ServerOptions, { quirks }: Firmware): Server {
   let places: { freeAt: number }[] = [];
   return createServer((request, response) => {
-    if (camera === undefined || request.url !== '/video') return void response.writeHead(404).end();
-    if (quirks.cameraIsOff) return void response.writeHead(503).end('not ready');
+    if (camera === undefined || request.url !== '/video') {
+      response.writeHead(404).end();
+      return;
+    }
+    if (quirks.cameraIsOff) {
+      response.writeHead(503).end('not ready');
+      return;
+    }
     response.writeHead(200, { 'content-type': 'multipart/x-mixed-replace; boundary=--foo' }).flushHeaders();
     places = places.filter(({ freeAt }) => freeAt > printer.now);
     if (places.length >= CAMERA_PLACES) return;

@@ -105,7 +105,9 @@ export async function servePrusaLink(
   return {
     url: `http://${printer.address}:${port}`,
     close,
-    askBeforePrinting: () => void (link.willAsk = true),
+    askBeforePrinting: () => {
+      link.willAsk = true;
+    },
     answer: (accept) => link.answer(accept),
   };
 }
