@@ -94,6 +94,44 @@ const CONTRACT_ONLY = [
 const LEAVES = ['cluster/raft', 'platform/logging', 'platform/rate-limit'];
 const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 
+/** The features in shared/domain/, highest row first. A feature imports logic only from lower rows. */
+const DOMAIN_ROWS = [
+  ['bookkeeping', 'notifications', 'undo'],
+  ['folder', 'orders', 'power', 'spoolman'],
+  ['dispatch'],
+  ['printers'],
+  ['spools'],
+  ['prints'],
+  ['preflight'],
+  ['ejection', 'jobs'],
+  ['machines'],
+  ['filaments', 'files', 'maintenance'],
+  ['secrets', 'settings'],
+  ['access', 'activity'],
+  ['state'],
+];
+
+/** The only imports that go upwards: for each file, the files below it that may import it. Add none. */
+const DOMAIN_EXCEPTIONS = {
+  'printers/slot-handlers': ['prints/change-spool'],
+  'spools/slots': [
+    'prints/adoption',
+    'prints/allocation',
+    'prints/change-spool',
+    'prints/charge',
+    'prints/handlers',
+    'prints/start',
+  ],
+  'spools/weighed-at': ['prints/booking', 'prints/weighed'],
+  'spools/weighing': ['prints/adoption', 'prints/attribution', 'prints/estimate'],
+};
+
+/** The files directly in shared/domain/ that are above every feature. The others are the foundation, below them all. */
+const DOMAIN_COMPOSITION = ['apply', 'commands', 'command-access', 'command-versions', 'omit-defaults'];
+
+const DOMAIN_FOUNDATION = `^shared/domain/(?!(?:${DOMAIN_COMPOSITION.join('|')})\\.ts$)[^/]+$`;
+const DOMAIN_SCHEMA = '^shared/domain/[^/]+/(?:[^/]+-|)schema\\.ts$';
+
 const inElectron = (paths) => paths.map((path) => `electron/${path}`);
 const folderOrFile = (path) => `^${path}(/|\\.ts$)`;
 
@@ -133,6 +171,19 @@ const misplaced = (name, path, pathNot) => ({
   module: { path, pathNot, numberOfDependentsLessThan: 100 },
 });
 
+const inDomain = (paths) => paths.map((path) => folderOrFile(`shared/domain/${path}`));
+
+/** Restricts the domain imports of some files to types, schemas, the foundation and `allowed`. */
+const domainLayer = (name, path, allowed) => ({
+  name: `domain:${name}`,
+  from: { path, pathNot: TEST_CODE },
+  to: {
+    path: '^shared/domain/',
+    pathNot: [DOMAIN_SCHEMA, DOMAIN_FOUNDATION, ...inDomain(allowed)],
+    dependencyTypesNot: ['type-only'],
+  },
+});
+
 const rules = [
   { name: 'no-circular', from: {}, to: { circular: true } },
   {
@@ -158,6 +209,9 @@ const rules = [
   misplaced('electron-file-outside-a-part', '^electron/(cluster|files)/', [
     `^electron/(${PARTS.join('|')})/`,
   ]),
+  misplaced('domain-feature-in-no-row', '^shared/domain/[^/]+/', [
+    `^shared/domain/(${[...DOMAIN_ROWS.flat(), 'testing'].join('|')})/`,
+  ]),
   misplaced('renderer-file-outside-a-layer', '^renderer/', [
     '^renderer/(main\\.tsx|css\\.d\\.ts)$',
     '^renderer/(shell|features|components|store|net|lib|styles|test)/',
@@ -169,6 +223,7 @@ const rules = [
   layer('shared/lib', []),
   layer('shared/domain', []),
   layer('shared/i18n', []),
+  layer('shared/sample', ['shared/domain']),
   layer('shared/drivers', ['shared/domain', 'shared/i18n']),
   layer('shared/contract', ['shared/domain', 'shared/drivers', 'shared/i18n']),
   layer('shared/dispatch', ['shared/domain', 'shared/i18n', 'shared/contract']),
@@ -179,11 +234,40 @@ const rules = [
   pure('shared/domain', ['zod']),
   pure('shared/i18n', ['i18next', '@internationalized/date']),
   pure('shared/drivers', []),
+  pure('shared/sample', []),
   pure('shared/contract', ['zod']),
   pure('shared/dispatch', ['@internationalized/date']),
   pure('shared/attention', ['zod']),
   pure('shared/reports', ['@internationalized/date']),
   pure('shared/transfer', ['zod', 'csv-parse', 'csv-stringify', 'fflate']),
+
+  ...DOMAIN_ROWS.flatMap((row, index) =>
+    row.map((feature) =>
+      domainLayer(feature, inDomain([feature]), [
+        feature,
+        ...DOMAIN_ROWS.slice(index + 1).flat(),
+        ...Object.keys(DOMAIN_EXCEPTIONS).filter((file) =>
+          DOMAIN_EXCEPTIONS[file].some((importer) => importer.startsWith(`${feature}/`)),
+        ),
+      ]),
+    ),
+  ),
+  ...Object.entries(DOMAIN_EXCEPTIONS).map(([file, importers]) => ({
+    name: `domain-exception:${file}`,
+    from: {
+      path: inDomain(importers.map((importer) => importer.split('/')[0])),
+      pathNot: [TEST_CODE, ...inDomain(importers)],
+    },
+    to: { path: inDomain([file]), dependencyTypesNot: ['type-only'] },
+  })),
+  domainLayer('foundation', DOMAIN_FOUNDATION, []),
+  domainLayer('schema', DOMAIN_SCHEMA, []),
+  {
+    // Without a draft, even as a type, a schema cannot grow into a rule that every feature could call.
+    name: 'domain-schema-has-no-rules',
+    from: { path: DOMAIN_SCHEMA },
+    to: { path: inDomain(['handler', 'state']) },
+  },
 
   ...ROWS.flatMap((row, index) =>
     row.map((folder) => layer(`electron/${folder}`, ['shared', ...inElectron(ROWS.slice(index + 1).flat())])),

@@ -1,7 +1,7 @@
 /** The one authorization check. IPC, WebSocket and REST reach the workstation only through `authorize`. */
 import type { Health } from '#shared/contract/health.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
-import { missingPermission } from '#shared/domain/access/check.ts';
+import { missingPermission } from '#shared/domain/command-access.ts';
 import {
   type Author,
   can,

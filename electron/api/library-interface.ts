@@ -2,8 +2,7 @@
 import type { Readable } from 'node:stream';
 import { formatLibraryError, type LibraryErrorCode } from '#shared/contract/library.ts';
 import type { PlateLayout } from '#shared/contract/printer-control.ts';
-import type { FileMetadata, Plate } from '#shared/domain/files/metadata.ts';
-import type { Thumbnail } from '#shared/domain/files/schema.ts';
+import type { FileMetadata, Plate, Thumbnail } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';

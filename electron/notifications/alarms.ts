@@ -10,7 +10,7 @@ import {
   isSubscribed,
   outboxId,
 } from '#shared/domain/notifications/schema.ts';
-import { standingFault } from '#shared/domain/printers/machine.ts';
+import { standingFault } from '#shared/domain/machines/status.ts';
 import { printName } from '#shared/domain/prints/names.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';
 

@@ -6,7 +6,7 @@ import { TEMPERATURE_INTERVAL_MS } from '#shared/contract/printer-control.ts';
 import type { RecordingAction } from '#shared/contract/recordings.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import type { Printers, StatusListener } from '../api/printers-interface.ts';
 import type { ChangeBatch } from '../api/workstation-interface.ts';

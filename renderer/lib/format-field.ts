@@ -3,7 +3,7 @@ import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
-import type { Duration, Figure } from '#shared/domain/prints/figures.ts';
+import type { Duration, Figure } from '#shared/domain/prints/usage-schema.ts';
 import { fields as catalogue } from '#shared/i18n/en/fields.ts';
 import { forms } from '#shared/i18n/en/forms.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

@@ -4,9 +4,9 @@ import { WorkstationWarning } from '../contract/health.ts';
 import { PrinterProblem } from '../contract/printer-status.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { Obstacle } from '../domain/ejection/schema.ts';
-import { AttemptReason } from '../domain/printers/connection.ts';
-import { PrinterFault } from '../domain/printers/machine.ts';
-import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
+import { AttemptReason } from '../domain/printers/connection-schema.ts';
+import { PrinterFault } from '../domain/machines/schema.ts';
+import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 
 /** Worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a `notice` can wait. */

@@ -3,7 +3,7 @@ import { formatMaterial } from '../contract/blocker-messages.ts';
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
-import type { AttemptReason } from '../domain/printers/connection.ts';
+import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { cutInMiddle } from '../domain/prints/names.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';

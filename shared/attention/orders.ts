@@ -1,7 +1,7 @@
 /** What orders need. One pass over the table finds the active ones; delivered orders cost nothing more. */
 import { orderOutlook } from '../dispatch/order-outlook.ts';
 import type { Order, Shop } from '../domain/model.ts';
-import { bySku } from '../domain/orders/keys.ts';
+import { bySku } from '../domain/state/keys.ts';
 import { isPersonalisedSku } from '../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive, missingParts } from '../domain/orders/schema.ts';
 import { byId } from '../domain/text.ts';

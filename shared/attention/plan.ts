@@ -3,7 +3,7 @@ import { type Agenda, agenda, type Forecast, forecast } from '../dispatch/foreca
 import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
-import { shortagesOf, stockOf } from '../domain/filaments/stock.ts';
+import { shortagesOf, stockOf } from '../domain/spools/stock.ts';
 import type { ItemOf } from './item.ts';
 
 type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'>;

@@ -1,7 +1,7 @@
 /** What a printer's plug needs a person for. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Printer } from '../domain/model.ts';
-import { isDueToShutdown, plugOf, shutdownOf } from '../domain/power/rules.ts';
+import { isDueToShutdown, plugOf, shutdownOf } from '../domain/machines/power.ts';
 import { about, type AttentionItem, type Subject } from './item.ts';
 
 /** Leaves out the silence and the complaints that are to be expected of a printer that was switched off. */

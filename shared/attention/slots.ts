@@ -1,13 +1,13 @@
 /** The slots about which a person has to be asked. */
 import type { Shop } from '../domain/model.ts';
-import { type TrayFacts, UNKNOWN_MACHINE } from '../domain/printers/machine.ts';
+import { type TrayFacts, UNKNOWN_MACHINE } from '../domain/machines/schema.ts';
 import {
   type Content,
   contentOf,
   contradicts,
   type SlotState,
   slotStates,
-} from '../domain/printers/slot-states.ts';
+} from '../domain/machines/slot-states.ts';
 
 export const SLOT_DOUBTS = ['unlinked', 'differs', 'empty', 'changed', 'edited'] as const;
 

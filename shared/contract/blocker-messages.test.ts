@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Blocker } from '../domain/preflight/blockers.ts';
+import { Blocker } from '../domain/preflight/schema.ts';
 import { LANGUAGES } from '../i18n/language.ts';
 import { createTranslator, ENGLISH } from '../i18n/translator.ts';
 import { formatBlocker, formatBlockers, formatFix } from './blocker-messages.ts';

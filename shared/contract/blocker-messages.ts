@@ -1,7 +1,7 @@
 /** Puts preflight's blockers and their fixes into words. */
 import { colourName, isHex } from '../domain/filaments/matching.ts';
-import type { Blocker, Product } from '../domain/preflight/blockers.ts';
-import { PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
+import type { Blocker, Product } from '../domain/preflight/schema.ts';
+import { PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 

@@ -1,6 +1,7 @@
 /** Blockers and tool mappings as the HTTP API gives them. */
 import { z } from 'zod';
-import { acceptanceKey, type Blocker, severityOf } from '../domain/preflight/blockers.ts';
+import { acceptanceKey, severityOf } from '../domain/preflight/blockers.ts';
+import type { Blocker } from '../domain/preflight/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { formatBlocker, formatFix } from './blocker-messages.ts';
 

@@ -9,7 +9,7 @@ import {
   type PrinterReport,
   storageProblem,
 } from './printer-status.ts';
-import type { AttemptReason } from '../domain/printers/connection.ts';
+import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 
 const withDetail = ({ t }: Translator, message: string, detail: string): string =>
   detail === '' ? message : t('live.withDetail', { message, detail });

@@ -1,11 +1,10 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
-import { MAX_TOOLS } from '../domain/files/metadata.ts';
-import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection.ts';
-import { Marks } from '../domain/printers/identity.ts';
-import { Machine, PrinterFault, reportedText, TrayFacts } from '../domain/printers/machine.ts';
+import { MAX_TOOLS } from '../domain/files/schema.ts';
+import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
+import { Machine, Marks, PrinterFault, reportedText, TrayFacts } from '../domain/machines/schema.ts';
 
-export { type Nozzle, PrinterFault } from '../domain/printers/machine.ts';
+export { type Nozzle, PrinterFault } from '../domain/machines/schema.ts';
 
 export const MAX_STATUS_TEXT = 300;
 const Text = reportedText(MAX_STATUS_TEXT);

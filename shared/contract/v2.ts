@@ -7,8 +7,7 @@ import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
 import { Principal } from '../domain/access/permissions.ts';
 import { Scope } from '../domain/access/schema.ts';
-import { Source } from '../domain/prints/figures.ts';
-import { USAGE_QUESTIONS } from '../domain/prints/questions.ts';
+import { Source, USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
 import { OrderFigures } from './orders.ts';
 

@@ -1,11 +1,12 @@
 /** When a printer can take its next print, and whether that needs a person. Times are epoch milliseconds. */
 import type { PrinterStatus } from '../contract/printer-status.ts';
-import { isAutomatic, isHeld } from '../domain/dispatch/rules.ts';
+import { isHeld } from '../domain/preflight/automatic.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { ejectionsLeft, willEject } from '../domain/ejection/rules.ts';
 import type { Printer, Shop } from '../domain/model.ts';
-import { isOnStandby, shutdownOf } from '../domain/power/rules.ts';
+import { isOnStandby, shutdownOf } from '../domain/machines/power.ts';
 import { stateBlocker } from '../domain/preflight/availability.ts';
-import type { MachineStatus } from '../domain/printers/machine.ts';
+import type { MachineStatus } from '../domain/machines/status.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { nextWithin, type Period } from './hours.ts';

@@ -1,12 +1,13 @@
 /** Builds the planner's model from the records. It resolves all matching up front. */
-import { isAutomatic, jobBlock } from '../domain/dispatch/rules.ts';
+import { jobBlock } from '../domain/preflight/automatic.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { ejectionObstacle } from '../domain/ejection/rules.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
-import { filamentSuits, suitsByTray, trayColour } from '../domain/preflight/filament.ts';
+import { filamentSuits, suitsByTray, trayColour } from '../domain/jobs/suitability.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import type { Filament, Job, JobMaterial, Print, Printer } from '../domain/model.ts';

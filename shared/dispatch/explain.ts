@@ -1,7 +1,8 @@
 /** Finds the blockers behind a wait. It tries only a few pairs, so that planning stays cheap. */
-import { isAutomatic } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Job, Printer } from '../domain/model.ts';
-import { type Blocker, isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
+import { isUnavailability, severityOf } from '../domain/preflight/blockers.ts';
+import type { Blocker } from '../domain/preflight/schema.ts';
 import { allBlockers, preflight } from '../domain/preflight/preflight.ts';
 import type { Id } from '../domain/text.ts';
 import { distinct } from '../lib/arrays.ts';

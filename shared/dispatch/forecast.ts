@@ -2,7 +2,7 @@
  * What the planner expects, and what it asks of people. Both cover printers that are started by hand too, and yield
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
-import { isAutomatic } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Printer } from '../domain/model.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';

@@ -2,7 +2,7 @@
 import type { Filament, Job, Printer, Shop } from '../domain/model.ts';
 import type { ShopFacts } from '../domain/preflight/facts.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
-import type { SlotState } from '../domain/printers/slot-states.ts';
+import type { SlotState } from '../domain/machines/slot-states.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import type { Availability, LiveStatus } from './availability.ts';

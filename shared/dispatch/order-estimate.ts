@@ -2,7 +2,7 @@
 import type { Principal } from '../domain/access/permissions.ts';
 import { apply } from '../domain/apply.ts';
 import { type Command, CommandSchema } from '../domain/commands.ts';
-import type { Shortage } from '../domain/filaments/stock.ts';
+import type { Shortage } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
 import type { Shop, State } from '../domain/model.ts';
 import type { Order } from '../domain/orders/schema.ts';

@@ -1,7 +1,7 @@
 /** The filament that an order makes the shop buy. */
 import type { CommandInput } from '../domain/commands.ts';
 import { isHex, materialFamily, normalizeColour } from '../domain/filaments/matching.ts';
-import { type Shortage, shortagesOf } from '../domain/filaments/stock.ts';
+import { type Shortage, shortagesOf } from '../domain/spools/stock.ts';
 import type { Shortfall } from '../domain/jobs/allocation.ts';
 import type { Job, Shop } from '../domain/model.ts';
 import { MG_PER_KG } from '../domain/prints/prices.ts';

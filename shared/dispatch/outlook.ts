@@ -1,12 +1,13 @@
 /** Sums up the forecast for each open job: when it will be done, whether that is too late, and what is in the way. */
-import { failsToStart } from '../domain/dispatch/rules.ts';
+import { failsToStart } from '../domain/preflight/automatic.ts';
 import { awaitsApproval, waitingCopies } from '../domain/jobs/schema.ts';
-import { compatibilityAmong } from '../domain/jobs/suggest.ts';
+import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import type { Job } from '../domain/model.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
-import { type Blocker, isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
+import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
+import type { Blocker } from '../domain/preflight/schema.ts';
 import { preflight } from '../domain/preflight/preflight.ts';
-import type { AttemptReason } from '../domain/printers/connection.ts';
+import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import type { Id } from '../domain/text.ts';
 import type { Model, Need, PrinterState } from './model.ts';
 import { DAY_MS } from '../lib/time.ts';

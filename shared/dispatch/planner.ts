@@ -1,17 +1,12 @@
 /** Decides what starts now, and says why everything else waits. See docs/development/dispatch.md. */
-import {
-  failsToStart,
-  isAutomatic,
-  jobBlock,
-  type PrinterBlock,
-  printerBlock,
-} from '../domain/dispatch/rules.ts';
+import { failsToStart, jobBlock, type PrinterBlock, printerBlock } from '../domain/preflight/automatic.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Job, Printer } from '../domain/model.ts';
-import { asIfOn, isOnStandby, shutdownOf } from '../domain/power/rules.ts';
+import { asIfOn, isOnStandby, shutdownOf } from '../domain/machines/power.ts';
 import { statusBlockers } from '../domain/preflight/availability.ts';
-import type { AttemptReason } from '../domain/printers/connection.ts';
+import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
 import { incompatibilities, type Nearest, nearestFilament } from './explain.ts';

@@ -1,4 +1,4 @@
-import { isAutomatic } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Id } from '../domain/text.ts';
 import { buildModel } from './build-model.ts';
 import type { PlanInput } from './model.ts';

@@ -1,11 +1,11 @@
 /** Gives jobs to the printers that are free at one time. Dispatch, the agenda and the forecast all use it. */
-import { isAutomatic } from '../domain/dispatch/rules.ts';
+import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
-import { contentOf, reportedContent } from '../domain/printers/slot-states.ts';
+import { contentOf, reportedContent } from '../domain/machines/slot-states.ts';
 import { afterPrint } from './availability.ts';
 import { isWithin, nextWithin } from './hours.ts';
 import {

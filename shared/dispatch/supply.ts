@@ -1,8 +1,9 @@
 /** Which spools feed a planned print, and what a person has to load for it. */
-import { hasColour, isAllowed } from '../domain/preflight/filament.ts';
+import { isAllowed } from '../domain/preflight/filament.ts';
+import { hasColour } from '../domain/jobs/suitability.ts';
 import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { canFeed } from '../domain/preflight/requirements.ts';
-import { reportedContent, type SlotState } from '../domain/printers/slot-states.ts';
+import { reportedContent, type SlotState } from '../domain/machines/slot-states.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
 import type { Fit, Need, PrinterState, SpoolState } from './model.ts';

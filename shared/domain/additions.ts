@@ -3,7 +3,7 @@
  * while it holds that default. Builds with and without it therefore store the same bytes until somebody uses it.
  */
 import { z } from 'zod';
-import { isSameValue } from './state/canonical.ts';
+import { isSameValue } from './canonical.ts';
 import { RULES_VERSION } from './versions.ts';
 
 type Addition = Readonly<{

@@ -5,15 +5,23 @@ import { sumBy } from '../lib/arrays.ts';
 import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
-import { canonical } from './state/canonical.ts';
+import { canonical } from './canonical.ts';
 import { type Command, Commands, type InternalCommand } from './commands.ts';
 import { withMaterials } from './jobs/materials.ts';
 import { needsAllocation } from './jobs/schema.ts';
-import { type Activity, ARCHIVES, type Print, TABLES } from './model.ts';
-import { reservationsOf, summarise, usageBySpool } from './prints/usage.ts';
-import { productKey } from './filaments/products.ts';
+import {
+  type Activity,
+  type ArchiveAppend,
+  ARCHIVES,
+  type Change,
+  type Print,
+  type Shop,
+  TABLES,
+} from './model.ts';
+import { summarise, usageBySpool } from './prints/usage.ts';
+import { reservationsOf } from './prints/schema.ts';
+import { productKey } from './state/keys.ts';
 import { inQueueOrder } from './jobs/queue.ts';
-import type { Change, ArchiveAppend, Shop } from './model.ts';
 import { Tables } from './state/tables.ts';
 import { pacedMeta } from './testing/meta.ts';
 import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';

@@ -4,7 +4,7 @@ import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
 import { RECENT_JOBS } from './state/archive-append.ts';
 import { apply } from './apply.ts';
-import { canonical } from './state/canonical.ts';
+import { canonical } from './canonical.ts';
 import { CommandSchema, type Command, type CommandInput } from './commands.ts';
 import { type Change, TABLES } from './model.ts';
 import { Tables } from './state/tables.ts';

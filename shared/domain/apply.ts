@@ -11,21 +11,24 @@ import {
   type SingleCommand,
 } from './commands.ts';
 import { Draft } from './state/draft.ts';
-import { logActivity, archiveFinishedJobs } from './state/archive-append.ts';
+import { archiveFinishedJobs } from './state/archive-append.ts';
+import { logActivity } from './activity/log.ts';
 import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State } from './model.ts';
 import { type CommandDefinition, forbidden, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
-import { MAX_UNDO_RECORDS } from './activity/undo.ts';
-import { checkPrinterToken, guardPrinters, isBookkeeping } from './access/bookkeeping.ts';
-import { missingPermission } from './access/check.ts';
+import { MAX_UNDO_RECORDS } from './undo/undo.ts';
+import { checkPrinterToken, guardPrinters, isBookkeeping } from './bookkeeping/guard.ts';
+import { missingPermission } from './command-access.ts';
 import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { settle } from './orders/settle.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { rememberFirstPrices } from './prints/first-prices.ts';
+import { applyShopColours } from './jobs/colours.ts';
+import { followPrinterControl } from './dispatch/handlers.ts';
 
 /** A command's result, with the complete new entities and the records to archive. A refusal has neither. */
 export type Applied = Readonly<{
@@ -103,6 +106,9 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   draft.beginCommand();
   const answer = dispatch(draft, command, meta);
   if (!answer.ok) return answer;
+  // The features react to what the command has changed, so that its handler need not know them.
+  applyShopColours(draft);
+  followPrinterControl(draft);
   carryOutResolutions(draft);
   reviewEjections(draft);
   reviewTrials(draft);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
-import { canonical } from './state/canonical.ts';
+import { canonical } from './canonical.ts';
 import { CommandSchema, MAX_BATCH, MAX_BATCH_SPOOLS, type SingleCommand } from './commands.ts';
 import { TABLES } from './model.ts';
 import { inQueueOrder } from './jobs/queue.ts';

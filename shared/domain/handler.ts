@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isSameValue } from './state/canonical.ts';
+import { isSameValue } from './canonical.ts';
 import type { CommandResult, Meta, Refusal } from './results.ts';
 import type { Draft } from './state/draft.ts';
 import { ENTITIES, type EntityTable } from './entities.ts';

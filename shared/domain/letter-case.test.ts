@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { MaterialName } from './filaments/schema.ts';
 import { lowerCase, upperCase } from './letter-case.ts';
-import { productKey } from './filaments/products.ts';
+import { productKey } from './state/keys.ts';
 import { sameText } from './text.ts';
 
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');

@@ -1,7 +1,7 @@
 /** The shop's state: tables, archives and indexes. Also re-exports the entity types, which `entities.ts` registers. */
 import type { Entities, EntityTable, TableName } from './entities.ts';
 import type { Job } from './jobs/schema.ts';
-import type { KeyedTable } from './orders/keys.ts';
+import type { KeyedTable } from './state/keys.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
 import type { Principal } from './access/permissions.ts';
@@ -80,7 +80,7 @@ export type Indexes = Readonly<{
   printsOf: (job: Id) => Iterable<Id>;
   /** The running prints that use a spool. */
   runningPrintsOf: (spool: Id) => Iterable<Id>;
-  /** @param key from `orders/keys.ts` */
+  /** @param key from `state/keys.ts` */
   find: (table: KeyedTable, key: string) => Iterable<Id>;
 }>;
 

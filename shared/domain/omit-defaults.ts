@@ -1,7 +1,7 @@
 /** Strips default values from commands before they are sent and stored. */
 import { z } from 'zod';
 import { getField } from './activity/activity.ts';
-import { isSameValue } from './state/canonical.ts';
+import { isSameValue } from './canonical.ts';
 import { omitAdditions } from './additions.ts';
 import type { ShopCommand } from './command-versions.ts';
 import {

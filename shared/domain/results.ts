@@ -2,7 +2,7 @@
  * The results of `apply`. Refusals are codes with parameters, formatted by
  * `shared/contract/refusal-messages.ts`.
  */
-import type { Blocker } from './preflight/blockers.ts';
+import type { Blocker } from './preflight/schema.ts';
 import type { JobStatus } from './model.ts';
 import type { OrderState } from './orders/schema.ts';
 import type { Id } from './text.ts';

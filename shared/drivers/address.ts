@@ -1,5 +1,5 @@
 /** Printer and camera addresses. `URL` is not used, because browsers and Node.js would disagree about some. */
-import { MAX_ADDRESS } from '../domain/printers/connection.ts';
+import { MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
 
 export type AddressSyntax = Readonly<{
   /** The default port of each scheme, which a normalised address omits. The first scheme is the default. */

@@ -1,5 +1,5 @@
 /** What forms, the CLI and the print loop need to know about a driver. See docs/development/extending.md. */
-import type { Traits } from '../domain/printers/connection.ts';
+import type { Traits } from '../domain/printers/connection-schema.ts';
 import type { Language } from '../i18n/language.ts';
 import type { AddressSyntax } from './address.ts';
 import type { StartOptions } from './start-options.ts';

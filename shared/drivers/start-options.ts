@@ -1,5 +1,5 @@
 /** What a printer does before or during each print, such as levelling its bed. A shop can change this per printer. */
-import { isSameModel } from '../domain/printers/models.ts';
+import { isSameModel } from '../domain/machines/models.ts';
 import type { Language } from '../i18n/language.ts';
 
 export const ON_OFF = { on: { en: 'On', de: 'Ein' }, off: { en: 'Off', de: 'Aus' } };

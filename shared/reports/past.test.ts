@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ReportQuery } from '../contract/reports.ts';
-import type { Source } from '../domain/prints/figures.ts';
+import type { Source } from '../domain/prints/usage-schema.ts';
 import { RECENT_OUTSIDE_PRINTS } from '../domain/prints/outside.ts';
 import { drain } from '../domain/steps.ts';
 import { CONNECTED_SETUP, reportsOf } from '../domain/testing/connected.ts';

@@ -5,7 +5,7 @@
 import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/reports.ts';
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
-import { isUndoneStart } from '../domain/prints/handlers.ts';
+import { isUndoneStart } from '../domain/prints/lookup.ts';
 import { printName } from '../domain/prints/names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';

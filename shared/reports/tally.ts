@@ -1,7 +1,7 @@
 /** Sums of what prints took and cost. */
 import type { Cost, Figures } from '../contract/reports.ts';
 import type { measure } from '../domain/prints/cost.ts';
-import { worstSource } from '../domain/prints/figures.ts';
+import { worstSource } from '../domain/prints/usage.ts';
 import { sumBy } from '../lib/arrays.ts';
 
 const toCost = (cents: number, complete: boolean): Cost => ({

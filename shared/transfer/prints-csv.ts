@@ -1,7 +1,7 @@
 /** Exports every print as CSV. It cannot be imported. */
 import type { Print, State } from '../domain/model.ts';
-import { worstSource } from '../domain/prints/figures.ts';
-import { isUndoneStart } from '../domain/prints/handlers.ts';
+import { worstSource } from '../domain/prints/usage.ts';
+import { isUndoneStart } from '../domain/prints/lookup.ts';
 import { printName } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import { settingsOf } from '../domain/settings/schema.ts';

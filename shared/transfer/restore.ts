@@ -10,7 +10,7 @@ import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
 import { MAX_BATCH } from '../domain/commands.ts';
 import type { State } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
-import { canonical } from '../domain/state/canonical.ts';
+import { canonical } from '../domain/canonical.ts';
 import { usedSecondsOf } from '../domain/maintenance/due.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';

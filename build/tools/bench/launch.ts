@@ -8,7 +8,7 @@ import { type RunningApp, runApp } from '#electron/test/support/app-process.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { startShop } from '#electron/test/support/shop-processes.ts';
 import { until } from '#electron/test/support/until.ts';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { stageElectron } from '../test/electron-layout.ts';
 import { findRuntime, runWithElectron } from '../test/electron-runtime.ts';
 import type { Measurements } from './benchmarks.ts';

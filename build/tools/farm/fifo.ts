@@ -1,10 +1,10 @@
 /** The baselines. Both follow the queue, which is ordered by priority and due date, and never leave a printer idle. */
-import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
 import { needsLoading } from '#shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
-import { filamentSuits } from '#shared/domain/preflight/filament.ts';
+import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import type { Job, Printer, Spool } from '#shared/domain/model.ts';
 import type { Farm, Policy } from './farm.ts';

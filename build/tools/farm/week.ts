@@ -1,5 +1,5 @@
 /** Plays a workload through the real rules. Only the policy differs between runs: the operator is always the same. */
-import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
 import { reportsOf } from '#shared/domain/testing/connected.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';

@@ -22,7 +22,7 @@ const EDITS: readonly Pick<Mutant, 'file' | 'find' | 'replace'>[] = [
   },
   {
     // A nested property that the workstation fills in when it reads a file.
-    file: 'shared/domain/files/metadata.ts',
+    file: 'shared/domain/files/schema.ts',
     find: 'export const Plate = z.strictObject({',
     replace: `import { since } from '../additions.ts';
       export const Plate = z.strictObject({ layers: since(${NEXT}, z.int().default(0), { managed: true }),`,

@@ -127,7 +127,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'a confirmation or a Start lapses after a restart or a gap',
     caughtBy: /^part on the plate/,
     foundAt: 2,
-    file: '../shared/domain/dispatch/rules.ts',
+    file: '../shared/domain/machines/confirmation.ts',
     find: "return confirmation.voided ?? (hasLapsed(confirmation, now) ? 'unobserved' : null);",
     replace: 'return null;',
   },

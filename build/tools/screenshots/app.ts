@@ -10,7 +10,7 @@ import { z } from 'zod';
 import { evalInMain, INSPECT_FLAG } from '#electron/desktop/testing/main-process.ts';
 import { createShop } from '#electron/test/support/shop-processes.ts';
 import type { ShopProcesses } from '#electron/test/support/shop-processes.ts';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { runWithElectron } from '../test/electron-runtime.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that no scene shows English in the German UI, apart from user data. */
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
 import { sceneFixture } from './scene-fixture.ts';
 import { STAGES } from './play.ts';

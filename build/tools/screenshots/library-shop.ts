@@ -1,6 +1,6 @@
 /** A small shop whose jobs come from the sample files. */
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { type RunningShop, startShop } from './shop.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { uploadSample } from '#renderer/test/support/connected-printers.ts';

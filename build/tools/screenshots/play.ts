@@ -1,6 +1,6 @@
 /** Starts a stage and drives a scene to the state to be captured. */
 import type { Page } from 'playwright-core';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { crowdedShop } from './crowded-shop.ts';
 import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';

@@ -3,9 +3,8 @@ import { makeRecord } from '#shared/domain/testing/records.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { SegmentedArchive } from '../../cluster/replica/state-machine/archives.ts';
 import { Digest } from '../../cluster/replica/state-machine/digest.ts';
-import { MemoryArchive } from '#shared/domain/state/archive.ts';
+import { MemoryArchive, Tables } from '#shared/domain/state/tables.ts';
 import type { Archive, Job } from '#shared/domain/model.ts';
-import { Tables } from '#shared/domain/state/tables.ts';
 import { searchJobs } from './search.ts';
 
 function done(n: number, fields: Partial<Job> = {}): Job {

@@ -1,6 +1,6 @@
 /** `printraft inspect`: reads a sliced file on this computer. */
 import type { Command } from 'commander';
-import type { FileMetadata, Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { SlicedFileError } from '../../files/slicer/errors.ts';
 import type { CliContext } from '../context.ts';

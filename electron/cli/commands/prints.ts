@@ -2,8 +2,8 @@
 import { type Command, Option } from 'commander';
 import type { z } from 'zod';
 import { Print, Printer } from '#shared/contract/v2.ts';
-import { type Figure, SOURCES } from '#shared/domain/prints/figures.ts';
-import { isUndoneStart } from '#shared/domain/prints/handlers.ts';
+import { type Figure, SOURCES } from '#shared/domain/prints/usage-schema.ts';
+import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { isUnavailability } from '#shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { prepareDemoData } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
 import { MACHINES } from './demo-printers.ts';

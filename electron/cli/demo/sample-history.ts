@@ -1,6 +1,6 @@
 /** The sample shop's commands with realistic timestamps over three days. */
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { sampleShop } from '#shared/domain/sample/shop.ts';
+import { sampleShop } from '#shared/sample/shop.ts';
 import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 
 export type Event = Readonly<{

@@ -5,7 +5,7 @@
  * new rules version (see `RULES_VERSION`).
  */
 import { expect, it } from 'vitest';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { encodeEnvelope, type Proposal } from './state-machine/envelope.ts';

@@ -1,6 +1,6 @@
 /** Detects finished jobs, outside prints that end, and spools that run low. */
 import type { Change, Job, Print, Shop, Spool } from '#shared/domain/model.ts';
-import { isLow } from '#shared/domain/filaments/stock.ts';
+import { isLow } from '#shared/domain/spools/stock.ts';
 import { isNews } from '#shared/domain/notifications/outbox.ts';
 import type { RecordNotification } from './types.ts';
 

@@ -1,6 +1,7 @@
 /** Decides when to read each file of one folder. Its state only saves work: the log records what has been imported. */
 import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
-import { MAX_REJECTED_FILES, type RejectedFile, skipKey } from '#shared/domain/folder/schema.ts';
+import { MAX_REJECTED_FILES, type RejectedFile } from '#shared/domain/folder/schema.ts';
+import { skipKey } from '#shared/domain/folder/handlers.ts';
 import { type Entry, fallbackId, hashEntry } from './directory.ts';
 import { importEntry, type ImportPorts, type Outcome } from './importer.ts';
 

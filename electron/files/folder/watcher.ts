@@ -6,7 +6,7 @@ import { MAX_SKIPPED_FILES } from '#shared/domain/folder/handlers.ts';
 import type { WatchedFolder } from '#shared/domain/folder/schema.ts';
 import { refuse } from '#shared/domain/handler.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from './directory.ts';
 import { isShopBusy } from './importer.ts';

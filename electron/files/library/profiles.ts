@@ -1,7 +1,6 @@
 /** The usage profiles of the library's files. Each workstation computes its own, one at a time, and keeps them. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Plate } from '#shared/domain/files/metadata.ts';
-import type { LibraryFile } from '#shared/domain/files/schema.ts';
+import type { LibraryFile, Plate } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { readTextFile } from '../../platform/files.ts';
 import type { ProfileRequest } from '../usage/read.ts';

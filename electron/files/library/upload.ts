@@ -1,7 +1,6 @@
 /** Validates what a client uploads. Every problem with the input becomes a LibraryError. */
 import { type LibraryErrorCode, MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
-import type { SlicedFileProblem } from '#shared/domain/files/metadata.ts';
-import { FileName } from '#shared/domain/files/schema.ts';
+import { FileName, type SlicedFileProblem } from '#shared/domain/files/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { readSlicedFile, type SlicedFile } from '../slicer/sliced-file.ts';

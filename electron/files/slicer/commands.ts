@@ -1,5 +1,5 @@
 /** What the commands of a program say, whichever slicer wrote it. Every pattern must run in linear time. */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { positive, unanimous } from './fields.ts';
 

@@ -3,7 +3,7 @@
  * growing.
  */
 import { open } from 'node:fs/promises';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { Archive } from './archive.ts';
 import { decodeBgcode, type ReadAt, readerOf } from './bgcode.ts';
 import { reachesEnd } from './ending.ts';

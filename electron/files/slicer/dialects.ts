@@ -1,5 +1,5 @@
 /** How each family of slicers describes a print in G-code comments. */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { typicalDensity } from '#shared/domain/files/weight.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { orcaColour, prusaColour } from './colours.ts';

@@ -1,4 +1,4 @@
-import type { SlicedFileProblem } from '#shared/domain/files/metadata.ts';
+import type { SlicedFileProblem } from '#shared/domain/files/schema.ts';
 
 const MESSAGES: Record<SlicedFileProblem, string> = {
   empty: 'The file is empty.',

@@ -1,7 +1,7 @@
 /** Output of real slicers. The files belong to other projects, so they are kept beside the repository. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { read } from './testing/read.ts';
 
 const FOLDER = new URL('../../../../shared/fixtures/slicer/', import.meta.url);

@@ -1,5 +1,5 @@
 /** The `key = value` pairs that slicers write, and the notations of their values. */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 
 /** Pairs separated by `=`, `:` or `,`. Keys are looked up in lower case. Empty values are skipped. */
 export class Fields {

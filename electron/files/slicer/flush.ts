@@ -2,7 +2,7 @@
  * Filament that a printer flushes by itself at each change, and that its slicer leaves out of the file's totals.
  * With a change in every layer, it can outweigh the print. See docs/development/slicer-files.md.
  */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { positive } from './fields.ts';

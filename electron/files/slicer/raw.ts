@@ -2,7 +2,7 @@
 import type { z } from 'zod';
 import { isColourless } from '#shared/domain/filaments/matching.ts';
 import { refineMaterial } from '#shared/domain/filaments/materials.ts';
-import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { Density, Diameter } from '#shared/domain/quantities.ts';
 import type { Thumbnail } from './thumbnails.ts';

@@ -1,6 +1,6 @@
 /** Reads what a slicer wrote into a file. See docs/development/slicer-files.md. */
 import { open } from 'node:fs/promises';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { Archive } from './archive.ts';
 import { type ReadAt, readBgcode, readerOf } from './bgcode.ts';
 import { blameFile, SlicedFileError } from './errors.ts';

@@ -1,6 +1,6 @@
 /** 3MF projects. Bambu Studio and its forks add G-code, a picture and a summary for each sliced plate. */
 import { z } from 'zod';
-import { MAX_PLATES, MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_PLATES, MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { Archive } from './archive.ts';
 import { orcaColour } from './colours.ts';

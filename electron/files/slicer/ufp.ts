@@ -1,6 +1,6 @@
 /** Cura's UltiMaker Format Package: G-code, a picture and the material profile of each extruder. */
 import { z } from 'zod';
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import type { Archive } from './archive.ts';
 import { isCuraDefault } from './colours.ts';
 import { positive, unanimous } from './fields.ts';

@@ -1,5 +1,5 @@
 /** Makes a profile from what the G-code does and what the slicer states. Pure. */
-import type { PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';

@@ -1,6 +1,6 @@
 /** Computes the profile of a file on disk. This keeps a thread busy for seconds, so only the worker calls it. */
 import { type FileHandle, open } from 'node:fs/promises';
-import type { FileMetadata, Plate } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata, Plate } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Archive } from '../slicer/archive.ts';
 import { decodeBgcode, readerOf } from '../slicer/bgcode.ts';

@@ -1,5 +1,5 @@
 /** Follows the extrusion of G-code, chunk by chunk. Nearly every line is a move, so those never become strings. */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { crossSection } from '#shared/domain/files/weight.ts';
 import { MAX_M6211_MM } from '../slicer/flush.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';

@@ -3,7 +3,7 @@
  * once.
  */
 import { z } from 'zod';
-import { PlateFilament } from '#shared/domain/files/metadata.ts';
+import { PlateFilament } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 
 /** Raise this whenever the same file would get another profile. Stored ones are then computed again. */

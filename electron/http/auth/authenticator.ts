@@ -1,8 +1,8 @@
 /** Establishes whom a credential belongs to. What they may do is decided in `electron/api/authorize.ts`. */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { AuthFailure, BrowserSignIn, SignInLink } from '#shared/contract/access.ts';
-import { OWNER, type Principal, principalId, scopeOf } from '#shared/domain/access/permissions.ts';
-import { findUser, type Integration, isIntegration } from '#shared/domain/access/schema.ts';
+import { findUser, OWNER, type Principal, principalId, scopeOf } from '#shared/domain/access/permissions.ts';
+import { type Integration, isIntegration } from '#shared/domain/access/schema.ts';
 import type { TableName } from '#shared/domain/model.ts';
 import { lowerCase } from '#shared/domain/letter-case.ts';
 import { DAY_MS, MINUTE_MS } from '#shared/lib/time.ts';

@@ -4,7 +4,7 @@ import type { Kind } from '#shared/domain/results.ts';
 import type { Activity, Entities, State } from '#shared/domain/model.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
-import { worstSource } from '#shared/domain/prints/figures.ts';
+import { worstSource } from '#shared/domain/prints/usage.ts';
 import { printName } from '#shared/domain/prints/names.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { jobOf } from '#shared/reports/report.ts';

@@ -3,7 +3,7 @@ import { toReason } from '#shared/contract/preflight.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { ENGLISH, type Translator, withNames } from '#shared/i18n/translator.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Refusal, RefusalCode } from '#shared/domain/results.ts';
 import { HttpError } from '../errors.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';

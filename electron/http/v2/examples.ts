@@ -9,7 +9,7 @@ import {
   type StockStep,
   type UploadStep,
   WALKTHROUGH,
-} from '#shared/domain/sample/walkthrough.ts';
+} from '#shared/sample/walkthrough.ts';
 import type { Meta } from '#shared/domain/results.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';

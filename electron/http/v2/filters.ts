@@ -3,12 +3,12 @@ import { z } from 'zod';
 import { type KindName, PRINTER_STATES } from '#shared/contract/v2.ts';
 import { ENTITY_TABLES } from '#shared/domain/entities.ts';
 import { JOB_STATUSES } from '#shared/domain/model.ts';
-import { bySku } from '#shared/domain/orders/keys.ts';
+import { bySku } from '#shared/domain/state/keys.ts';
 import { ORDER_STATES } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { printerDisplayState, printSource, type Records } from './collections.ts';
 import { getSpoolState, isLowStock, SPOOL_STATES } from '#shared/domain/spools/warning.ts';
-import { SOURCES } from '#shared/domain/prints/figures.ts';
+import { SOURCES } from '#shared/domain/prints/usage-schema.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { usageBySpool } from '#shared/domain/prints/usage.ts';
 

@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import { MappedMaterial, Reason, toReason } from '#shared/contract/preflight.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Statuses } from '#shared/domain/preflight/facts.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { type JobSuggestions, waitingJobs } from '#shared/domain/jobs/suggest.ts';
+import { type JobSuggestions, waitingJobs } from '#shared/domain/preflight/suggest.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { DEFAULT_PAGE_SIZE } from './pagination/list.ts';

@@ -1,7 +1,7 @@
 /** `GET /api/v2/stock` reports how much of each filament remains, is reserved and needs reordering. */
 import { z } from 'zod';
 import type { Filament, Shop } from '#shared/domain/model.ts';
-import { type FilamentStock, needsReorder, shortagesOf, stockOf } from '#shared/domain/filaments/stock.ts';
+import { type FilamentStock, needsReorder, shortagesOf, stockOf } from '#shared/domain/spools/stock.ts';
 import { badCursor, decodeCursor, Page } from './pagination/page.ts';
 import { buildFilter, filterShape } from './filters.ts';
 import { PAGING, DEFAULT_PAGE_SIZE } from './pagination/list.ts';

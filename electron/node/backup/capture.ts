@@ -1,7 +1,7 @@
 /** Decides what goes into a backup, starting from the state at one log index. */
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
-import { shopKeyId } from '#shared/domain/secrets/schema.ts';
+import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
 import { BackupError, type PreparedBackup } from '../../api/backups-interface.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type BlobRef, contentBlob, fileIdOf, thumbnailBlob } from '../../files/library/blobs.ts';

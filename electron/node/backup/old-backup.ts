@@ -1,6 +1,6 @@
 /** Reads a format 1 backup for the converter. Both functions reject with BackupError or the system error. */
 import { rm } from 'node:fs/promises';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';

@@ -1,6 +1,6 @@
 /** The startup mode requested on the command line, checked against the data directory. Pure. */
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { ClusterFile } from './cluster-file.ts';
 import { type MembershipRecord, ShopFileError } from '../data-dir/shop-file.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';

@@ -2,7 +2,7 @@ import type { Author } from '#shared/domain/access/permissions.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
-import { shopKeyId } from '#shared/domain/secrets/schema.ts';
+import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
 import { Channel } from '../../cluster/transport/channel.ts';
 import { type NotificationPorts, NotificationService } from '../service.ts';
 

@@ -1,7 +1,8 @@
 /** Looks for the new addresses of printers that no longer answer at their own. A person has to accept what it finds. */
 import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { NewAddress } from '#shared/contract/printer-status.ts';
-import { type Connection, isSameEndpoint } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
+import { isSameEndpoint } from '#shared/domain/printers/identity.ts';
 import { hostOf, withHost } from '#shared/drivers/address.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { canProve } from './dialer.ts';

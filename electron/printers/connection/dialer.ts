@@ -2,8 +2,9 @@
 import type { ConnectionInput, ConnectionTest } from '#shared/contract/printer-control.ts';
 import { OFFLINE_REPORT, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
-import { type Marks, NO_MARKS, recognise } from '#shared/domain/printers/identity.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
+import { recognise } from '#shared/domain/printers/identity.ts';
+import { type Marks, NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { Drivers } from '../drivers/drivers.ts';

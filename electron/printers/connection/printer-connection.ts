@@ -2,7 +2,7 @@
 import { uptime } from 'node:os';
 import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
 import { type NewAddress, NO_CONNECTION_STATUS, OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
-import { needsIdentifying } from '#shared/domain/printers/connection.ts';
+import { needsIdentifying } from '#shared/domain/printers/identity.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import { webPageOf } from '#shared/drivers/web-page.ts';
 import { Controller } from '../controls/controller.ts';

@@ -2,8 +2,8 @@
 import { CONTROLS } from '#shared/contract/controls.ts';
 import { type ControlRequest, PlateLayout, type PrintObjects } from '#shared/contract/printer-control.ts';
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
-import { isConnected } from '#shared/domain/printers/connected.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
+import { isConnected } from '#shared/domain/machines/connected.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { within } from '../../platform/deadline.ts';

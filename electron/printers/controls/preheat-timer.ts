@@ -1,6 +1,6 @@
 /** Ends a printer's preheat. It runs wherever the printer is connected, and turns heaters off without a majority. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import type { Preheat } from '#shared/domain/printers/connection.ts';
+import type { Preheat } from '#shared/domain/printers/connection-schema.ts';
 import { PREHEAT_MS } from '#shared/domain/printers/preheat.ts';
 import type { Driver } from '../drivers/driver.ts';
 import type { ShopAccess } from '../journal/journal.ts';

@@ -10,7 +10,7 @@ import {
 import { MAX_STATUS_TEXT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';

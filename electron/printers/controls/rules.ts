@@ -2,9 +2,9 @@
 import { CONTROLS } from '#shared/contract/controls.ts';
 import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
-import { standingFault } from '#shared/domain/printers/machine.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
+import { standingFault } from '#shared/domain/machines/status.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { isRunning, matchesKey, mayBeSameRun } from '../print-loop/runs.ts';
 

@@ -4,8 +4,8 @@ import type { Readable } from 'node:stream';
 import type { ControlAction, ControlParams } from '#shared/contract/controls.ts';
 import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { PrinterFault, PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
-import type { FileMetadata, PlateFilament } from '#shared/domain/files/metadata.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { FileMetadata, PlateFilament } from '#shared/domain/files/schema.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import type { StartChoices } from '#shared/drivers/start-options.ts';
 import type { OnTraffic, Traffic } from './traffic.ts';
 

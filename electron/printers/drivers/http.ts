@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
 import { MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { readJson } from '../../platform/json.ts';
 import { guardedHost, networkError } from './address.ts';
 import { type ConnectOptions, type Download, DriverError, type Upload } from './driver.ts';

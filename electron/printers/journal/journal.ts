@@ -2,9 +2,9 @@
 import { z } from 'zod';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { LiveState } from '#shared/domain/model.ts';
-import { isConnected } from '#shared/domain/printers/connected.ts';
+import { isConnected } from '#shared/domain/machines/connected.ts';
 import { FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
-import { Reading } from '#shared/domain/prints/figures.ts';
+import { Reading } from '#shared/domain/prints/usage-schema.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { Sighting } from '#shared/domain/prints/sightings.ts';
 import type { CommandResult } from '#shared/domain/results.ts';

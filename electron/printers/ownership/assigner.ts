@@ -1,6 +1,6 @@
 /** Runs the ownership policy on the leader, and finds out who can reach a printer that its owner cannot. */
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { MAX_ASSIGNMENTS } from '#shared/domain/printers/connection-handlers.ts';
 import { assignOwners } from './ownership.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the workstation that is connected to a printer, and runs requests there. */
 import { z } from 'zod';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import { sleep } from '../../platform/deadline.ts';
 import { DriverError } from '../drivers/driver.ts';

@@ -5,9 +5,9 @@
  */
 import type { LiveStatus } from '#shared/dispatch/model.ts';
 import { isObserved } from '#shared/dispatch/planner.ts';
-import { hasLapsed, MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import { hasLapsed, MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
 import type { Confirmation } from '#shared/domain/dispatch/schema.ts';
-import { isSeenOff } from '#shared/domain/power/rules.ts';
+import { isSeenOff } from '#shared/domain/machines/power.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { ShopAccess } from '../journal/journal.ts';

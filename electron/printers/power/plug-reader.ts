@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PlugReading } from '#shared/contract/printer-status.ts';
 import type { Plug } from '#shared/domain/power/schema.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { toProblem } from '../connection/supervisor.ts';
 import type { PlugClient, Relay } from './plugs/plug.ts';

@@ -3,7 +3,7 @@ import { hasOwnAddress, type PlugAction, type PlugInput, type PlugResult } from 
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { PlugSettings } from '#shared/domain/power/handlers.ts';
 import type { Plug } from '#shared/domain/power/schema.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { HTTP_ADDRESS, normaliseAddress } from '#shared/drivers/address.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';

@@ -3,7 +3,7 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { meteredPrint } from '#shared/domain/power/energy.ts';
 import type { PowerEvent } from '#shared/domain/power/handlers.ts';
 import { DEFAULT_AUTO_OFF, type Plug } from '#shared/domain/power/schema.ts';
-import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
+import { type ConnectedPrinter, isConnected } from '#shared/domain/machines/connected.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';

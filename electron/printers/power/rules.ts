@@ -1,14 +1,14 @@
 /** Decides when a printer's power is switched. Pure. See docs/development/power.md. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { shopWait } from '#shared/dispatch/planner.ts';
-import { jobBlock, printerBlock } from '#shared/domain/dispatch/rules.ts';
+import { jobBlock, printerBlock } from '#shared/domain/preflight/automatic.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { mustStayOn } from '#shared/domain/power/rules.ts';
+import { mustStayOn } from '#shared/domain/machines/power.ts';
 import type { Shutdown } from '#shared/domain/power/schema.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { allBlockers, preflight } from '#shared/domain/preflight/preflight.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { isRunning } from '../print-loop/runs.ts';
 

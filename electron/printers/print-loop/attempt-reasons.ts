@@ -1,11 +1,12 @@
 /** Why an attempt may not start, in the form that the log keeps. Pure. */
 import { MAX_STATUS_TEXT, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { printerBlock, unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { printerBlock } from '#shared/domain/preflight/automatic.ts';
+import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
-import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { newBlockers } from '#shared/domain/preflight/preflight.ts';
-import type { AttemptReason } from '#shared/domain/printers/connection.ts';
+import type { AttemptReason } from '#shared/domain/printers/connection-schema.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import type { Settings } from '#shared/domain/settings/schema.ts';
 

@@ -3,8 +3,8 @@
  * one that looks the same, and nothing else would show it.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
-import type { Machine, TrayFacts } from '#shared/domain/printers/machine.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { Machine, TrayFacts } from '#shared/domain/machines/schema.ts';
 
 /** `tray` is as it was while empty, and `spool` is the one that was linked to it. */
 export type EmptiedTray = Readonly<{ tray: TrayFacts; spool: string | null }>;

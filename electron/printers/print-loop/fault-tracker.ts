@@ -1,9 +1,9 @@
 /** Journals a printer's faults, and detects which known faults have ended. See docs/development/dispatch.md. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { isDueToShutdown } from '#shared/domain/power/rules.ts';
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
+import { isDueToShutdown } from '#shared/domain/machines/power.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { endedFaults, faultKey, type FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
-import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import { latchingFaults } from '#shared/domain/machines/status.ts';
 import type { Driver } from '../drivers/driver.ts';
 import type { Journal } from '../journal/journal.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Tray, unknownTray } from '#shared/contract/printer-status.ts';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { connect } from '#shared/domain/testing/connected.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';

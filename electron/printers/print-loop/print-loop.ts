@@ -1,10 +1,10 @@
 /** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
 import { OFFLINE_REPORT, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
-import { type ConnectedPrinter, isConnected } from '#shared/domain/printers/connected.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
+import { type ConnectedPrinter, isConnected } from '#shared/domain/machines/connected.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
 import { blockedBy, preflightFailure, revocationOf, toReason } from './attempt-reasons.ts';
 import { type Driver, DriverError, START_REFUSALS } from '../drivers/driver.ts';

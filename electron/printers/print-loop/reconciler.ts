@@ -4,8 +4,8 @@
  */
 import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { stateBlocker } from '#shared/domain/preflight/availability.ts';
-import type { Machine } from '#shared/domain/printers/machine.ts';
-import type { AttemptReason, Connection } from '#shared/domain/printers/connection.ts';
+import type { Machine } from '#shared/domain/machines/schema.ts';
+import type { AttemptReason, Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Attempt } from '#shared/domain/prints/schema.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import type { PastRun } from '../drivers/driver.ts';

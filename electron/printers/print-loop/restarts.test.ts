@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import { latchingFaults } from '#shared/domain/machines/status.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { faultsOf } from '../drivers/bambu/faults.ts';
 import { DRIVERS } from '../drivers/drivers.ts';

@@ -1,7 +1,7 @@
 /** Tells a printer's restarts from mere reconnects. Times are monotonic ms. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Uptime } from '../drivers/driver.ts';
 
 /** The error allowed in a printer's boot time, since uptimes come in whole seconds and over the network. */

@@ -1,7 +1,7 @@
 /** Follows a printer's latest run for its print loop, and records the runs that do not belong to an attempt. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { commit, NotCommitted } from '../journal/journal.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';

@@ -1,6 +1,6 @@
 /** Turns a printer's reports into runs. A run is one print as the printer reports it, whoever started it. */
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
 
 type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;

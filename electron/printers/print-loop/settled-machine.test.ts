@@ -5,7 +5,7 @@ import {
   type Tray,
   unknownTray,
 } from '#shared/contract/printer-status.ts';
-import { UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
+import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 
 /** Reports once a second, and returns the seconds at which something was committed after the first report. */

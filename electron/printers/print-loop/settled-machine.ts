@@ -3,8 +3,9 @@
  * trays and each tray settle separately, so that one flapping sensor holds up nothing else. Times are monotonic ms.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { type Machine, reportedMachine, UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { type Machine, UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
+import { reportedMachine } from '#shared/domain/machines/status.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 
 const SETTLE_MS = 2_000;
 /** The settling time for a change that the running print may have caused by moving filament past a sensor. */

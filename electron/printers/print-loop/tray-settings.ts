@@ -3,7 +3,7 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { colourHex } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { descriptionOf } from '#shared/domain/printers/slot-states.ts';
+import { descriptionOf } from '#shared/domain/machines/slot-states.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, type TraySetting } from '../drivers/driver.ts';
 import { commit, type ShopAccess } from '../journal/journal.ts';

@@ -1,6 +1,6 @@
 /** Turns captured traffic into the lines of a recording. Everything that a printer said passes the redactor here. */
 import { isUtf8 } from 'node:buffer';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { readJson } from '../../platform/json.ts';
 import type { Traffic } from '../drivers/traffic.ts';
 import type { Redactor } from './redactor.ts';

@@ -2,7 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { connect } from '#shared/domain/testing/connected.ts';
 import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';

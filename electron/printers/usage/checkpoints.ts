@@ -1,5 +1,5 @@
 /** Decides when a running print's track goes into the log. Pure. */
-import type { Track } from '#shared/domain/prints/track.ts';
+import type { Track } from '#shared/domain/prints/usage-schema.ts';
 import { isSameSetup, shareOf } from './track.ts';
 
 /** The share of the file between two checkpoints. */

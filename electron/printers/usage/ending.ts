@@ -1,6 +1,5 @@
 /** Works out where in its file a run ended, and how long it took. Pure. */
-import type { Duration, Source } from '#shared/domain/prints/figures.ts';
-import type { Mark, Track } from '#shared/domain/prints/track.ts';
+import type { Duration, Mark, Source, Track } from '#shared/domain/prints/usage-schema.ts';
 import { sum } from '#shared/lib/arrays.ts';
 import { flowAt, locate } from '../../files/usage/profile.ts';
 import { extruded, type Plan } from './plan.ts';

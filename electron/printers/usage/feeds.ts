@@ -1,9 +1,9 @@
 /** Works out which slot and spool fed each tool in each stretch of a run. Pure. */
 import { colourMatches } from '#shared/domain/filaments/matching.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
-import { type Machine, UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
-import { type SlotState, slotStates } from '#shared/domain/printers/slot-states.ts';
-import type { Stretch, Track } from '#shared/domain/prints/track.ts';
+import { type Machine, UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
+import { type SlotState, slotStates } from '#shared/domain/machines/slot-states.ts';
+import type { Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
 import { extruded, type Plan, type PlannedFilament } from './plan.ts';
 
 /** How far from its reported position a tool may be at work, as a share of the file. */

@@ -1,10 +1,10 @@
 /** Reads a printer's history, and records the runs that were missed and further details of known runs. */
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { printOfRun } from '#shared/domain/prints/sightings.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
@@ -22,7 +22,7 @@ import { ignoreProblem, type Plans } from './plans.ts';
 import { finalReading } from './reading.ts';
 import { Task, type TaskPorts } from './task.ts';
 import { NEW_TRACK } from './track.ts';
-import { reportedMachine } from '#shared/domain/printers/machine.ts';
+import { reportedMachine } from '#shared/domain/machines/status.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isBlank, isInProgress } from '../print-loop/runs.ts';
 

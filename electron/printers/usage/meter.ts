@@ -1,10 +1,9 @@
 /** Builds the track of one run from the reports that this process sees. It does no I/O. */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Print } from '#shared/domain/model.ts';
-import type { Reading } from '#shared/domain/prints/figures.ts';
+import type { Reading, Stretch } from '#shared/domain/prints/usage-schema.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
-import type { Stretch } from '#shared/domain/prints/track.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Run } from '../print-loop/runs.ts';
 import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts';
 

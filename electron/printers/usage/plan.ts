@@ -1,6 +1,6 @@
 /** What a run's file would use if it were printed whole. Pure. */
 import { USUAL_DIAMETER_UM } from '#shared/domain/filaments/schema.ts';
-import type { Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity, weightOf } from '#shared/domain/files/weight.ts';
 import type { Filament, LiveState, Print } from '#shared/domain/model.ts';
 import type { FileDetails } from '#shared/domain/prints/sightings.ts';

@@ -3,13 +3,13 @@ import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import {
   type Figure,
-  isUncertain,
   MAX_FIGURES,
   type Reading,
   type Source,
-  worstSource,
-} from '#shared/domain/prints/figures.ts';
-import type { Stretch, Track } from '#shared/domain/prints/track.ts';
+  type Stretch,
+  type Track,
+} from '#shared/domain/prints/usage-schema.ts';
+import { isUncertain, worstSource } from '#shared/domain/prints/usage.ts';
 import { MAX_MG } from '#shared/domain/quantities.ts';
 import { sum } from '#shared/lib/arrays.ts';
 import { flowAt, knownObjects } from '../../files/usage/profile.ts';

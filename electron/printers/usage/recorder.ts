@@ -4,12 +4,12 @@
  */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Print } from '#shared/domain/model.ts';
-import type { ConnectedPrinter } from '#shared/domain/printers/connected.ts';
-import { type Machine, reportedMachine } from '#shared/domain/printers/machine.ts';
-import type { Reading } from '#shared/domain/prints/figures.ts';
+import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
+import type { Machine } from '#shared/domain/machines/schema.ts';
+import { reportedMachine } from '#shared/domain/machines/status.ts';
+import type { Reading, Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
-import type { Stretch, Track } from '#shared/domain/prints/track.ts';
 import { byId } from '#shared/domain/text.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';

@@ -1,7 +1,7 @@
 /** Adds a printer's reports to the track of a run. Pure. See docs/development/usage.md. */
 import { MAX_SKIPPED, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '#shared/domain/prints/track.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '#shared/domain/prints/usage-schema.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
 /** A position may go back by this share of the file, as after a power cut, without meaning a restart. */

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { PlateLayout } from '#shared/contract/printer-control.ts';
-import { FileMetadata, type Plate } from '#shared/domain/files/metadata.ts';
+import { FileMetadata, type Plate } from '#shared/domain/files/schema.ts';
 import { endOfCommands, openPackageWithText, withText } from '../../files/slicer/add-text.ts';
 import { decodeBgcode } from '../../files/slicer/bgcode.ts';
 import { judgeCompleteness } from '../../files/slicer/completeness.ts';

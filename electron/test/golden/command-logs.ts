@@ -7,7 +7,7 @@ import { apply } from '#shared/domain/apply.ts';
 import { CommandSchema, InternalCommand, isInternalCommand } from '#shared/domain/commands.ts';
 import { ARCHIVES, TABLES } from '#shared/domain/model.ts';
 import type { Meta } from '#shared/domain/results.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { goldenDir } from './golden-data.ts';

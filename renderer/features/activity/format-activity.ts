@@ -1,5 +1,5 @@
 /** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
-import type { LoggedTable } from '#shared/domain/activity/activity.ts';
+import { isPrinterAction, type LoggedTable } from '#shared/domain/activity/activity.ts';
 import { runName } from '#shared/domain/prints/names.ts';
 import { ENTITIES } from '#shared/domain/entities.ts';
 import type { Activity, PrintMaterial } from '#shared/domain/model.ts';
@@ -14,7 +14,7 @@ import { jobName, printName } from '../../store/replica/names.ts';
 import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '#shared/domain/results.ts';
-import { isPrinterAction, type PrinterAction } from '#shared/domain/printers/connection.ts';
+import type { PrinterAction } from '#shared/domain/printers/connection-schema.ts';
 
 /** Looks up an undone activity, if it is loaded. */
 export type ActivityLookup = (id: string) => Activity | undefined;

@@ -1,5 +1,5 @@
 /** Formats changes to records. */
-import type { ActivityChange } from '#shared/domain/activity/activity.ts';
+import type { ActivityChange } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { fieldName, isVisibleField, formatFieldValue } from '../../lib/format-field.ts';
 

@@ -1,5 +1,5 @@
 import type { Activity } from '#shared/domain/model.ts';
-import { subjectOf } from '#shared/domain/orders/activity.ts';
+import { subjectOf } from '#shared/domain/activity/orders.ts';
 import { orderActivity } from '#shared/i18n/en/order-activity.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { formatFieldChanges, withDetail } from './format-changes.ts';

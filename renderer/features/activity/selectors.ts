@@ -1,10 +1,10 @@
 /** Selectors for the activity screen. */
 import type { Activity, Shop } from '#shared/domain/model.ts';
 import { isUnchanged } from '#shared/domain/activity/activity.ts';
-import { isCorrection } from '#shared/domain/activity/undo-correction.ts';
-import { isUnchangedSince, isPrintAction } from '#shared/domain/activity/undo-print.ts';
-import { clearsConnectedPlate, isArchivedRejection, isUndoable } from '#shared/domain/activity/undo.ts';
-import { isStillAsLeft, subjectOf } from '#shared/domain/orders/activity.ts';
+import { isCorrection } from '#shared/domain/undo/undo-correction.ts';
+import { isUnchangedSince, isPrintAction } from '#shared/domain/undo/undo-print.ts';
+import { clearsConnectedPlate, isArchivedRejection, isUndoable } from '#shared/domain/undo/undo.ts';
+import { isStillAsLeft, subjectOf } from '#shared/domain/activity/orders.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';

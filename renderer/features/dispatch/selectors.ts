@@ -1,10 +1,10 @@
 import type { PlanInput } from '#shared/dispatch/model.ts';
-import { isAutomatic, isHeld, printerBlock } from '#shared/domain/dispatch/rules.ts';
-import { newConfirmation } from '#shared/domain/dispatch/schema.ts';
+import { isHeld, printerBlock } from '#shared/domain/preflight/automatic.ts';
+import { isAutomatic, newConfirmation } from '#shared/domain/machines/confirmation.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { asIfOn, isOnStandby, type PlugStatus } from '#shared/domain/power/rules.ts';
+import { asIfOn, isOnStandby, type PlugStatus } from '#shared/domain/machines/power.ts';
 import { statusBlockers } from '#shared/domain/preflight/availability.ts';
-import { type MachineStatus, reportedMachine } from '#shared/domain/printers/machine.ts';
+import { type MachineStatus, reportedMachine } from '#shared/domain/machines/status.ts';
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';

@@ -1,6 +1,6 @@
 import { ShoppingCart } from 'lucide-react';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { shortagesOf } from '#shared/domain/filaments/stock.ts';
+import { shortagesOf } from '#shared/domain/spools/stock.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,7 +1,7 @@
 /** Selectors for filament and spools. */
 import { productName } from '#shared/contract/refusal-messages.ts';
 import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
-import { type FilamentStock, needsReorder, stockOf } from '#shared/domain/filaments/stock.ts';
+import { type FilamentStock, needsReorder, stockOf } from '#shared/domain/spools/stock.ts';
 import { colourMatches, materialFamily, normalizeColour } from '#shared/domain/filaments/matching.ts';
 import { familyOf, fullMaterial } from '#shared/domain/filaments/materials.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

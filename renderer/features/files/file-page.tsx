@@ -1,6 +1,6 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
 import { type ReactNode, useMemo } from 'react';
-import type { Plate, PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';

@@ -1,6 +1,6 @@
 /** Turns a file's plates into jobs, and finds the details that the operator has to supply. */
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
-import type { Plate } from '#shared/domain/files/metadata.ts';
+import type { Plate } from '#shared/domain/files/schema.ts';
 import { filamentsOf, missingFromPlate } from '#shared/domain/jobs/files.ts';
 import { isComplete as isMaterialComplete, materialsOf } from '#shared/domain/jobs/variants.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';

@@ -1,7 +1,7 @@
 /** Searches, sorts and summarises the files in the library. */
 import type { Health } from '#shared/contract/health.ts';
 import { fileIdsOf } from '#shared/domain/files/handlers.ts';
-import type { Plate } from '#shared/domain/files/metadata.ts';
+import type { Plate } from '#shared/domain/files/schema.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
-import type { Figure } from '#shared/domain/prints/figures.ts';
+import type { Figure } from '#shared/domain/prints/usage-schema.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Timestamp } from '../../components/time.tsx';

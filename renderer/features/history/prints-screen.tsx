@@ -2,7 +2,7 @@ import { Download } from 'lucide-react';
 import { useDeferredValue, useState } from 'react';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Print } from '#shared/domain/model.ts';
-import { worstSource } from '#shared/domain/prints/figures.ts';
+import { worstSource } from '#shared/domain/prints/usage.ts';
 import { printName } from '#shared/domain/prints/names.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { ReportsHeader } from '../reports/reports-header.tsx';

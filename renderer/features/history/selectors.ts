@@ -1,8 +1,8 @@
 /** Ended prints from the replica and the archive. */
 import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
 import type { Job, Print, Shop } from '#shared/domain/model.ts';
-import type { Duration, Figure } from '#shared/domain/prints/figures.ts';
-import { isUndoneStart } from '#shared/domain/prints/handlers.ts';
+import type { Duration, Figure } from '#shared/domain/prints/usage-schema.ts';
+import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { RECENT_OUTSIDE_PRINTS } from '#shared/domain/prints/outside.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

@@ -5,17 +5,17 @@ import { materialsFor } from '#shared/domain/jobs/materials.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { recordBlockers } from '#shared/domain/preflight/availability.ts';
-import { hasColour } from '#shared/domain/preflight/filament.ts';
-import { contentOf } from '#shared/domain/printers/slot-states.ts';
-import {
-  type Blocker,
-  isHard,
-  isUnavailability,
-  needsLoading,
-  toolsToLink,
-} from '#shared/domain/preflight/blockers.ts';
+import { hasColour } from '#shared/domain/jobs/suitability.ts';
+import { contentOf } from '#shared/domain/machines/slot-states.ts';
+import { isHard, isUnavailability, needsLoading, toolsToLink } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Job, Printer, Shop } from '#shared/domain/model.ts';
-import { type Placement, type JobSuggestions, Matcher, placementOf } from '#shared/domain/jobs/suggest.ts';
+import {
+  type Placement,
+  type JobSuggestions,
+  Matcher,
+  placementOf,
+} from '#shared/domain/preflight/suggest.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { distinct } from '#shared/lib/arrays.ts';

@@ -4,20 +4,20 @@ import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import {
   acceptanceKey,
-  type Blocker,
   isHard,
   isUnavailability,
   needsLoading,
   toolsToLink,
 } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { isPrintingElsewhere } from '#shared/domain/preflight/filament.ts';
 import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
 import type { Choice, MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { allBlockers, type Preflight, preflight } from '#shared/domain/preflight/preflight.ts';
 import type { Requirements } from '#shared/domain/preflight/requirements.ts';
-import type { MachineStatus } from '#shared/domain/printers/machine.ts';
-import type { SlotState } from '#shared/domain/printers/slot-states.ts';
+import type { MachineStatus } from '#shared/domain/machines/status.ts';
+import type { SlotState } from '#shared/domain/machines/slot-states.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';

@@ -10,12 +10,11 @@ import {
   Zap,
   ZapOff,
 } from 'lucide-react';
-import { needsTrialPrint } from '#shared/domain/dispatch/rules.ts';
+import { needsTrialPrint } from '#shared/domain/machines/confirmation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
-import { ActionMenu } from '../../components/action-menu.tsx';
-import type { MenuAction } from '../../components/action-menu.tsx';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { useRecordActions } from '../../components/record-actions.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { PLATES } from '#shared/domain/printers/plates.ts';
+import { PLATES } from '#shared/domain/machines/plates.ts';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

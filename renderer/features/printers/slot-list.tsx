@@ -1,6 +1,6 @@
 import { ArrowUpFromLine, Link, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
 import type { Printer } from '#shared/domain/model.ts';
-import { reservationsOf } from '#shared/domain/prints/usage.ts';
+import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';

@@ -1,7 +1,7 @@
 import type { SlotQuestion } from '#shared/attention/slots.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import type { TrayFacts } from '#shared/domain/printers/machine.ts';
-import { reportedContent } from '#shared/domain/printers/slot-states.ts';
+import type { TrayFacts } from '#shared/domain/machines/schema.ts';
+import { reportedContent } from '#shared/domain/machines/slot-states.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 
 /** What a tray reports, such as `PLA Red`. */

@@ -2,7 +2,7 @@ import { Plus, Split, X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import type { Print } from '#shared/domain/model.ts';
-import { slotLabel } from '#shared/domain/printers/slot-states.ts';
+import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';

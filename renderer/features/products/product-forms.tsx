@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { z } from 'zod';
 import type { Shop } from '#shared/domain/model.ts';
-import { bySku } from '#shared/domain/orders/keys.ts';
+import { bySku } from '#shared/domain/state/keys.ts';
 import { hasUnknownSku, type Product, productFields } from '#shared/domain/orders/schema.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';

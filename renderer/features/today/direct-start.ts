@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
-import { isHeld } from '#shared/domain/dispatch/rules.ts';
+import { isHeld } from '#shared/domain/preflight/automatic.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useQueueShop } from '../jobs/queue-store.ts';

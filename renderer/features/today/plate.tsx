@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
-import { isAutomatic } from '#shared/domain/dispatch/rules.ts';
+import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import { goodPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Print, Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

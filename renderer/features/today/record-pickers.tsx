@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { findPlate } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
-import { slotLabel } from '#shared/domain/printers/slot-states.ts';
+import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { isolateRtl, joinFacts } from '#shared/i18n/bidi.ts';

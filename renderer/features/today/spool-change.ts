@@ -3,7 +3,7 @@ import type { Feed } from '#shared/contract/run-out.ts';
 import { colourMatches } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { likelySpools, reportedContent } from '#shared/domain/printers/slot-states.ts';
+import { likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
 import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
 import { weighedMg } from '#shared/domain/prints/usage.ts';
 import { sumBy } from '#shared/lib/arrays.ts';

@@ -8,7 +8,7 @@ import { productName } from '#shared/contract/refusal-messages.ts';
 import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { likelySpools, reportedContent, slotLabel } from '#shared/domain/printers/slot-states.ts';
+import { likelySpools, reportedContent, slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';

@@ -2,9 +2,9 @@
 import { colourDistance, materialFamily } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Filament, Shop } from '#shared/domain/model.ts';
-import type { SpoolWithFilament } from '#shared/domain/printers/slot-states.ts';
+import type { SpoolWithFilament } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
-import { isSubstitute } from '#shared/domain/spools/spool-finder.ts';
+import { isSubstitute } from '#shared/domain/preflight/spool-finder.ts';
 import { byId } from '#shared/domain/text.ts';
 
 type Stock = Pick<Shop, 'spools' | 'filaments'>;

@@ -10,7 +10,7 @@ import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
 import { undoActivities, undoResult } from '../undo/undo-activities.ts';
 import type { UndoSummary } from '../undo/undo-activities.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
-import { isUndoable } from '#shared/domain/activity/undo.ts';
+import { isUndoable } from '#shared/domain/undo/undo.ts';
 
 type FeedbackSink = Readonly<{
   report: (done: CompletedAction) => void;

@@ -3,10 +3,10 @@ import { type ButtonControl, CONTROLS } from '#shared/contract/controls.ts';
 import { BUTTON_CONTROLS } from '#shared/contract/printer-control.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Print, Printer, Shop } from '#shared/domain/model.ts';
-import { shutdownOf } from '#shared/domain/power/rules.ts';
+import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { type DisplayedState, getPrinterState } from '#shared/domain/printers/state.ts';
 import type { Statuses } from './live-store.ts';
-import { isAutomatic } from '#shared/domain/dispatch/rules.ts';
+import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 
 export type LiveShop = Readonly<{ tables: Shop; statuses: Statuses }>;
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ShopFixture, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
-import { MAX_UNDO } from '#shared/domain/activity/undo.ts';
+import { MAX_UNDO } from '#shared/domain/undo/undo.ts';
 import type { CommandClient } from '../commands/command-client.ts';
 import { removeUndoable, resetUndoStore, undoKey } from './undo-store.ts';
 import { undoActivities } from './undo-activities.ts';

@@ -1,5 +1,5 @@
 import type { Refusal } from '#shared/domain/results.ts';
-import { MAX_UNDO } from '#shared/domain/activity/undo.ts';
+import { MAX_UNDO } from '#shared/domain/undo/undo.ts';
 import type { CommandClient, Outcome } from '../commands/command-client.ts';
 
 /** The result of undoing several activities. */

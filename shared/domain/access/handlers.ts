@@ -5,7 +5,7 @@ import { accept, ById, command, forbidden, NO_PARAMS, notFound, refuse } from '.
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, sameText } from '../text.ts';
-import { logAccessEvent } from './events.ts';
+import { logAccessEvent } from './actor.ts';
 import { can, OWNER, principalId } from './permissions.ts';
 import { credentialFields, Hash, tokenFields, type User, userFields } from './schema.ts';
 

@@ -1,7 +1,7 @@
 /** Who may do what. Roles are looked up on every check, so a demotion or revocation applies at once. */
 import { z } from 'zod';
 import { type Settings, settingsOf } from '../settings/schema.ts';
-import { Id } from '../text.ts';
+import { Id, sameText } from '../text.ts';
 import { isIntegration, type Role, type Scope, type Token, type User } from './schema.ts';
 
 export { Role, ROLES } from './schema.ts';
@@ -133,3 +133,7 @@ export function permissionsOf(shop: AccessTables, principal: Principal): readonl
 
 export const can = (shop: AccessTables, principal: Principal, permission: Permission): boolean =>
   permissionsOf(shop, principal).includes(permission);
+
+/** Finds a person by sign-in name. */
+export const findUser = (shop: Readonly<{ users: ReadonlyMap<Id, User> }>, name: string): User | undefined =>
+  [...shop.users.values()].find((user) => sameText(user.name, name));

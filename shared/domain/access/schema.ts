@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
-import { Id, requiredLine, sameText } from '../text.ts';
+import { Id, requiredLine } from '../text.ts';
 
 /** From most to least privileged. */
 export const ROLES = ['admin', 'operator', 'submitter', 'viewer'] as const;
@@ -52,7 +52,3 @@ export const credentialFields = {
   pinHash: managed(Hash.nullable().default(null)),
   tokenHash: managed(Hash.nullable().default(null)),
 };
-
-/** Finds a person by sign-in name. */
-export const findUser = (shop: Readonly<{ users: ReadonlyMap<Id, User> }>, name: string): User | undefined =>
-  [...shop.users.values()].find((user) => sameText(user.name, name));

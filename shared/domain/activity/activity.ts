@@ -1,11 +1,11 @@
 /** Computes the before and after values that the activity log records for display and undo. */
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { type EntityTable, fieldsOf, isEntityTable } from '../entities.ts';
 import type { ActivityChange } from '../model.ts';
 import type { Id } from '../text.ts';
+import { PRINTER_ACTIONS, type PrinterAction } from '../printers/connection-schema.ts';
 
-export type { ActivityChange };
 export type LoggedTable = EntityTable;
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -59,3 +59,6 @@ function diffRecord(table: LoggedTable, id: Id, before: object, after: object): 
 }
 
 export const getField = (entity: object, name: string): unknown => (entity as Fields)[name];
+
+export const isPrinterAction = (action: string): action is PrinterAction =>
+  PRINTER_ACTIONS.some((one) => one === action);

@@ -1,24 +1,20 @@
 /** Command handlers for automatic dispatch. */
 import { z } from 'zod';
-import { logAccessEvent } from '../access/events.ts';
+import { logAccessEvent } from '../access/actor.ts';
 import { willEject } from '../ejection/rules.ts';
 import { accept, ById, command, edit } from '../handler.ts';
-import { shutdownOf } from '../power/rules.ts';
+import { shutdownOf } from '../machines/power.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
-import {
-  editConfirmation,
-  editConnection,
-  isConnected,
-  recordGap,
-  settingsIn,
-  STALE_REPORT,
-} from '../printers/connected.ts';
+import { editConfirmation, editConnection, isConnected, STALE_REPORT } from '../machines/connected.ts';
 import { doubtIdentity } from '../printers/lookalikes.ts';
 import { startJob } from '../prints/start.ts';
-import { Id } from '../text.ts';
-import { hasLapsed, jobBlock, printerBlock } from './rules.ts';
+import { byId, Id } from '../text.ts';
+import { jobBlock, printerBlock } from '../preflight/automatic.ts';
+import { hasLapsed } from '../machines/confirmation.ts';
 import { Decision, ObservedBy } from './schema.ts';
+import type { Draft } from '../state/draft.ts';
+import { hasSettingChanged } from '../settings/handlers.ts';
 
 /** Starts a job for the planner: `job.start`, under stricter conditions. `after` is the `lastPrint` that it saw. */
 export const dispatchJob = command(
@@ -31,7 +27,7 @@ export const dispatchJob = command(
     const { confirmation, lastPrint } = printer.connection;
     const isPermitted =
       lastPrint === after &&
-      printerBlock(printer, settingsIn(draft), meta.at) === null &&
+      printerBlock(printer, draft.settings, meta.at) === null &&
       jobBlock(job) === null &&
       allBlockers(preflight(factsIn(draft), job, printer)).length === 0;
     if (!isPermitted) return STALE_REPORT;
@@ -100,7 +96,7 @@ export const pauseDispatch = command(
   { permission: 'prints.control', summary: 'Pause or resume automatic dispatch for the whole shop.' },
   z.object({ paused: z.boolean() }),
   (draft, { paused }, meta) => {
-    const settings = settingsIn(draft);
+    const { settings } = draft;
     if (settings.dispatchPaused !== paused) {
       draft.put('settings', { ...settings, dispatchPaused: paused });
       logAccessEvent(draft, meta, paused ? 'dispatch.pause' : 'dispatch.resume');
@@ -108,3 +104,29 @@ export const pauseDispatch = command(
     return accept(settings.id);
   },
 );
+
+/**
+ * Called whenever a printer has restarted or gone unobserved for 60 s, possibly more than once for the same gap. Either
+ * can hide a print from its panel, so it voids the confirmation, whether or not a start rests on it.
+ */
+export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserved'): void {
+  doubtIdentity(draft, id);
+  if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
+    editConfirmation(draft, id, { voided: reason });
+  // A print that is to eject its part recovers from a gap, but not from a restart in it.
+  else if (reason === 'restarted' && willEject(draft.get('prints', draft.get('printers', id)?.print ?? '')))
+    editConfirmation(draft, id, { voided: reason });
+}
+
+/**
+ * Call after each command. Turning printer control off voids every confirmation. So does turning it on, because a
+ * restore turns it off without a command.
+ */
+export function followPrinterControl(draft: Draft): void {
+  if (!hasSettingChanged(draft, 'printerControl')) return;
+  for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
+    editConfirmation(draft, id, { voided: 'controlOff' });
+    // A backup's count of spare plates may be days old.
+    if (draft.settings.printerControl) edit(draft, 'printers', id, { platesLeft: 0 });
+  }
+}

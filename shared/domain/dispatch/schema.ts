@@ -51,13 +51,6 @@ export const Confirmation = z.strictObject({
 });
 export type Confirmation = Readonly<z.output<typeof Confirmation>>;
 
-export const newConfirmation = (at: number, usedBy: string | null): Confirmation => ({
-  observedAt: at,
-  observedBy: null,
-  usedBy,
-  voided: null,
-});
-
 /** The record that a print from PrintRaft has succeeded on a printer with an experimental driver. */
 export const Trial = z.strictObject({
   identity: z

@@ -3,7 +3,8 @@ import { DEFAULT_SETTINGS } from '../settings/schema.ts';
 import { clearPlate, connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../testing/dispatch.ts';
 import { job, ShopFixture } from '../testing/shop-fixture.ts';
-import { isAutomatic, needsTrialPrint, printerBlock } from './rules.ts';
+import { printerBlock } from '../preflight/automatic.ts';
+import { isAutomatic, needsTrialPrint } from '../machines/confirmation.ts';
 
 const traits = { formats: ['gcode'], uniqueIdentity: true, experimental: true } as const;
 const TURN_ON = { type: 'printer.edit', id: 'P1', autoDispatch: true } as const;

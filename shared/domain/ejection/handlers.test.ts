@@ -1,12 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { viaV1 } from '../access/permissions.ts';
-import type { FileMetadata } from '../files/metadata.ts';
+import type { FileMetadata } from '../files/schema.ts';
 import { clearPlate, fileJob, reportsOf } from '../testing/connected.ts';
 import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { ADMIN, OPERATOR, PEOPLE } from '../testing/people.ts';
 import { printer, type ShopFixture } from '../testing/shop-fixture.ts';
-import { Snippet } from './snippet.ts';
+import { Snippet } from './schema.ts';
 
 let shop: ShopFixture;
 const report = () => reportsOf(shop, 'P1');

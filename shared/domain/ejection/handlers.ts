@@ -1,14 +1,9 @@
 /** Turns a print's ending into a plate confirmation, and counts cycles and plates. See docs/development/ejection.md. */
 import { can, usesV1 } from '../access/permissions.ts';
-import { isAutomatic, unconfirmedReason } from '../dispatch/rules.ts';
+import { isAutomatic, unconfirmedReason } from '../machines/confirmation.ts';
 import { ById, command, edit, forbidden, notFound, refuse } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
-import {
-  type ConnectedPrinter,
-  editConnection,
-  hasPrinterControl,
-  occupyPlate,
-} from '../printers/connected.ts';
+import { type ConnectedPrinter, editConnection, occupyPlate } from '../machines/connected.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
@@ -128,7 +123,7 @@ function obstacleAtEnd(
 ): Obstacle | null {
   const { state, cancelRequested } = running.attempt;
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
-  if (cancelRequested || printer.fault !== null || !hasPrinterControl(draft)) return 'interrupted';
+  if (cancelRequested || printer.fault !== null || !draft.settings.printerControl) return 'interrupted';
   const unconfirmed = state === 'unknown' ? 'unobserved' : unconfirmedReason(printer, at, running.id);
   if (unconfirmed !== null) return unconfirmed === 'unobserved' ? unconfirmed : 'interrupted';
   return obstacleOfSettings(draft, printer, running);

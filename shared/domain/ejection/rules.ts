@@ -1,8 +1,7 @@
 /** Whether a print clears its own plate. The planner, preflight, the screens and `apply` all ask these functions. */
-import type { Plate } from '../files/metadata.ts';
+import type { Plate } from '../files/schema.ts';
 import type { LibraryFile, Print, Printer } from '../model.ts';
-import type { Ejection, Obstacle } from './schema.ts';
-import { needsHeight, snippetText } from './snippet.ts';
+import { type Ejection, HEIGHT, type Obstacle, withoutComments } from './schema.ts';
 
 /** A plate of a library file. `Requirements`, from `ShopFacts.compatibility(job, printer)`, is one. */
 export type FilePlate = Readonly<{ file: LibraryFile | undefined; plate: Plate | undefined }>;
@@ -63,4 +62,14 @@ export const hasSkipped = ({ reading }: Print): boolean =>
 export function obstacleOf({ outcome, attempt }: Print): Obstacle | null {
   const obstacle = attempt?.ejection?.obstacle ?? null;
   return outcome === 'done' && obstacle !== 'off' ? obstacle : null;
+}
+
+export const needsHeight = (snippet: string): boolean => withoutComments(snippet).search(HEIGHT) >= 0;
+
+/** The exact text that is added to an upload. It begins with a line break, in case the file's last line has none. */
+export function snippetText(snippet: string, heightMm: number | null): string {
+  const filled = snippet.replace(HEIGHT, (placeholder, extraMm: string | undefined) =>
+    heightMm === null ? placeholder : String(Math.round((heightMm + Number(extraMm ?? 0)) * 1_000) / 1_000),
+  );
+  return `\n; Ejection, added by PrintRaft\n${filled}\n`;
 }

@@ -2,7 +2,41 @@
 import { z } from 'zod';
 import { input, managed } from '../fields.ts';
 import { Count, Interval, Length } from '../quantities.ts';
-import { Snippet } from './snippet.ts';
+
+const MAX_SNIPPET = 8_000;
+/** `{max_layer_z}` is the part's height in mm, as in slicers. `{max_layer_z + 5}` adds to it. */
+export const HEIGHT = /\{ *max_layer_z *(?:\+ *(\d{1,4}(?:\.\d{1,3})?) *)?\}/g;
+/** Matches placeholders that a slicer would have filled in, and that a printer would misread. */
+const PLACEHOLDER = /[{}]|\[[a-z_]+\]/;
+const CONTROLS = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\u202a-\u202e\u2066-\u2069]/u;
+
+export const withoutComments = (gcode: string) => gcode.replace(/;.*/g, '');
+
+/**
+ * The shop's own G-code that ejects a part, or empty. PrintRaft ships none, and does not interpret it. Line endings
+ * become `\n`.
+ */
+export const Snippet = z
+  .string()
+  .overwrite((text) => text.replace(/\r\n?/g, '\n'))
+  .trim()
+  .max(MAX_SNIPPET, `must be at most ${MAX_SNIPPET} characters`)
+  .refine((text) => !CONTROLS.test(text) && text.isWellFormed(), {
+    message: 'must not contain control characters',
+    params: { reason: 'controls' },
+  })
+  .refine((text) => !PLACEHOLDER.test(withoutComments(text).replace(HEIGHT, '')), {
+    message: 'must not contain a placeholder other than {max_layer_z}',
+    params: { reason: 'placeholder' },
+  })
+  // Bambu Lab printers ignore whatever follows that comment.
+  .refine(
+    (text) => text === '' || (withoutComments(text).trim() !== '' && !text.includes('EXECUTABLE_BLOCK')),
+    {
+      message: 'must contain a command, and no EXECUTABLE_BLOCK comment',
+      params: { reason: 'noCommand' },
+    },
+  );
 
 export const printerEjectionFields = {
   selfClearing: input(z.boolean().default(false), {

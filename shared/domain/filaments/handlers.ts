@@ -3,13 +3,8 @@ import type { Draft } from '../state/draft.ts';
 import { createSchema, editSchema, newRecord } from '../fields.ts';
 import { editableFilamentFields, filamentFields, type Product } from './schema.ts';
 import type { Filament } from '../model.ts';
-import {
-  findIdentical,
-  findProduct,
-  missingTraits,
-  type ProductDescription,
-  productKey,
-} from './products.ts';
+import { findIdentical, findProduct, missingTraits, type ProductDescription } from './products.ts';
+import { productKey } from '../state/keys.ts';
 import {
   accept,
   ById,
@@ -22,7 +17,7 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { ensureVendor, newSpoolmanId } from '../spoolman/ids.ts';
+import { ensureVendor, newSpoolmanId } from './spoolman-ids.ts';
 import { NEW_FILAMENT } from '../spoolman/schema.ts';
 import type { Id } from '../text.ts';
 

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Groups } from '../state/groups.ts';
 import type { Filament } from '../model.ts';
-import { productKey, ProductIndex } from './products.ts';
+import { ProductIndex } from '../state/key-index.ts';
+import { productKey } from '../state/keys.ts';
 
 /** Has only the fields that `productKey` reads. */
 const filament = (colour: number) => ({ maker: '', material: 'PLA', colour: `Colour ${colour}` }) as Filament;

@@ -1,15 +1,6 @@
 import { distinct } from '../../lib/arrays.ts';
-import { fnv1a } from '../state/fnv.ts';
-import { Groups } from '../state/groups.ts';
-import { lowerCase } from '../letter-case.ts';
 import type { Filament, State } from '../model.ts';
-import type { Id } from '../text.ts';
-
-type ProductName = Pick<Filament, 'maker' | 'material' | 'colour'>;
-
-/** A product's maker, material and colour name, ignoring case. Products may share it if their traits differ. */
-export const productKey = ({ maker, material, colour }: ProductName): string =>
-  JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);
+import { productKey, type ProductName } from '../state/keys.ts';
 
 /** What tells products of the same name apart. A trait that is null or empty is unknown. */
 const TRAITS = ['hex', 'diameterUm', 'densityMgPerCm3', 'netMg', 'article'] as const;
@@ -61,29 +52,4 @@ export function missingTraits(filament: Filament, product: ProductDescription): 
     ...Object.fromEntries(missing.map((trait) => [trait, product[trait]])),
     ...(missing.includes('hex') && { moreHexes: product.moreHexes }),
   };
-}
-
-const keyOf = (filament: Filament | null | undefined) => (filament ? productKey(filament) : undefined);
-
-/** Rehashing one Map of 65,536 products blocks the event loop for 10 ms. Shards rehash separately. */
-const SHARDS = 16;
-const shardOf = (key: string) => fnv1a(key) & (SHARDS - 1);
-
-/** Indexes filaments by product key. */
-export class ProductIndex {
-  /** Created lazily, since most drafts touch at most one product. */
-  readonly #shards: (Groups | undefined)[] = [];
-
-  /** @param key from `productKey` */
-  idsFor(key: string): Iterable<Id> {
-    return this.#shards[shardOf(key)]?.membersOf(key) ?? [];
-  }
-
-  update(id: Id, before: Filament | undefined, after: Filament | null): void {
-    const from = keyOf(before);
-    const to = keyOf(after);
-    if (from === to) return;
-    if (from !== undefined) this.#shards[shardOf(from)]?.move(id, from, undefined);
-    if (to !== undefined) (this.#shards[shardOf(to)] ??= new Groups()).move(id, undefined, to);
-  }
 }

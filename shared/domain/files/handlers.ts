@@ -4,12 +4,11 @@ import { distinct } from '../../lib/arrays.ts';
 import { editSchema, newRecord } from '../fields.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import type { Job } from '../model.ts';
-import { byFile, byPart } from '../orders/keys.ts';
+import { byFile, byPart } from '../state/keys.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, Tags } from '../text.ts';
-import { FileMetadata } from './metadata.ts';
-import { fileFields, FileName, Sha256, Thumbnails } from './schema.ts';
+import { fileFields, FileMetadata, FileName, Sha256, Thumbnails } from './schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 
 /** Eviction never leaves fewer copies than this. */

@@ -1,8 +1,75 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
-import { Count } from '../quantities.ts';
+import { Count, Nozzle, PositiveMg, Seconds } from '../quantities.ts';
 import { line, requiredLine, Tags } from '../text.ts';
-import { FileMetadata, MAX_PLATES } from './metadata.ts';
+import { Hex, MaterialName } from '../filaments/schema.ts';
+
+export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
+export const MAX_PLATES = 64;
+export const MAX_TOOLS = 32;
+
+/** Why a file cannot be read. `notSliced` is a model such as an STL. */
+export type SlicedFileProblem =
+  'empty' | 'notSliced' | 'unknownFormat' | 'truncated' | 'damaged' | 'unsafeArchive';
+
+/** A filament that a plate uses. */
+export const PlateFilament = z.strictObject({
+  /** The slicer's extruder or filament number, counted from 0 as in G-code's `T0`. */
+  tool: Count.max(MAX_TOOLS - 1),
+  material: MaterialName.nullable(),
+  colourHex: Hex.nullable(),
+  weightMg: PositiveMg.nullable(),
+  lengthMm: z.number().nonnegative().nullable(),
+  /** Present if the volume is known but the weight is not. See `weightOf`. */
+  volumeMm3: z.number().positive().optional(),
+  /** An estimate of what the printer flushes by itself. The weight and length include it, unlike the slicer's totals. */
+  flushMg: PositiveMg.optional(),
+  /** Bambu Lab's id of the filament profile (`tray_info_idx`), such as `GFA00`. */
+  profileId: requiredLine(40).optional(),
+  /** The colour is the slicer's factory default, so nobody chose it. */
+  defaultColour: z.literal(true).optional(),
+  /** The nozzle that prints this filament. If absent, the file's `nozzleUm` applies. */
+  nozzleUm: Nozzle.optional(),
+  /** The side of that nozzle, on a printer whose slots are shared between two nozzles. */
+  side: z.enum(['left', 'right']).optional(),
+});
+export type PlateFilament = z.output<typeof PlateFilament>;
+
+const Extent = z.number().positive().nullable();
+const Volume = z.strictObject({ widthMm: Extent, depthMm: Extent, heightMm: Extent });
+
+export const Plate = z.strictObject({
+  /** The plate's number in the slicer, counted from 1. Unsliced plates are left out, so there can be gaps. */
+  index: Count.min(1),
+  estimateSeconds: Seconds.nullable(),
+  /** The filaments that the plate uses, in tool order. */
+  filaments: z.array(PlateFilament).max(MAX_TOOLS),
+  objectCount: Count.min(1).nullable(),
+  /** Whether the plate has a picture. */
+  thumbnail: z.boolean(),
+  /** The build plate that it was sliced for, such as `Textured PEI Plate`. */
+  plateType: requiredLine(40).optional(),
+  /** The build volume of the slicer's printer profile. */
+  buildVolume: Volume.optional(),
+  /** The smallest build volume that holds the print where it is placed. */
+  requiredVolume: Volume.optional(),
+  /** A filament changer that the G-code drives even if it has only one filament, such as `MMU3`. */
+  changer: requiredLine(40).optional(),
+});
+export type Plate = z.output<typeof Plate>;
+
+/** What a sliced file says about itself. Null means that the file does not say. */
+export const FileMetadata = z.strictObject({
+  format: z.enum(FILE_FORMATS),
+  slicer: requiredLine(80).nullable(),
+  slicerVersion: requiredLine(80).nullable(),
+  /** The printer model as the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
+  printerModel: requiredLine(80).nullable(),
+  nozzleUm: Nozzle.nullable(),
+  /** The sliced plates. Empty for a project that has not been sliced. */
+  plates: z.array(Plate).max(MAX_PLATES),
+});
+export type FileMetadata = z.output<typeof FileMetadata>;
 
 export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
 

@@ -1,7 +1,7 @@
 /** Weights for files that state only a length or a volume. */
 import { upperCase } from '../letter-case.ts';
 import { PositiveMg } from '../quantities.ts';
-import type { PlateFilament } from './metadata.ts';
+import type { PlateFilament } from './schema.ts';
 
 /** Typical densities from manufacturers' data sheets, in g/cm³ (which equals mg/mm³). */
 const DENSITIES = new Map(

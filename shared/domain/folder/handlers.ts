@@ -2,8 +2,7 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { MATERIALS } from '../filaments/schema.ts';
-import { MAX_PLATES } from '../files/metadata.ts';
-import { Sha256 } from '../files/schema.ts';
+import { MAX_PLATES, Sha256 } from '../files/schema.ts';
 import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
 import { Count, PlateIndex } from '../quantities.ts';
@@ -14,7 +13,6 @@ import {
   FolderProblem,
   MAX_REJECTED_FILES,
   RejectedFile,
-  skipKey,
   watchedFolderFields,
 } from './schema.ts';
 
@@ -132,3 +130,6 @@ export const dismissFile = command(
     return accept(file);
   },
 );
+
+/** Marks contents that were in a workstation's folder when it was chosen. Another workstation may still import them. */
+export const skipKey = (workstation: string, hash: string) => `${hash}/${workstation}`;

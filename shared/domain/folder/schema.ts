@@ -43,6 +43,3 @@ export type WatchedFolder = RecordOf<typeof watchedFolderFields>;
  * Rows are never deleted, because a file can stay in the folder long after its job and its library file are gone.
  */
 export const seenFileFields = { id: managed(z.string()) };
-
-/** Marks contents that were in a workstation's folder when it was chosen. Another workstation may still import them. */
-export const skipKey = (workstation: string, hash: string) => `${hash}/${workstation}`;

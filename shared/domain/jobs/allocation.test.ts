@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
-import { shortagesOf, stockOf } from '../filaments/stock.ts';
+import { shortagesOf, stockOf } from '../spools/stock.ts';
 import { StockPool } from '../filaments/stock-pool.ts';
-import { waitingJob } from './suggest.ts';
+import { waitingJob } from '../preflight/suggest.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 
 const G = 1_000;

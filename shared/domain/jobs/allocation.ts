@@ -5,7 +5,7 @@
  */
 import { sumBy } from '../../lib/arrays.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
-import { filamentSuits, suitsByTray, trayColour } from '../preflight/filament.ts';
+import { filamentSuits, suitsByTray, trayColour } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PlateFilament } from '../files/metadata.ts';
+import type { PlateFilament } from '../files/schema.ts';
 import { connect, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';

@@ -3,14 +3,14 @@
  * first copy. The result is in `materials`, so nothing else needs to know these rules.
  */
 import { sharedColour } from '../filaments/matching.ts';
-import { settingsIn } from '../printers/connected.ts';
-import type { Content } from '../printers/slot-states.ts';
-import { hasColour } from '../preflight/filament.ts';
+import type { Content } from '../machines/slot-states.ts';
+import { hasColour } from './suitability.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
 import type { Job, JobMaterial } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
+import { hasSettingChanged } from '../settings/handlers.ts';
 
 type PlateRef = Pick<Job, 'fileId' | 'plateIndex'>;
 type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
@@ -45,7 +45,7 @@ export function resolveColours(
 ): ColourFields {
   const stated = fileColours(draft, next);
   const current = job?.fileId === next.fileId && job.plateIndex === next.plateIndex ? job : undefined;
-  const anyColour = job?.anyColour ?? settingsIn(draft).anyColour;
+  const anyColour = job?.anyColour ?? draft.settings.anyColour;
   const overridden: number[] = [];
   const materials = next.materials.map((resolved): JobMaterial => {
     const { tool, spool } = resolved;
@@ -82,7 +82,7 @@ export function resolveColours(
     askedColours: current?.askedColours.filter(isStillKept) ?? [],
   };
   if (request.anyColour === undefined) return fields;
-  const allowsAny = request.anyColour ?? settingsIn(draft).anyColour;
+  const allowsAny = request.anyColour ?? draft.settings.anyColour;
   // Only an explicit `anyColour: true` releases the colours that the first copy fixed.
   const isReleased = request.anyColour === true;
   const isAffected = ({ tool, colour }: JobMaterial) =>
@@ -106,7 +106,7 @@ const copiesOf = (draft: Draft, job: Id) =>
 
 /** Applies the shop's setting to the colours that come from the job's file. A job that has a copy keeps its colours. */
 export function followShop(draft: Draft, job: Job): Job {
-  const { anyColour } = settingsIn(draft);
+  const { anyColour } = draft.settings;
   if (job.ownColourRule || job.anyColour === anyColour || copiesOf(draft, job.id).length > 0) return job;
   const stated = fileColours(draft, job);
   const materials = job.materials.map((entry) =>
@@ -117,8 +117,9 @@ export function followShop(draft: Draft, job: Job): Job {
   return { ...job, anyColour, materials };
 }
 
-/** Call it when the shop's setting has changed. */
+/** Call after each command. Open jobs follow the shop's setting. */
 export function applyShopColours(draft: Draft): void {
+  if (!hasSettingChanged(draft, 'anyColour')) return;
   for (const job of [...draft.openJobs()].sort((a, b) => byId(a.id, b.id))) {
     const next = followShop(draft, job);
     if (next !== job) draft.shift(next);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { PlateFilament } from '../files/metadata.ts';
+import type { PlateFilament } from '../files/schema.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { waitingJob } from './suggest.ts';
+import { waitingJob } from '../preflight/suggest.ts';
 import { variantFor } from './variants.ts';
 
 const G = 1_000;

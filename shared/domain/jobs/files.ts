@@ -6,11 +6,9 @@ import { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
 import { fileIdsOf } from '../files/handlers.ts';
-import type { Plate, PlateFilament } from '../files/metadata.ts';
-import type { LibraryFile } from '../files/schema.ts';
+import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
-import { settingsIn } from '../printers/connected.ts';
-import { isSameModel } from '../printers/models.ts';
+import { isSameModel } from '../machines/models.ts';
 import { PlateIndex } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -146,7 +144,7 @@ function completeMaterials(draft: Draft, plate: Plate, body: Body, job?: Job): P
   const only: Body = filaments.length === 1 ? body : {};
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
-    { materials: old, anyColour: job?.anyColour ?? settingsIn(draft).anyColour },
+    { materials: old, anyColour: job?.anyColour ?? draft.settings.anyColour },
   ).map((entry) => ({
     ...entry,
     material: only.material ?? entry.material,

@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { canonical, isSameValue } from '../state/canonical.ts';
+import { canonical, isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import {
   createSchema,
@@ -46,9 +46,10 @@ import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
-import { actorCan, canUseJob, checkJobAccess, isFromV1, needsApproval } from '../access/jobs.ts';
+import { canUseJob, checkJobAccess } from './access.ts';
+import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
 import { OWNER } from '../access/permissions.ts';
-import { MAX_TOOLS } from '../files/metadata.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
 import { fileIdsOf, markQueued } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { MAX_TOOLS } from '../files/metadata.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
 import { MAX_MG, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Job, JobMaterial } from './schema.ts';

@@ -8,7 +8,7 @@ import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Job, Print, Spool } from '../model.ts';
 import { notFound, refuse, retired } from '../handler.ts';
-import { reservationsOf } from '../prints/usage.ts';
+import { reservationsOf } from '../prints/schema.ts';
 import { inQueueOrder } from './queue.ts';
 import { holdsStock, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { Plate } from '../files/metadata.ts';
-import { AttemptReason } from '../printers/connection.ts';
+import { Plate } from '../files/schema.ts';
+import { AttemptReason } from '../printers/connection-schema.ts';
 import {
   Copies,
   Parts,

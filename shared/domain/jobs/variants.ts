@@ -1,8 +1,8 @@
 /** Chooses which of a job's files to print on a printer, and works out what that file needs. */
 import { colourMatches, materialFamily } from '../filaments/matching.ts';
-import type { PlateFilament } from '../files/metadata.ts';
+import type { PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
-import { filePenalty } from '../preflight/sliced-for.ts';
+import { filePenalty } from '../machines/sliced-for.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { AlternateFile, Job, JobMaterial } from './schema.ts';
 

@@ -1,6 +1,6 @@
 /** The commands for notifications. They are internal, because their tables are private. */
 import { z } from 'zod';
-import { logAccessEvent } from '../access/events.ts';
+import { logAccessEvent } from '../access/actor.ts';
 import { accept, ById, command, refuse } from '../handler.ts';
 import { Count } from '../quantities.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';

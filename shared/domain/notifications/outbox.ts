@@ -1,8 +1,8 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { obstacleOf } from '../ejection/rules.ts';
-import { isLow } from '../filaments/stock.ts';
+import { isLow } from '../spools/stock.ts';
 import type { Job, Order, Print, Spool } from '../model.ts';
-import { worstSource } from '../prints/figures.ts';
+import { worstSource } from '../prints/usage.ts';
 import { printName } from '../prints/names.ts';
 import { usageQuestions } from '../prints/questions.ts';
 import type { Meta } from '../results.ts';

@@ -2,9 +2,8 @@
 import { z } from 'zod';
 import { Obstacle } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
-import { reportedText } from '../printers/machine.ts';
-import { Source } from '../prints/figures.ts';
-import { USAGE_QUESTIONS } from '../prints/questions.ts';
+import { reportedText } from '../machines/schema.ts';
+import { Source, USAGE_QUESTIONS } from '../prints/usage-schema.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
 

@@ -7,7 +7,7 @@ import { PlateIndex, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, sameText } from '../text.ts';
-import { byFile } from './keys.ts';
+import { byFile } from '../state/keys.ts';
 import { Colour, type Design, type Part } from './schema.ts';
 
 export const DesignInput = z.object({

@@ -1,6 +1,6 @@
 /** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
 import { z } from 'zod';
-import { actorCan, needsApproval } from '../access/jobs.ts';
+import { actorCan, needsApproval } from '../access/actor.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import {
   accept,
@@ -15,12 +15,12 @@ import {
 } from '../handler.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { supplyItem, trySupplyItem } from './items.ts';
 import { asShop, liveJobs } from './jobs.ts';
-import { byExternalId, bySku } from './keys.ts';
+import { byExternalId, bySku } from '../state/keys.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
 import { isActive, missingParts, type Order, orderFields, type OrderItem } from './schema.ts';
 

@@ -13,7 +13,7 @@ import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { findPart } from './designs.ts';
 import { resolveSkusOf } from './handlers.ts';
-import { byExternalId } from './keys.ts';
+import { byExternalId } from '../state/keys.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import { Colour, isActive, MAX_ORDER_LINES, MAX_PRODUCT_PARTS, Name, ORDER_STATES, Sku } from './schema.ts';

@@ -1,12 +1,12 @@
 /** Moves parts between one item of an order, its jobs and the stock. Each function returns the changed item. */
 import { distinct } from '../../lib/arrays.ts';
-import { needsApproval } from '../access/jobs.ts';
+import { needsApproval } from '../access/actor.ts';
 import { isResult, refuse } from '../handler.ts';
 import { matchColours } from '../jobs/colours.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { type Id } from '../text.ts';
+import type { Id } from '../text.ts';
 import { addCost, findOwnedJob, shareOf, stockCostOf } from './cost.ts';
 import {
   comingParts,

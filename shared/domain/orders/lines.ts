@@ -1,13 +1,13 @@
 /** Turns the lines of a command into an order's lines and items. */
 import { z } from 'zod';
 import { omitUndefined } from '../fields.ts';
-import { NO_COST } from '../prints/figures.ts';
+import { NO_COST } from '../prints/usage-schema.ts';
 import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { DesignInput, findPart, resolveDesign } from './designs.ts';
-import { bySku } from './keys.ts';
+import { bySku } from '../state/keys.ts';
 import { designOf, hasUnknownSku, MAX_ORDER_LINES, Name, Sku } from './schema.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';
 

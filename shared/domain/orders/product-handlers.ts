@@ -18,7 +18,7 @@ import type { Id } from '../text.ts';
 import { DesignInput, findPart, isSameDesign, resolveDesign } from './designs.ts';
 import { resolveSkus } from './handlers.ts';
 import { shrinkJobs } from './jobs.ts';
-import { bySku } from './keys.ts';
+import { bySku } from '../state/keys.ts';
 import {
   designOf,
   MAX_PRODUCT_PARTS,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { BookedCost, NO_COST } from '../prints/figures.ts';
+import { BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { Count, Parts, Price, Priority, Timestamp } from '../quantities.ts';
 import { Note, requiredLine } from '../text.ts';
 

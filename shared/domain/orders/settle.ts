@@ -11,7 +11,7 @@ import { byId, type Id } from '../text.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, trySupplyItem, withoutStockParts } from './items.ts';
 import { asShop } from './jobs.ts';
-import { byAwaitedPart, byPart } from './keys.ts';
+import { byAwaitedPart, byPart } from '../state/keys.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
 

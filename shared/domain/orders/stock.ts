@@ -4,7 +4,7 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
-import { byPart } from './keys.ts';
+import { byPart } from '../state/keys.ts';
 import type { Part, Product } from './schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */

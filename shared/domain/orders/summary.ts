@@ -1,8 +1,8 @@
 /** An order's progress, cost and price, as every screen, export and API shows them. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
-import { estimateCost } from '../jobs/cost.ts';
+import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
-import type { BookedCost } from '../prints/figures.ts';
+import type { BookedCost } from '../prints/usage-schema.ts';
 import { addCost, MILLICENTS_PER_CENT, shareOf } from './cost.ts';
 import { goodPartsOf, hasUnknownSku, missingParts, neededParts } from './schema.ts';
 import type { Order, OrderItem, OrderLine } from './schema.ts';

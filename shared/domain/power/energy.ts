@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
-import { editConnection, STALE_REPORT } from '../printers/connected.ts';
+import { editConnection, STALE_REPORT } from '../machines/connected.ts';
 import { printingSince } from '../prints/duration.ts';
 import { Id } from '../text.ts';
 import { AtPlug, plugAt } from './handlers.ts';

@@ -1,8 +1,9 @@
 /** Command handlers for smart plugs. All are internal: a workstation has to reach a plug to save or switch it. */
 import { z } from 'zod';
-import { jobBlock, printerBlock } from '../dispatch/rules.ts';
+import { jobBlock, printerBlock } from '../preflight/automatic.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
-import { editConnection, isConnected, recordGap, settingsIn, STALE_REPORT } from '../printers/connected.ts';
+import { editConnection, isConnected, STALE_REPORT } from '../machines/connected.ts';
+import { recordGap } from '../dispatch/handlers.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { allBlockers, preflight } from '../preflight/preflight.ts';
 import { waitingCopies } from '../jobs/schema.ts';
@@ -11,7 +12,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { asIfOn, mustStayOn, plugOf, shutdownOf } from './rules.ts';
+import { asIfOn, mustStayOn, plugOf, shutdownOf } from '../machines/power.ts';
 import { Plug, type Shutdown } from './schema.ts';
 
 const PlugSettings = Plug.pick({ kind: true, url: true, channel: true, identity: true, autoOff: true });
@@ -154,7 +155,7 @@ export const wakePrinter = command(
     const isPermitted =
       shutdown?.phase === 'off' &&
       shutdown.by === 'auto' &&
-      printerBlock(up, settingsIn(draft), meta.at) === null &&
+      printerBlock(up, draft.settings, meta.at) === null &&
       jobBlock(job) === null &&
       waitingCopies(job) > 0 &&
       allBlockers(preflight(factsIn(draft), job, up)).length === 0;

@@ -9,7 +9,7 @@ import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { fileId } from '../testing/files.ts';
 import type { ShopFixture } from '../testing/shop-fixture.ts';
 import type { PlugSettings, PowerEvent } from './handlers.ts';
-import { plugOf } from './rules.ts';
+import { plugOf } from '../machines/power.ts';
 import { DEFAULT_AUTO_OFF } from './schema.ts';
 
 const PLUG: PlugSettings = {

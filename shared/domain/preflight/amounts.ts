@@ -3,9 +3,9 @@ import { sumBy } from '../../lib/arrays.ts';
 import type { Draw } from '../jobs/allocation.ts';
 import { assignedMg } from '../jobs/reservations.ts';
 import type { Job, Printer, Spool } from '../model.ts';
-import type { SpoolWithFilament } from '../printers/slot-states.ts';
+import type { SpoolWithFilament } from '../machines/slot-states.ts';
 import { freeOn } from '../spools/schema.ts';
-import type { Blocker } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import type { Requirements, ToolNeed } from './requirements.ts';
 

@@ -1,18 +1,13 @@
 /** Whether a printer can take any print now. */
 import type { Printer } from '../model.ts';
-import { shutdownOf } from '../power/rules.ts';
-import {
-  type Machine,
-  type MachineStatus,
-  reportedMachine,
-  standingFault,
-  type TrayFacts,
-} from '../printers/machine.ts';
-import { SETUP_PROBLEMS } from '../printers/connection.ts';
-import { isPreheated } from '../printers/preheat.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { shutdownOf } from '../machines/power.ts';
+import type { Machine, TrayFacts } from '../machines/schema.ts';
+import { isPreheated, type MachineStatus, reportedMachine, standingFault } from '../machines/status.ts';
+import { SETUP_PROBLEMS } from '../printers/connection-schema.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Id } from '../text.ts';
-import type { BlockerOf, Unavailability } from './blockers.ts';
+import type { Unavailability } from './blockers.ts';
+import type { BlockerOf } from './schema.ts';
 
 /**
  * The blockers that follow from the printer's record.

@@ -2,15 +2,15 @@
 import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
 import type { Job, Printer } from '../model.ts';
-import { uploadFormat } from '../printers/connection.ts';
-import type { Machine } from '../printers/machine.ts';
-import { isGenericModel, isSameModel, matchModel } from '../printers/models.ts';
-import { isSamePlate } from '../printers/plates.ts';
-import { slotCount } from '../printers/slot-states.ts';
+import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
+import type { Machine } from '../machines/schema.ts';
+import { isGenericModel, isSameModel, matchModel } from '../machines/models.ts';
+import { isSamePlate } from '../machines/plates.ts';
+import { slotCount } from '../machines/slot-states.ts';
 import { sameText } from '../text.ts';
-import { type Blocker, isHard } from './blockers.ts';
+import { isHard } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import { nozzleFor, reachableNozzles, type Requirements, type ToolNeed } from './requirements.ts';
-import { fitsModel, fitsNozzle } from './sliced-for.ts';
 
 /** Everything about a printer that `compatibilityBlockers` and `requirementsOf` read, apart from its id. */
 export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Machine): string {

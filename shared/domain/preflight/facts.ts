@@ -3,19 +3,14 @@ import { Allocation, type Inventory } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
 import { type Variant, variantFor } from '../jobs/variants.ts';
 import type { Job, LibraryFile, Printer } from '../model.ts';
-import {
-  type Machine,
-  type MachineStatus,
-  reportedMachine,
-  type TrayFacts,
-  UNKNOWN_MACHINE,
-} from '../printers/machine.ts';
-import { type SlotState, slotStates } from '../printers/slot-states.ts';
-import { SpoolFinder } from '../spools/spool-finder.ts';
+import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
+import { type MachineStatus, reportedMachine } from '../machines/status.ts';
+import { type SlotState, slotStates } from '../machines/slot-states.ts';
+import { SpoolFinder } from './spool-finder.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { statusBlockers, unsettledTrays } from './availability.ts';
-import type { Blocker } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import { compatibilityBlockers, profileKey } from './compatibility.ts';
 import { type Requirements, requirementsOf } from './requirements.ts';
 

@@ -2,7 +2,8 @@
 import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import type { Job, Printer } from '../model.ts';
 import type { Settings } from '../settings/schema.ts';
-import { type Blocker, needsSlicing } from './blockers.ts';
+import { needsSlicing } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import type { Requirements } from './requirements.ts';
 

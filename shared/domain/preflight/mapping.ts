@@ -2,14 +2,16 @@
 import { distinctBy } from '../../lib/arrays.ts';
 import { colourDistance } from '../filaments/matching.ts';
 import type { Job, Print, Printer } from '../model.ts';
-import { contentOf, type SlotState, type SpoolWithFilament } from '../printers/slot-states.ts';
+import { contentOf, type SlotState, type SpoolWithFilament } from '../machines/slot-states.ts';
 import type { SpoolReservation } from '../prints/schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
 import { Amounts } from './amounts.ts';
-import { type Blocker, isHard } from './blockers.ts';
+import { isHard } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
-import { contentBlockers, hasColour, isAllowed } from './filament.ts';
+import { contentBlockers, isAllowed } from './filament.ts';
+import { hasColour } from '../jobs/suitability.ts';
 import { costOf, isUsable, mayAlreadyHold, type Option, OptionChecker, productOf } from './options.ts';
 import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 

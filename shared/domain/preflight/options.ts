@@ -10,9 +10,10 @@ import {
   reportedContent,
   type SlotState,
   type SpoolWithFilament,
-} from '../printers/slot-states.ts';
+} from '../machines/slot-states.ts';
 import type { Amounts, Part } from './amounts.ts';
-import { type Blocker, type BlockerCode, isHard, type Product } from './blockers.ts';
+import { isHard } from './blockers.ts';
+import type { Blocker, BlockerCode, Product } from './schema.ts';
 import { contentBlockers, isAllowed, isPrintingElsewhere } from './filament.ts';
 import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 

@@ -4,11 +4,12 @@
  */
 import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
-import { type Content, contentOf } from '../printers/slot-states.ts';
-import type { TrayFacts } from '../printers/machine.ts';
+import { type Content, contentOf } from '../machines/slot-states.ts';
+import type { TrayFacts } from '../machines/schema.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { recordBlockers } from './availability.ts';
-import { acceptanceKey, type Blocker, severityOf } from './blockers.ts';
+import { acceptanceKey, severityOf } from './blockers.ts';
+import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import { type Mapping, type MappingOptions, mapTools } from './mapping.ts';
 import { canFeed, type Requirements } from './requirements.ts';

@@ -1,8 +1,8 @@
 /** What one copy of a job needs on a printer, from the job and from its file. */
-import type { Plate, PlateFilament } from '../files/metadata.ts';
+import type { Plate, PlateFilament } from '../files/schema.ts';
 import type { Variant } from '../jobs/variants.ts';
 import type { JobMaterial, LibraryFile, Printer } from '../model.ts';
-import type { Machine, Nozzle } from '../printers/machine.ts';
+import type { Machine, Nozzle } from '../machines/schema.ts';
 
 /** One tool of a plate. `stated` is what the file says about it. */
 export type ToolNeed = Readonly<{

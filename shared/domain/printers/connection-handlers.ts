@@ -7,18 +7,18 @@ import { endExternal } from '../prints/outside.ts';
 import { Count, Nozzle, Slots } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
-import { editConnection, occupyPlate, printerAt, STALE_REPORT } from './connected.ts';
-import { type Connection, isSameEndpoint, MAX_ADDRESS, Traits } from './connection.ts';
-import { looksAlike, Marks, mergeMarks, NO_MARKS } from './identity.ts';
+import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
+import { type Connection, MAX_ADDRESS, Traits } from './connection-schema.ts';
+import { isSameEndpoint, looksAlike, mergeMarks } from './identity.ts';
+import { Machine, Marks, NO_MARKS, reportedText, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { updateLookalikes } from './lookalikes.ts';
-import { Machine, reportedText, UNKNOWN_MACHINE } from './machine.ts';
-import { isGenericModel } from './models.ts';
+import { isGenericModel } from '../machines/models.ts';
 import { printerFields } from './schema.ts';
 import { followTrays } from './slot-links.ts';
-import { slotCount } from './slot-states.ts';
+import { slotCount } from '../machines/slot-states.ts';
 
 /** What a person enters, apart from the key. The workstation that submits it normalises the addresses and adds the traits. */
 export const ConnectionSettings = ById.extend({

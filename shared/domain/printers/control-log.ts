@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { Principal } from '../access/permissions.ts';
 import { accept, command } from '../handler.ts';
 import { Id } from '../text.ts';
-import { reportedText } from './machine.ts';
+import { reportedText } from '../machines/schema.ts';
 
 export const SentControl = z.object({
   printer: Id,

@@ -4,9 +4,16 @@ import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { Count } from '../quantities.ts';
 import { Id } from '../text.ts';
-import { type ConnectedPrinter, editConnection, isConnected, printerAt, STALE_REPORT } from './connected.ts';
-import type { Connection } from './connection.ts';
-import { latchingFaults, type MachineStatus, PrinterFault, reportedText } from './machine.ts';
+import {
+  type ConnectedPrinter,
+  editConnection,
+  isConnected,
+  printerAt,
+  STALE_REPORT,
+} from '../machines/connected.ts';
+import type { Connection } from './connection-schema.ts';
+import { PrinterFault, reportedText } from '../machines/schema.ts';
+import { latchingFaults, type MachineStatus } from '../machines/status.ts';
 
 const MAX_KNOWN_FAULTS = 32;
 

@@ -15,14 +15,18 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { unload } from './slots.ts';
-import { isAutomatic, needsTrialPrint, unconfirmedReason } from '../dispatch/rules.ts';
-import { newConfirmation } from '../dispatch/schema.ts';
+import { unload } from '../spools/slots.ts';
+import {
+  isAutomatic,
+  needsTrialPrint,
+  newConfirmation,
+  unconfirmedReason,
+} from '../machines/confirmation.ts';
 import type { CommandResult } from '../results.ts';
 import { lastPrintOn } from '../prints/lookup.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { editConnection, resetFailuresIfDone } from './connected.ts';
+import { editConnection, resetFailuresIfDone } from '../machines/connected.ts';
 import { removeConnection } from './connection-handlers.ts';
 
 export const createPrinter = command(

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { clearPlate, connect, CONNECTED_SETUP, fileJob, nozzle, reportsOf } from '../testing/connected.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
-import { type Marks, NO_MARKS, recognise } from './identity.ts';
+import { recognise } from './identity.ts';
+import { type Marks, NO_MARKS } from '../machines/schema.ts';
 
 const described = (marks: Partial<Marks>, identity: string | null = 'clone') => ({
   identity,

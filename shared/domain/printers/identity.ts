@@ -1,22 +1,8 @@
 /** Tells printers apart. An address is no evidence, and a cloned SD card copies a server's id. */
-import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
-import { reportedText } from './machine.ts';
-
-const MAX_MACS = 8;
-
-/** What distinguishes printers that have the same identity. Each may be unknown, and each can change. */
-export const Marks = z.strictObject({
-  name: reportedText().nullable().meta({ description: 'Its host name, or else the name that it was given.' }),
-  board: reportedText().nullable().meta({ description: "The serial number of its computer's processor." }),
-  macs: z.array(reportedText()).max(MAX_MACS).readonly().meta({ description: 'Its MAC addresses.' }),
-  instance: reportedText()
-    .nullable()
-    .meta({ description: 'Which of several servers on that computer it is.' }),
-});
-export type Marks = Readonly<z.output<typeof Marks>>;
-
-export const NO_MARKS: Marks = { name: null, board: null, macs: [], instance: null };
+import { type Marks, MAX_MACS, NO_MARKS } from '../machines/schema.ts';
+import { isSameValue } from '../canonical.ts';
+import { type Connection, Traits } from './connection-schema.ts';
 
 type Description = Readonly<{ identity: string | null; marks: Marks }>;
 
@@ -62,3 +48,22 @@ export function recognise(
   const isMinor = changed.length === 1 && (changed[0] === 'name' || changed[0] === 'macs');
   return isVouchedFor && isMinor && !fitsAnother ? 'same' : 'other';
 }
+
+/** Whether two normalised addresses lead to the same printer, without resolving host names. */
+export function isSameEndpoint(url: string, other: string): boolean {
+  const endpoint = (text: string) => text.replace(/^https:/, 'http:').replace(/\?.*/, '');
+  return endpoint(url) === endpoint(other);
+}
+
+/** Parsing puts the keys in one order. */
+const traitsKey = (traits: Traits) => JSON.stringify(Traits.parse(traits));
+
+type Pins = Pick<Connection, 'identity' | 'fingerprint'> & Readonly<{ marks?: Marks | undefined }>;
+
+/** Whether `printer.identify` would record anything. */
+export const needsIdentifying = (connection: Connection, reported: Pins, traits: Traits): boolean =>
+  !connection.identified ||
+  traitsKey(connection.traits) !== traitsKey(traits) ||
+  !isSameValue(mergeMarks(connection.marks, reported.marks), connection.marks) ||
+  (connection.identity === null && reported.identity !== null) ||
+  (connection.fingerprint === null && reported.fingerprint !== null);

@@ -2,10 +2,10 @@
 import { z } from 'zod';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
 import type { Printer } from '../model.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
-import { type Connection, MAX_LOOKALIKES } from './connection.ts';
+import { type Connection, MAX_LOOKALIKES } from './connection-schema.ts';
 import { looksAlike } from './identity.ts';
 
 /** A printer that has yet to answer cannot be compared. */

@@ -2,17 +2,12 @@
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
 import { Id } from '../text.ts';
-import { editConnection, isConnected, STALE_REPORT } from './connected.ts';
-import { HeaterTarget, type Preheat } from './connection.ts';
+import { editConnection, isConnected, STALE_REPORT } from '../machines/connected.ts';
+import { HeaterTarget } from './connection-schema.ts';
+import { isPreheated } from '../machines/status.ts';
 
 export const PREHEAT_MS = 15 * 60_000;
 const MAX_TARGETS = 8;
-
-/** Whether a heater is on because PrintRaft was asked to preheat it. */
-export const isPreheated = (
-  preheat: Preheat | undefined,
-  { heater, target }: Readonly<{ heater: string; target: number | null }>,
-): boolean => preheat?.targets.some((one) => one.heater === heater && one.target === target) ?? false;
 
 /** Records a preheat. Earlier targets are kept, because the new ones may never reach the printer. */
 export const startPreheat = command(

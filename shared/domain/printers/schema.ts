@@ -3,11 +3,11 @@ import { distinct } from '../../lib/arrays.ts';
 import { printerEjectionFields } from '../ejection/schema.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { UnclaimedReport } from '../prints/figures.ts';
+import { UnclaimedReport } from '../prints/usage-schema.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
 import { line, Note, requiredLine, Tags } from '../text.ts';
-import { Connection } from './connection.ts';
-import { PrinterFault } from './machine.ts';
+import { Connection } from './connection-schema.ts';
+import { PrinterFault } from '../machines/schema.ts';
 
 /** `plate` means that the build plate must be cleared before the next print. */
 const PRINTER_STATES = ['ready', 'plate', 'maintenance'] as const;

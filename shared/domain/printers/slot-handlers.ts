@@ -7,8 +7,8 @@ import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import { byId, Id } from '../text.ts';
-import { reportedContent } from './slot-states.ts';
-import { slotOf, spoolIn } from './slots.ts';
+import { reportedContent } from '../machines/slot-states.ts';
+import { slotOf, spoolIn } from '../spools/slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
 

@@ -6,8 +6,8 @@ import { allBlockers, preflight } from '../preflight/preflight.ts';
 import { clearPlate, connect, fileJob, reportsOf, tray } from '../testing/connected.ts';
 import { file } from '../testing/files.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import type { TrayFacts } from './machine.ts';
-import { contradicts, likelySpools } from './slot-states.ts';
+import type { TrayFacts } from '../machines/schema.ts';
+import { contradicts, likelySpools } from '../machines/slot-states.ts';
 
 type Facts = Partial<TrayFacts>;
 const EMPTY: Facts = { loaded: false };

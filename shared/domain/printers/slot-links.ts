@@ -6,9 +6,9 @@ import { adoptSpools, continueOn, renumberPrint } from '../prints/adoption.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
-import { editConnection } from './connected.ts';
-import type { TrayFacts } from './machine.ts';
-import { descriptionOf, disagrees, hasGoneBlank, reportedContent, rfidOf } from './slot-states.ts';
+import { editConnection } from '../machines/connected.ts';
+import type { TrayFacts } from '../machines/schema.ts';
+import { descriptionOf, disagrees, hasGoneBlank, reportedContent, rfidOf } from '../machines/slot-states.ts';
 import {
   forgetVacated,
   load,
@@ -19,7 +19,7 @@ import {
   trayOf,
   unload,
   withFilament,
-} from './slots.ts';
+} from '../spools/slots.ts';
 
 /** `before` is the same tray in the previous report, which may have given it another number. */
 type TrayChange = Readonly<{ before: TrayFacts | undefined; tray: TrayFacts }>;

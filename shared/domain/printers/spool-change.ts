@@ -12,7 +12,7 @@ import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { slotOf, unload } from './slots.ts';
+import { slotOf, unload } from '../spools/slots.ts';
 
 const Change = ById.extend({
   slot: Slots.nullable()

@@ -1,6 +1,6 @@
 /** Keeps a running print's materials in step with the links of its printer's slots. */
 import type { Print, PrintMaterial, Spool } from '../model.ts';
-import { slotsIn } from '../printers/slots.ts';
+import { slotsIn } from '../spools/slots.ts';
 import { freeOn } from '../spools/schema.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';

@@ -1,12 +1,12 @@
 /** Divides what an ending print's tools have used between its spools, one material after another. */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { slotOf } from '../printers/slots.ts';
+import { slotOf } from '../spools/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { type Figure, isUncertain, type Source, worstSource } from './figures.ts';
+import type { Figure, Source } from './usage-schema.ts';
+import { isUncertain, weighedMg, worstSource } from './usage.ts';
 import { mgOn } from './reports.ts';
-import { weighedMg } from './usage.ts';
 
 /** The source of a figure that a weighing in mid-print has raised. An uncertain figure stays uncertain. */
 const sourceAfterWeighing = (source: Source): Source => (isUncertain(source) ? source : 'weighed');

@@ -3,8 +3,8 @@
  * state that they name, so a repeated or late report changes nothing.
  */
 import { z } from 'zod';
-import { failsToStart, printerBlock, unconfirmedReason } from '../dispatch/rules.ts';
-import { passTrial } from '../dispatch/trial.ts';
+import { failsToStart, printerBlock } from '../preflight/automatic.ts';
+import { unconfirmedReason } from '../machines/confirmation.ts';
 import { confirmByEjection } from '../ejection/handlers.ts';
 import { accept, command, edit, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
@@ -14,15 +14,13 @@ import {
   countFailure,
   editConfirmation,
   editConnection,
-  hasPrinterControl,
   isConnected,
   occupyPlate,
   printerAt,
-  settingsIn,
   STALE_REPORT,
-} from '../printers/connected.ts';
-import { AttemptReason, type PrinterAction } from '../printers/connection.ts';
-import { reportedText } from '../printers/machine.ts';
+} from '../machines/connected.ts';
+import { AttemptReason, type PrinterAction } from '../printers/connection-schema.ts';
+import { reportedText } from '../machines/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
 import { Count } from '../quantities.ts';
@@ -41,7 +39,7 @@ import {
   runningPrint,
 } from './handlers.ts';
 import { deductEstimate } from './estimate.ts';
-import { Reading } from './figures.ts';
+import { Reading } from './usage-schema.ts';
 import { BadParts } from './rejects.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
@@ -86,12 +84,12 @@ export const advanceAttempt = command(
     if (subject?.print.attempt.state !== from || !NEXT_STATES[from].includes(to)) return STALE_REPORT;
     const { print, printer, job } = subject;
     if (to === 'starting') {
-      if (!hasPrinterControl(draft)) return CONTROL_OFF;
+      if (!draft.settings.printerControl) return CONTROL_OFF;
       const reasons = newBlockers(factsIn(draft), job, printer, print);
       if (reasons.length > 0)
         return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
       if (unconfirmedReason(printer, at, print.id) !== null) return STALE_REPORT;
-      if (print.decision !== null && printerBlock(printer, settingsIn(draft), at, print.id) !== null)
+      if (print.decision !== null && printerBlock(printer, draft.settings, at, print.id) !== null)
         return STALE_REPORT;
     }
     if (to === 'printing' && job.failedStarts.length > 0) edit(draft, 'jobs', job.id, { failedStarts: [] });
@@ -150,7 +148,7 @@ const WITHDRAWN: readonly AttemptReason['code'][] = [
  * printer's plate confirmation after another.
  */
 function countFailedStart(draft: Draft, job: Job, printer: Id, reason: AttemptReason): Job {
-  const settings = settingsIn(draft);
+  const { settings } = draft;
   // Further copies may have been under way. Their printers are not to blame.
   if (!failsToStart(job, settings)) countFailure(draft, printer);
   const others = job.failedStarts.filter((failure) => failure.printer !== printer);
@@ -235,7 +233,6 @@ export const endAttempt = command(
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
-    if (outcome === 'done') passTrial(draft, printer, print.id);
     if (outcome === 'done') confirmByEjection(draft, printer, subject.print, meta.at);
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
     const failed = job.failed + Number(outcome === 'failed');
@@ -284,7 +281,7 @@ export const stopPrint = attemptCommand(
     if (print.attempt.state === 'uploading') return release(draft, { ...job, held: true }, print, meta);
     if (!isConnected(draft.get('printers', print.printer)))
       return refuse({ code: 'manualPrint', params: { job: job.id } });
-    if (!hasPrinterControl(draft)) return CONTROL_OFF;
+    if (!draft.settings.printerControl) return CONTROL_OFF;
     editAttempt(draft, print, { cancelRequested: true });
     return accept(job.id);
   },

@@ -8,7 +8,7 @@ import { byId, type Id } from '../text.ts';
 import { bookWithReports } from './booking.ts';
 import { charge } from './charge.ts';
 import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
-import type { SpoolReport, UnclaimedReport } from './figures.ts';
+import type { SpoolReport, UnclaimedReport } from './usage-schema.ts';
 import { isUndoneStart } from './lookup.ts';
 import {
   deductedMg,

@@ -2,24 +2,16 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { settingsIn } from '../printers/connected.ts';
 import { isWeighedSince, redateWeighing } from '../spools/weighed-at.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs } from './assignment.ts';
 import { charge } from './charge.ts';
 import { claimLeftovers, claimReports, unclaimedOn } from './claims.ts';
-import {
-  type BookedFigure,
-  type Figure,
-  isBetter,
-  type Reading,
-  type Source,
-  worstSource,
-} from './figures.ts';
+import type { BookedFigure, Figure, Reading, Source } from './usage-schema.ts';
+import { isBetter, split, summarise, usageBySpool, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
 import { ownFigures, resolve, totalMg } from './reports.ts';
-import { split, summarise, usageBySpool } from './usage.ts';
 
 /**
  * Stores an ended print with `figures` in place of whatever it was charged so far, and charges the spools the difference.
@@ -65,8 +57,8 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
     // A weighing since the print ended already includes its usage.
     if (!isWeighedSince(draft.get('spools', spool), next)) charge(draft, spool, mgIn(usage) - mgIn(charged));
   }
-  const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), settingsIn(draft));
-  const timeZone = next.timeZone ?? settingsIn(draft).timeZone;
+  const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), draft.settings);
+  const timeZone = next.timeZone ?? draft.settings.timeZone;
   const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
   updatePrintTime(draft, before, print);
   skipLaterIntervals(draft, before, print);

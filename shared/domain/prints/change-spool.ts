@@ -8,18 +8,18 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { isConnected } from '../printers/connected.ts';
+import { isConnected } from '../machines/connected.ts';
 import { linkSpool } from '../printers/slot-handlers.ts';
-import { load, mount, slotOf, unload } from '../printers/slots.ts';
+import { load, mount, slotOf, unload } from '../spools/slots.ts';
 import { charge, deduct } from './charge.ts';
 import { refundEstimate } from './estimate.ts';
 import { deductedMg, materialsAsPlanned, withReport } from './reports.ts';
 import { ByPrint, runningPrint } from './handlers.ts';
-import type { SpoolReservation } from './schema.ts';
-import { expectedUsageMg, reservationsOf, summarise, weighedMg } from './usage.ts';
+import { reservationsOf, type SpoolReservation } from './schema.ts';
+import { expectedUsageMg, summarise, weighedMg } from './usage.ts';
 import { Mg } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
-import { isSubstitute, SpoolFinder } from '../spools/spool-finder.ts';
+import { isSubstitute, SpoolFinder } from '../preflight/spool-finder.ts';
 import { Id } from '../text.ts';
 
 /**

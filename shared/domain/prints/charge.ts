@@ -1,5 +1,5 @@
 import { edit } from '../handler.ts';
-import { markUsed } from '../printers/slots.ts';
+import { markUsed } from '../spools/slots.ts';
 import { MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import type { Draft } from '../state/draft.ts';

@@ -1,6 +1,7 @@
 /** Turns a print's last checkpoint into final figures, when a person ends the print before its printer has. */
 import type { Print } from '../model.ts';
-import { isUncertain, type Reading, worstSource } from './figures.ts';
+import type { Reading } from './usage-schema.ts';
+import { isUncertain, worstSource } from './usage.ts';
 
 /** A finished print has used the whole file. A job without a file has a plan, which is better than an estimate. */
 export function readingWhenEnded({ reading, recordOnly }: Print, isDone: boolean): Reading | null {

@@ -6,7 +6,7 @@ import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { charge } from './charge.ts';
-import type { Figure, SpoolReport, UnclaimedReport } from './figures.ts';
+import type { Figure, SpoolReport, UnclaimedReport } from './usage-schema.ts';
 import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
 
 /** How long a Spoolman report may trail the extrusion that it counts. */

@@ -5,7 +5,7 @@ import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { fileId } from '../testing/files.ts';
 import { recount } from '../testing/recount.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import type { Figure, Reading } from './figures.ts';
+import type { Figure, Reading } from './usage-schema.ts';
 import { usageQuestions } from './questions.ts';
 
 const id = 'P-0001';

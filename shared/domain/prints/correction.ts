@@ -1,17 +1,17 @@
 /** A person's changes to what an ended print used. */
 import { z } from 'zod';
-import { isFromV1 } from '../access/jobs.ts';
+import { isFromV1 } from '../access/actor.ts';
 import { accept, ById, command, forbidden, isResult, notFound, refuse } from '../handler.ts';
 import { Tool } from '../jobs/materials.ts';
 import type { Print } from '../model.ts';
 import { Count, Mg, Seconds } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { checkCopy } from './assignment.ts';
 import { book } from './booking.ts';
-import { BookedFigure, type Figure, MAX_FIGURES } from './figures.ts';
+import { BookedFigure, type Figure, MAX_FIGURES } from './usage-schema.ts';
 import { findPrint } from './lookup.ts';
 
 const FigureEdit = z.object({

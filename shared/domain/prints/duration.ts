@@ -1,6 +1,6 @@
 /** How long a print kept its printer working. */
 import type { Job, Print } from '../model.ts';
-import type { Duration } from './figures.ts';
+import type { Duration } from './usage-schema.ts';
 
 const MAX_OVERRUN = 1.5;
 const WARM_UP_SECONDS = 1_800;

@@ -5,7 +5,7 @@
 import type { Entities, Print, Shop, Spool } from '../model.ts';
 import { DEFAULT_SETTINGS } from '../settings/schema.ts';
 import type { Draft } from '../state/draft.ts';
-import { type BookedFigure, Rates } from './figures.ts';
+import { type BookedFigure, Rates } from './usage-schema.ts';
 import { centsPerKgOf, MG_PER_KG } from './prices.ts';
 
 type FirstPrice = Entities['firstPrices'];

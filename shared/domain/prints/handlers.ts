@@ -13,7 +13,7 @@ import type { Job, Print } from '../model.ts';
 import { releasePrint, releaseWaiting, reserveWaiting, waitingCopies } from '../jobs/reservations.ts';
 import { Mg } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
-import { markUsed } from '../printers/slots.ts';
+import { markUsed } from '../spools/slots.ts';
 import { Id } from '../text.ts';
 import { expectedUsageMg, split, summarise } from './usage.ts';
 import { Allocation } from './allocation.ts';
@@ -26,16 +26,8 @@ import { durationByClock } from './duration.ts';
 import { refundEstimate } from './estimate.ts';
 import { materialsAsPlanned } from './reports.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
-import {
-  CONTROL_OFF,
-  countFailure,
-  editConnection,
-  hasPrinterControl,
-  occupyPlate,
-} from '../printers/connected.ts';
+import { CONTROL_OFF, countFailure, editConnection, occupyPlate } from '../machines/connected.ts';
 import { type Attempt, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
-
-export { isUndoneStart, lastPrintOf, lastPrintOn, runningPrints } from './lookup.ts';
 
 /** Returns the requested or only running print, or a refusal. */
 export function runningPrint(draft: Draft, job: Job, requested: Id | undefined): Print | CommandResult {
@@ -180,7 +172,7 @@ export function editAttempt(draft: Draft, { id, attempt }: AttemptedPrint, field
 
 /** Returns a refusal if only the printer may report this print's outcome. */
 export function checkSettleable(draft: Draft, { attempt, outside, printer }: Print): CommandResult | null {
-  const isReported = attempt !== null && attempt.state !== 'unknown' && hasPrinterControl(draft);
+  const isReported = attempt !== null && attempt.state !== 'unknown' && draft.settings.printerControl;
   return isReported || outside !== null ? refuse({ code: 'printerReports', params: { printer } }) : null;
 }
 
@@ -300,7 +292,8 @@ function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): Comm
   if (!hasLiveAttempt(print) || print.attempt.state === 'unknown')
     return endByHand(draft, print, 'cancelled', usage, meta);
   if (print.attempt.state === 'uploading') discardPrint(draft, print);
-  else if (hasPrinterControl(draft)) editAttempt(draft, print, { cancelRequested: true, cancelsJob: true });
+  else if (draft.settings.printerControl)
+    editAttempt(draft, print, { cancelRequested: true, cancelsJob: true });
   else return CONTROL_OFF;
   return null;
 }

@@ -2,11 +2,11 @@
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound } from '../handler.ts';
-import { editConnection, printerAt, STALE_REPORT } from '../printers/connected.ts';
-import type { Connection } from '../printers/connection.ts';
-import { reportedText } from '../printers/machine.ts';
+import { editConnection, printerAt, STALE_REPORT } from '../machines/connected.ts';
+import type { Connection } from '../printers/connection-schema.ts';
+import { reportedText } from '../machines/schema.ts';
 import { Count } from '../quantities.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { DAY_MS } from '../../lib/time.ts';

@@ -11,20 +11,20 @@ import {
   occupyPlate,
   printerAt,
   STALE_REPORT,
-} from '../printers/connected.ts';
+} from '../machines/connected.ts';
 import { Count } from '../quantities.ts';
-import { isSameValue } from '../state/canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
 import { RunKey } from './attempts.ts';
 import { book, bookWithReports, improve } from './booking.ts';
-import { type Figure, isBetter, isUncertain, Reading, worstSource } from './figures.ts';
+import { type Figure, Reading } from './usage-schema.ts';
+import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
 import { advanceHistory } from './history.ts';
 import { isUndoneStart } from './lookup.ts';
 import { ownFigures } from './reports.ts';
 import { printFields } from './schema.ts';
 import { FileDetails, hasRun, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
-import { summarise } from './usage.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;

@@ -1,7 +1,7 @@
 /** The current prices, which a print copies when it ends. */
 import type { Filament, Printer, Spool } from '../model.ts';
 import type { Settings } from '../settings/schema.ts';
-import type { Rates } from './figures.ts';
+import type { Rates } from './usage-schema.ts';
 
 export const MG_PER_KG = 1e6;
 

@@ -1,14 +1,8 @@
 /** What a person should check about an ended print. Every screen asks this function. */
 import type { Print } from './schema.ts';
-import { isBetter, worstSource } from './figures.ts';
+import { isBetter, worstSource } from './usage.ts';
 import { disputesSpool } from './reports.ts';
-
-/**
- * `amount` was guessed or estimated. `spool` means that some filament was charged to none, and `reportedSpool` that a
- * Spoolman client named another spool than the records.
- */
-export const USAGE_QUESTIONS = ['amount', 'spool', 'reportedSpool', 'outcome'] as const;
-export type UsageQuestion = (typeof USAGE_QUESTIONS)[number];
+import type { UsageQuestion } from './usage-schema.ts';
 
 /**
  * Lists what a person should check. A print that was recorded by hand is questioned only if a Spoolman client disputes

@@ -13,7 +13,7 @@ import { Parts } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, line, requiredLine } from '../text.ts';
-import { countFailure } from '../printers/connected.ts';
+import { countFailure } from '../machines/connected.ts';
 
 const MAX_REASON = 200;
 /** The reason for parts that the printer left out. */

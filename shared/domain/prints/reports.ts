@@ -3,19 +3,16 @@
  * person or the plan. See docs/development/usage.md.
  */
 import { distinct, sumBy } from '../../lib/arrays.ts';
-import { type Id } from '../text.ts';
+import type { Id } from '../text.ts';
 import {
   type BookedFigure,
   type Figure,
-  isBetter,
-  isUncertain,
   MAX_FIGURES,
   type Source,
   type SpoolReport,
-  worstSource,
-} from './figures.ts';
+} from './usage-schema.ts';
+import { isBetter, isUncertain, split, worstSource } from './usage.ts';
 import type { Print } from './schema.ts';
-import { split } from './usage.ts';
 
 /** The share by which two counts of the same filament may differ, through retractions and assumed density. */
 const TOLERANCE = 0.05;

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { accept, ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import type { Print } from '../model.ts';
-import { countFailure, editConnection } from '../printers/connected.ts';
+import { countFailure, editConnection } from '../machines/connected.ts';
 import type { Draft } from '../state/draft.ts';
 import { stopPrint } from './attempts.ts';
 import { isUndoneStart } from './lookup.ts';

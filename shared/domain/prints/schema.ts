@@ -3,8 +3,8 @@ import { Decision } from '../dispatch/schema.ts';
 import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
 import { Count } from '../quantities.ts';
-import { AttemptReason } from '../printers/connection.ts';
-import { BookedCost, BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './figures.ts';
+import { AttemptReason } from '../printers/connection-schema.ts';
+import { BookedCost, BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './usage-schema.ts';
 
 const SpoolUsage = z
   .strictObject({
@@ -216,3 +216,7 @@ export type AttemptedPrint = Print & Readonly<{ job: string; attempt: Attempt }>
 
 export const hasLiveAttempt = (print: Print | undefined): print is AttemptedPrint =>
   print?.outcome === 'running' && print.attempt !== null;
+
+/** What a running print reserves. A spool can appear more than once. */
+export const reservationsOf = ({ materials }: Pick<Print, 'materials'>): readonly SpoolReservation[] =>
+  materials.flatMap(({ spool, plannedMg, next }) => [{ spool, plannedMg }, ...next]);

@@ -1,11 +1,11 @@
 /** Tells which print a run belongs to. Reports, journals and the printer's history may each tell of the same run. */
 import { z } from 'zod';
-import { MAX_TOOLS } from '../files/metadata.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
 import type { Print } from '../model.ts';
-import { reportedText } from '../printers/machine.ts';
+import { reportedText } from '../machines/schema.ts';
 import { Count, Mg, Parts, Seconds } from '../quantities.ts';
 import { byId, Id } from '../text.ts';
-import { Reading } from './figures.ts';
+import { Reading } from './usage-schema.ts';
 import { Seen } from './schema.ts';
 
 /** What an outside print's file says about it. */

@@ -5,14 +5,14 @@
 import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { newConfirmation } from '../dispatch/schema.ts';
+import { newConfirmation } from '../machines/confirmation.ts';
 import { planEjection } from '../ejection/rules.ts';
 import { newRecord } from '../fields.ts';
 import { keepColours } from '../jobs/colours.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
 import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
-import { type Attempt, printFields } from './schema.ts';
+import { type Attempt, printFields, reservationsOf } from './schema.ts';
 import {
   insufficient,
   releaseWaiting,
@@ -20,28 +20,25 @@ import {
   reserveWaiting,
   waitingCopies,
 } from '../jobs/reservations.ts';
-import { acceptanceKey, type Blocker, type BlockerCode, isHard } from '../preflight/blockers.ts';
+import { acceptanceKey, isHard } from '../preflight/blockers.ts';
+import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Choice } from '../preflight/mapping.ts';
 import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { load, mount, slotOf, unload } from '../printers/slots.ts';
+import { load, mount, slotOf, unload } from '../spools/slots.ts';
 import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
-import { reservationsOf, summarise } from './usage.ts';
+import { summarise } from './usage.ts';
 import { plateOf } from '../jobs/variants.ts';
 import { recountParts } from './rejects.ts';
-import { isFromV1 } from '../access/jobs.ts';
+import { isFromV1 } from '../access/actor.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
-import {
-  CONTROL_OFF,
-  editConnection,
-  hasPrinterControl,
-  resetFailuresIfDone,
-} from '../printers/connected.ts';
-import { type Traits, uploadFormat } from '../printers/connection.ts';
-import { runningPrints } from './handlers.ts';
+import { CONTROL_OFF, editConnection, resetFailuresIfDone } from '../machines/connected.ts';
+import type { Traits } from '../printers/connection-schema.ts';
+import { uploadFormat } from '../machines/sliced-for.ts';
+import { runningPrints } from './lookup.ts';
 
 const ToolChoice = z.object({ tool: Tool, spool: Id.optional(), slot: Slots.optional() });
 
@@ -109,7 +106,7 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
   if (isFromV1(meta)) return refuse({ code: 'connectedToV1', params: { printer: id } });
   const { fileId } = plateOf(job, printer);
   if (fileId === null) return null;
-  if (!hasPrinterControl(draft)) return CONTROL_OFF;
+  if (!draft.settings.printerControl) return CONTROL_OFF;
   return draft.get('files', fileId) ? null : refuse({ code: 'fileDeleted', params: { job: job.id } });
 }
 

@@ -1,8 +1,7 @@
-/** What a print has used, and has yet to use, of each material and spool. */
+/** What a print has used, and has yet to use, of each material and spool, and how well that is known. */
 import { sum, sumBy } from '../../lib/arrays.ts';
-import type { Print, PrintMaterial, SpoolReservation, SpoolUsage } from './schema.ts';
-
-type WithMaterials = Pick<Print, 'materials'>;
+import { type Print, type PrintMaterial, reservationsOf, type SpoolUsage } from './schema.ts';
+import { type Source, SOURCES } from './usage-schema.ts';
 
 /** Returns a print's materials with the fields that summarise them. */
 export const summarise = (materials: readonly PrintMaterial[]) => ({
@@ -22,15 +21,11 @@ export const expectedUsageMg = (material: PrintMaterial) =>
   weighedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
 
 /** What has been deducted from each spool, by material and then in order of use. */
-export const usageBySpool = ({ materials }: WithMaterials): readonly SpoolUsage[] =>
+export const usageBySpool = ({ materials }: Pick<Print, 'materials'>): readonly SpoolUsage[] =>
   materials.flatMap((material) => [
     ...material.earlier,
     { spool: material.spool, usedMg: weighedMg(material) },
   ]);
-
-/** What a running print reserves. A spool can appear more than once. */
-export const reservationsOf = ({ materials }: WithMaterials): readonly SpoolReservation[] =>
-  materials.flatMap(({ spool, plannedMg, next }) => [{ spool, plannedMg }, ...next]);
 
 /** Splits exactly `mg` into whole shares in proportion to `weights`. If all are zero, the first gets it all. */
 export function split(mg: number, weights: readonly number[]): number[] {
@@ -43,3 +38,13 @@ export function split(mg: number, weights: readonly number[]): number[] {
     return share;
   });
 }
+
+export const isBetter = (one: Source, other: Source): boolean =>
+  SOURCES.indexOf(one) < SOURCES.indexOf(other);
+
+/** Whether a person should check a figure from this source. */
+export const isUncertain = (source: Source): boolean => isBetter('computed', source);
+
+/** The least reliable source among the figures, or `unknown` if there are none. */
+export const worstSource = (figures: readonly Readonly<{ source: Source }>[]): Source =>
+  SOURCES.findLast((source) => figures.some((figure) => figure.source === source)) ?? 'unknown';

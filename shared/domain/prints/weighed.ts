@@ -4,7 +4,8 @@ import type { Print, Spool } from '../model.ts';
 import { isWeighedSince } from '../spools/weighed-at.ts';
 import type { Draft } from '../state/draft.ts';
 import { book, shareOut } from './booking.ts';
-import { type Figure, isUncertain, worstSource } from './figures.ts';
+import type { Figure } from './usage-schema.ts';
+import { isUncertain, worstSource } from './usage.ts';
 
 /** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
 const TOLERANCE_MG = 15_000;

@@ -1,9 +1,9 @@
 /** The commands for secrets. They are internal, because only a workstation can encrypt a value. */
 import { z } from 'zod';
-import { logAccessEvent } from '../access/events.ts';
+import { logAccessEvent } from '../access/actor.ts';
 import { accept, ById, command, NO_PARAMS, refuse } from '../handler.ts';
 import { byId } from '../text.ts';
-import { Ciphertext, KeyId, type Secret, SecretName, shopKeyId } from './schema.ts';
+import { Ciphertext, KeyId, type Secret, SecretName } from './schema.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 
@@ -43,3 +43,9 @@ export const deleteAllSecrets = command(
     return { ok: true, id: ids[0] ?? '', ids };
   },
 );
+
+/** The id of the key that all secrets share. A shop without secrets has no key. */
+export function shopKeyId(secrets: Iterable<Secret>): string | undefined {
+  const [first] = secrets;
+  return first?.keyId;
+}

@@ -24,9 +24,3 @@ export const secretFields = {
   ciphertext: managed(Ciphertext),
 };
 export type Secret = RecordOf<typeof secretFields>;
-
-/** The id of the key that all secrets share. A shop without secrets has no key. */
-export function shopKeyId(secrets: Iterable<Secret>): string | undefined {
-  const [first] = secrets;
-  return first?.keyId;
-}

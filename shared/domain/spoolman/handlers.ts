@@ -1,10 +1,10 @@
 /** A Spoolman client's changes to spools. They build on our own commands and their rules. */
 import { z } from 'zod';
-import { printerOfToken } from '../access/jobs.ts';
+import { printerOfToken } from '../access/actor.ts';
 import { editSchema, omitFields, omitUndefined } from '../fields.ts';
 import { command, edit, inUse, notFound, retired } from '../handler.ts';
 import type { Spool } from '../model.ts';
-import { isConnected } from '../printers/connected.ts';
+import { isConnected } from '../machines/connected.ts';
 import { MAX_MG, Mg, Timestamp } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { createSpool, moveSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { OWNER } from '../access/permissions.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { NO_MATERIAL } from '../filaments/schema.ts';
-import { stockOf } from '../filaments/stock.ts';
+import { stockOf } from '../spools/stock.ts';
 import { getSpoolState, isLowStock } from '../spools/warning.ts';
 import { token } from '../testing/people.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Figure, Source } from '../prints/figures.ts';
+import type { Figure, Source } from '../prints/usage-schema.ts';
 import { usageQuestions } from '../prints/questions.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '../testing/connected.ts';

@@ -1,20 +1,21 @@
 /** Filament that a Spoolman client reports as used. See docs/development/usage.md. */
 import { z } from 'zod';
-import { printerOfToken } from '../access/jobs.ts';
+import { printerOfToken } from '../access/actor.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import { isConnected } from '../printers/connected.ts';
+import { isConnected } from '../machines/connected.ts';
 import { addToPrint, attribute, PAUSE_MS, printerOfSpool, retract } from '../prints/attribution.ts';
 import { reduceEstimate } from '../prints/estimate.ts';
 import { Count, MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { Id } from '../text.ts';
 import { setBalance } from './handlers.ts';
+import { NG_PER_MG } from './schema.ts';
 
 /** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
 const MAX_OVERDRAW = 1.1;
 
 /** Deducts reported usage, unless a print has already been charged for it. A negative `mg` gives some back. */
-export const use = command(
+const use = command(
   { permission: 'filament.manage' },
   ById.extend({
     mg: z.int().min(-MAX_MG).max(MAX_MG),
@@ -51,5 +52,26 @@ export const use = command(
     else if (printer !== undefined && usedMg > 0)
       attribute(draft, printer, { ...report, isRunningCount }, named !== null);
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });
+  },
+);
+
+/**
+ * Rounds a report to milligrams, and keeps the rest for the next one, because Moonraker's reports are a few milligrams
+ * each. `ng` is nanograms on top of `mg`.
+ */
+export const useExactly = command(
+  { permission: 'filament.manage' },
+  use.schema.extend({ ng: z.int().min(0).max(NG_PER_MG).optional() }),
+  (draft, { ng = 0, ...body }, meta) => {
+    const before = draft.get('spools', body.id);
+    const totalNg = (before?.spoolman.remainderNg ?? 0) + ng;
+    const carriedMg = Math.round(totalNg / NG_PER_MG);
+    const result = use.handle(draft, { ...body, mg: body.mg + carriedMg }, meta);
+    const after = draft.get('spools', body.id);
+    if (after !== undefined && after !== before)
+      edit(draft, 'spools', after.id, {
+        spoolman: { ...after.spoolman, remainderNg: totalNg - carriedMg * NG_PER_MG },
+      });
+    return result;
   },
 );

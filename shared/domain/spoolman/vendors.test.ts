@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { plainArticle } from './filaments.ts';
-import { vendorOf } from './ids.ts';
+import { vendorOf } from '../filaments/spoolman-ids.ts';
 
 /** Vendors 1 and 2 are both Acme, and 3 has no name. Each has the same filament. */
 function setUp() {

@@ -8,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { byId, type Id, sameText } from '../text.ts';
 import { ExtraEdit, withExtra } from './extra-fields.ts';
 import { findVendor, updateFilament } from './filaments.ts';
-import { createVendor, vendorKey, vendorOf } from './ids.ts';
+import { createVendor, vendorKey, vendorOf } from '../filaments/spoolman-ids.ts';
 import { type Vendor, vendorFields } from './schema.ts';
 
 const ByVendor = z.object({ vendor: Count });

@@ -22,9 +22,9 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { newSpoolmanId } from '../spoolman/ids.ts';
+import { newSpoolmanId } from '../filaments/spoolman-ids.ts';
 import { NEW_SPOOL } from '../spoolman/schema.ts';
-import { load, setTag, slotsIn, unload, vouchFor } from '../printers/slots.ts';
+import { load, setTag, slotsIn, unload, vouchFor } from './slots.ts';
 import { adoptSpools, continueOn } from '../prints/adoption.ts';
 
 const NewSpools = createSchema(spoolFields).extend({

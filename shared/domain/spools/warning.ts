@@ -1,5 +1,5 @@
 /** A spool's stock warning as the screens, the API's filters and the CLI show it. */
-import { isLow } from '../filaments/stock.ts';
+import { isLow } from './stock.ts';
 import type { Spool } from './schema.ts';
 
 /** `short`: less remains than jobs have reserved. `unweighed`: a Spoolman client added it without a weight. */

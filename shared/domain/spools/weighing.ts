@@ -3,7 +3,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
-import { slotOf } from '../printers/slots.ts';
+import { slotOf } from './slots.ts';
 import { deduct } from '../prints/charge.ts';
 import { supersedeReports } from '../prints/claims.ts';
 import { deductedMg, mgOn } from '../prints/reports.ts';

@@ -1,26 +1,26 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
 import { idPrefixOf, type NumberedTable, tableExistsIn } from '../entities.ts';
 import { needsAllocation } from '../jobs/schema.ts';
-import type {
-  Archived,
-  ArchiveName,
-  Change,
-  Entities,
-  ArchiveAppend,
-  Job,
-  State,
-  TableName,
+import {
+  type ArchiveAppend,
+  type Archived,
+  type ArchiveName,
+  type Change,
+  type Entities,
+  type Job,
+  type State,
+  type TableName,
+  TABLES,
 } from '../model.ts';
-import { TABLES } from '../model.ts';
-import { productKey, ProductIndex } from '../filaments/products.ts';
-import { reservationsOf } from '../prints/usage.ts';
+import { KeyIndex, ProductIndex } from './key-index.ts';
+import { type KeyedTable, keysOf, productKey } from './keys.ts';
+import { reservationsOf } from '../prints/schema.ts';
 import { byId, type Id } from '../text.ts';
-import { type KeyedTable, keysOf } from '../orders/keys.ts';
-import { KeyIndex } from './key-index.ts';
 import type { AccessTables } from '../access/permissions.ts';
-import type { PrinterAction } from '../printers/connection.ts';
+import type { PrinterAction } from '../printers/connection-schema.ts';
 import { RULES_VERSION } from '../versions.ts';
 import { resetNewerFields } from './stored-form.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
 export type Touched = {
@@ -67,6 +67,11 @@ export class Draft {
   /** The tables that decide access, without this draft's changes. */
   get access(): AccessTables {
     return this.#state;
+  }
+
+  /** The shop's settings, with this draft's changes. */
+  get settings(): Settings {
+    return this.get('settings', DEFAULT_SETTINGS.id) ?? DEFAULT_SETTINGS;
   }
 
   /** A new draft without this one's changes. */
@@ -142,7 +147,7 @@ export class Draft {
       if (productKey(filament) === product) yield filament;
   }
 
-  /** The records that have a key from `orders/keys.ts`, sorted by id. */
+  /** The records that have a key from `state/keys.ts`, sorted by id. */
   find<T extends KeyedTable>(table: T, key: string): Entities[T][] {
     const ids = new Set([...this.#state.index.find(table, key), ...(this.#keys?.idsFor(table, key) ?? NONE)]);
     const changed = this.#changesFor(table);

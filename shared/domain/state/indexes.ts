@@ -4,11 +4,10 @@
  */
 import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
-import { KeyIndex } from './key-index.ts';
-import type { KeyedTable } from '../orders/keys.ts';
-import { ProductIndex } from '../filaments/products.ts';
+import { KeyIndex, ProductIndex } from './key-index.ts';
+import type { KeyedTable } from './keys.ts';
 import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
-import { reservationsOf } from '../prints/usage.ts';
+import { reservationsOf } from '../prints/schema.ts';
 import type { Id } from '../text.ts';
 
 export const isFinished = ({ status }: Pick<Job, 'status'>) => status === 'Done' || status === 'Cancelled';

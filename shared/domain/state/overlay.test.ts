@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { apply } from '../apply.ts';
-import { canonical } from './canonical.ts';
+import { canonical } from '../canonical.ts';
 import { ShopOverlay } from './overlay.ts';
 import { type State, TABLES } from '../model.ts';
 import { Tables } from './tables.ts';

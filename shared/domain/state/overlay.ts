@@ -3,7 +3,7 @@ import { ShopIndexes, isFinished, compareByCompletion } from './indexes.ts';
 import { OverlayTables } from './overlay-tables.ts';
 import type { Archive, Change, ArchiveAppend, Indexes, State, TableName } from '../model.ts';
 import type { AppendableArchive, AppendableArchives } from './tables.ts';
-import type { KeyedTable } from '../orders/keys.ts';
+import type { KeyedTable } from './keys.ts';
 import type { Id } from '../text.ts';
 
 export class ShopOverlay extends OverlayTables implements State {

@@ -1,4 +1,3 @@
-import { MemoryArchive } from './archive.ts';
 import { ShopIndexes } from './indexes.ts';
 import type {
   Activity,
@@ -101,4 +100,27 @@ function memoryArchives(): AppendableArchives {
     prints: new MemoryArchive<Print>(),
     activity: new MemoryArchive<Activity>(),
   };
+}
+
+/** An array-backed archive, for tests and small data sets. */
+export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T> {
+  readonly #records: T[] = [];
+  readonly #newest = new Map<Id, T>();
+
+  get length(): number {
+    return this.#records.length;
+  }
+  has(id: Id): boolean {
+    return this.#newest.has(id);
+  }
+  get(id: Id): T | undefined {
+    return this.#newest.get(id);
+  }
+  at(position: number): T | undefined {
+    return this.#records[position];
+  }
+  add(record: T): void {
+    this.#records.push(record);
+    this.#newest.set(record.id, record);
+  }
 }

@@ -4,12 +4,12 @@ import { normaliseAddress } from '../../drivers/address.ts';
 import { type DriverKind, MANIFESTS } from '../../drivers/manifests.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import type { Shop } from '../model.ts';
-import { type Machine, type Nozzle, type TrayFacts, UNKNOWN_MACHINE } from '../printers/machine.ts';
+import { type Machine, type Nozzle, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import type { Attempt } from '../prints/schema.ts';
 import { type } from './commands.ts';
 import { file, fileId } from './files.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
-import type { Reading } from '../prints/figures.ts';
+import type { Reading } from '../prints/usage-schema.ts';
 import type { Print } from '../prints/schema.ts';
 
 type Told = Readonly<{ outcome?: string; progress?: number; filamentUsedMm?: number | null }>;

@@ -1,6 +1,6 @@
 /** Library files for tests that need a record but no contents. */
 import type { InternalCommand } from '../commands.ts';
-import type { FileMetadata, Plate } from '../files/metadata.ts';
+import type { FileMetadata, Plate } from '../files/schema.ts';
 import type { LibraryFile } from '../model.ts';
 
 /** A well-formed id that stands in for the hash of the file called `name`. Only the first 32 characters count. */

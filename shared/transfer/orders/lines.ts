@@ -3,7 +3,7 @@
  * product has until a person says so. Until then, nothing is printed for it.
  */
 import type { State } from '../../domain/model.ts';
-import { bySku } from '../../domain/orders/keys.ts';
+import { bySku } from '../../domain/state/keys.ts';
 import { personalisedSku } from '../../domain/orders/personalised.ts';
 import { MAX_SKU } from '../../domain/orders/schema.ts';
 import { sameText } from '../../domain/text.ts';

@@ -5,7 +5,7 @@
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { byExternalId } from '../../domain/orders/keys.ts';
+import { byExternalId } from '../../domain/state/keys.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';

@@ -4,7 +4,7 @@
  * A new, partly finished job is created with its remaining copies or parts.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
-import { isSameValue } from '../../domain/state/canonical.ts';
+import { isSameValue } from '../../domain/canonical.ts';
 import { withMaterials } from '../../domain/jobs/materials.ts';
 import { jobFields } from '../../domain/jobs/schema.ts';
 import type { Job, State } from '../../domain/model.ts';

@@ -1,7 +1,7 @@
 /** Builds the edit command that makes a record match its row. */
 import { zodIssueMessage, type FileMessage, fileMessage } from '../../contract/file-issues.ts';
 import type { z } from 'zod';
-import { isSameValue } from '../../domain/state/canonical.ts';
+import { isSameValue } from '../../domain/canonical.ts';
 import { Commands, type CommandType } from '../../domain/commands.ts';
 import type { UnvalidatedCommand, Fields, RowIssue } from './sheet.ts';
 

@@ -1,7 +1,7 @@
 /** The products sheet. It holds the products that are on sale, and finds them by SKU. Files are named, never uploaded. */
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { Product, Shop, State } from '../../domain/model.ts';
-import { bySku } from '../../domain/orders/keys.ts';
+import { bySku } from '../../domain/state/keys.ts';
 import { productFields } from '../../domain/orders/schema.ts';
 import { ok } from './cell-format.ts';
 import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
 import { z } from 'zod';
 import { errorMessage } from '#shared/contract/error-message.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { requiredLine } from '#shared/domain/text.ts';
 import { type ErrorDetail, SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import { ANCHOR_BYTES } from './trust-anchor.ts';

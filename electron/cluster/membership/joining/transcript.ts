@@ -3,7 +3,7 @@
  * same bytes, and includes a purpose for domain separation.
  */
 import { createHash } from 'node:crypto';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { PROTOCOL, VERSION } from './protocol.ts';
 
 /**

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { commandLogs } from '#shared/domain/testing/commands.ts';
 import { StateError } from '../errors.ts';
 import { StateMachine } from '../state-machine/state-machine.ts';

@@ -3,7 +3,7 @@
  * holding only one record in memory at a time.
  */
 import { crc32 } from 'node:zlib';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName } from '#shared/domain/model.ts';
 import { archivedItem } from '../state-machine/archives.ts';
 import { hashOf, HashSum } from '../state-machine/digest.ts';

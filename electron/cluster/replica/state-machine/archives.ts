@@ -3,7 +3,7 @@
  * compressed once full. A sealed segment is a single digest item, so loading 100,000 records hashes only
  * hundreds of items. Segment boundaries depend on the records alone, so all nodes seal identical segments.
  */
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '#shared/domain/model.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '#shared/domain/state/tables.ts';

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { commandLogs } from '#shared/domain/testing/commands.ts';
 import { batchHashSteps, commandHash } from './command-hash.ts';

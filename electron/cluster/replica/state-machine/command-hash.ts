@@ -3,7 +3,7 @@
  * state, so it must not change between versions.
  */
 import { createHash, hash } from 'node:crypto';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { Batch } from '#shared/domain/commands.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 

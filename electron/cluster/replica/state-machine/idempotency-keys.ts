@@ -2,7 +2,7 @@
  * Replicated idempotency keys. A retried request is applied once and gets the original result, on any
  * workstation and across restarts.
  */
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { hashOf, type HashSum } from './digest.ts';
 import type { LogResult } from './envelope.ts';
 import { EXPIRY_AGE, type Outcome } from './sessions.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { RowDigest } from './row-digest.ts';

@@ -1,5 +1,5 @@
 /** Keeps the digest in step with table rows. */
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { toStored } from '#shared/domain/state/stored-form.ts';
 import type { Change, Entities, Shop, TableName } from '#shared/domain/model.ts';
 import { type Digest, hashOf, type DigestItem, MAX_PENDING_ITEMS } from './digest.ts';

@@ -1,7 +1,7 @@
 /** Format and verification of sealed archive segments. */
 import { hash } from 'node:crypto';
 import { inflateRawSync } from 'node:zlib';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName } from '#shared/domain/model.ts';
 import { StateError } from '../errors.ts';
 

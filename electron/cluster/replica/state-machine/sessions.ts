@@ -3,7 +3,7 @@
  * original result. A leader change can reorder a session's commands, so a window of results is kept rather
  * than only the last sequence number.
  */
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import type { LogResult } from './envelope.ts';

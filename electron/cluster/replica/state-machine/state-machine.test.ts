@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { type Command, CommandSchema, type SingleCommand } from '#shared/domain/commands.ts';
 import { TABLES } from '#shared/domain/model.ts';
 import { toStored } from '#shared/domain/state/stored-form.ts';

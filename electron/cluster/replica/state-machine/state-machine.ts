@@ -8,7 +8,7 @@ import {
   applyBatch,
   withActivityRange,
 } from '#shared/domain/apply.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { Actor, Meta } from '#shared/domain/results.ts';
 import type {
   ArchiveName,

@@ -1,5 +1,5 @@
 /** Builds logs for state machine tests and dumps the resulting state. */
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import type { Command } from '#shared/domain/commands.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';

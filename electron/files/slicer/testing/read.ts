@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { FileMetadata } from '#shared/domain/files/metadata.ts';
+import { FileMetadata } from '#shared/domain/files/schema.ts';
 import { createTempDir } from '../../../test/support/fixtures.ts';
 import { readSlicedFile } from '../sliced-file.ts';
 

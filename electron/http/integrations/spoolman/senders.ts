@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { principalId } from '#shared/domain/access/permissions.ts';
 import type { Printer } from '#shared/domain/model.ts';
-import { isConnected } from '#shared/domain/printers/connected.ts';
+import { isConnected } from '#shared/domain/machines/connected.ts';
 import { printUnderWay } from '#shared/domain/prints/attribution.ts';
 import { hostOf } from '#shared/drivers/address.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';

@@ -4,7 +4,7 @@ import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/f
 import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
 import { plainArticle } from '#shared/domain/spoolman/filaments.ts';
 import { usedOf } from '#shared/domain/spoolman/handlers.ts';
-import { vendorOf } from '#shared/domain/spoolman/ids.ts';
+import { vendorOf } from '#shared/domain/filaments/spoolman-ids.ts';
 import type { Vendor } from '#shared/domain/spoolman/schema.ts';
 import { HttpError } from '../../errors.ts';
 import { NO_NAME, originalOf, toHexes, toMaterial, toNote } from './originals.ts';

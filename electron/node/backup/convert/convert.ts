@@ -1,9 +1,9 @@
 /** Converts a format 1 backup's records to today's snapshot records. Pure. See docs/development/backups.md. */
 import { z } from 'zod';
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import type { ArchiveName, Entities } from '#shared/domain/model.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { toStored } from '#shared/domain/state/stored-form.ts';
 import type { Id } from '#shared/domain/text.ts';
 import { BackupError } from '../../../api/backups-interface.ts';

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { type ArchiveName, ARCHIVES } from '#shared/domain/model.ts';
-import { canonical } from '#shared/domain/state/canonical.ts';
+import { canonical } from '#shared/domain/canonical.ts';
 import { BackupError } from '../../../api/backups-interface.ts';
 import { archivedItem } from '../../../cluster/replica/state-machine/archives.ts';
 import { hashOf, HashSum } from '../../../cluster/replica/state-machine/digest.ts';

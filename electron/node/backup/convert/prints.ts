@@ -1,7 +1,7 @@
 /** Books format 1's prints, so that reports show the figures that they showed then. */
 import type { Job, Print, PrintMaterial, Shop } from '#shared/domain/model.ts';
 import { durationByClock, printingSince } from '#shared/domain/prints/duration.ts';
-import type { BookedFigure, Source } from '#shared/domain/prints/figures.ts';
+import type { BookedFigure, Source } from '#shared/domain/prints/usage-schema.ts';
 import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { centsPerKgOf, ratesOf } from '#shared/domain/prints/prices.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';

@@ -1,11 +1,10 @@
 /** Converts format 1's records, apart from prints. Each function throws if its record is not valid. */
 import { z } from 'zod';
-import type { FileMetadata } from '#shared/domain/files/metadata.ts';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import type { Activity, Entities, Job, LibraryFile, Print } from '#shared/domain/model.ts';
-import { NO_MARKS } from '#shared/domain/printers/identity.ts';
-import { UNKNOWN_MACHINE } from '#shared/domain/printers/machine.ts';
-import { worstSource } from '#shared/domain/prints/figures.ts';
-import { isSameValue } from '#shared/domain/state/canonical.ts';
+import { NO_MARKS, UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
+import { worstSource } from '#shared/domain/prints/usage.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Id } from '#shared/domain/text.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { extend, Fields, upgraded } from './shapes.ts';

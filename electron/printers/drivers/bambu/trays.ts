@@ -1,7 +1,7 @@
 /** Translates between PrintRaft's slots and Bambu Lab's units and trays. The numbering follows Bambu Studio. */
 import { isColourless } from '#shared/domain/filaments/matching.ts';
 import type { Tray } from '#shared/contract/printer-status.ts';
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { DriverError, type StartRequest } from '../driver.ts';
 import { nozzlesOf } from './machine.ts';
 import { bitsOf, hasBit, type Print, type TrayFields, type Unit } from './messages.ts';

@@ -1,5 +1,6 @@
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { NO_MARKS, recognise } from '#shared/domain/printers/identity.ts';
+import { recognise } from '#shared/domain/printers/identity.ts';
+import { NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { creality } from '#shared/drivers/creality.ts';
 import { discoverSimulator } from '../../discovery/testing/discover.ts';

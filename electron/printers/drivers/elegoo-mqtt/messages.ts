@@ -1,6 +1,6 @@
 /** What a Centauri Carbon 2 says. A missing or garbled field is null, and leaves the others intact. */
 import { z } from 'zod';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { DriverError } from '../driver.ts';
 import { orNull, Text } from '../fields.ts';
 

@@ -8,7 +8,7 @@ import {
   type PrinterFault,
   type PrinterReport,
 } from '#shared/contract/printer-status.ts';
-import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import { latchingFaults } from '#shared/domain/machines/status.ts';
 import { traysOf } from './canvas.ts';
 import { faultsOf } from './faults.ts';
 import { Canvas, Result, Status } from './messages.ts';

@@ -9,7 +9,7 @@
  * - bjan/pycentauri and danielcherubini/elegoo-homeassistant: how real printers answer.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { SDCP_START_OPTIONS } from '#shared/drivers/elegoo-sdcp.ts';
 import { resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { networkError } from '../address.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '#shared/contract/printer-status.ts';
-import { latchingFaults, standingFault } from '#shared/domain/printers/machine.ts';
+import { latchingFaults, standingFault } from '#shared/domain/machines/status.ts';
 import { elegooSdcp } from '#shared/drivers/elegoo-sdcp.ts';
 import { webPageOf } from '#shared/drivers/web-page.ts';
 import { SimulatedPrinter } from '../../simulator/printer.ts';

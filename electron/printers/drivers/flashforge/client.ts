@@ -1,5 +1,5 @@
 /** Sends requests with the serial number and the access code, and turns refusals into errors. */
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { DriverError, type Upload } from '../driver.ts';
 import { HttpClient, type HttpOptions, type HttpRequest, parseJson } from '../http.ts';
 import { Answer, Detail } from './messages.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { PrinterReport } from '#shared/contract/printer-status.ts';
-import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import { latchingFaults } from '#shared/domain/machines/status.ts';
 import { follow, NEW_TRACK } from '../../usage/track.ts';
 import { modelOf } from './machine.ts';
 import { Detail } from './messages.ts';

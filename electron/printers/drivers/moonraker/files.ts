@@ -1,7 +1,7 @@
 /** Reads the files that Moonraker stores. See `components/file_manager/metadata.py`. */
 import { posix } from 'node:path';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { PositiveMg } from '#shared/domain/quantities.ts';
 import type { Download, StoredFileInfo } from '../driver.ts';
 import { fetchPicture } from '../host-records.ts';

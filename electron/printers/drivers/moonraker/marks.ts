@@ -1,6 +1,6 @@
 /** What tells apart printers whose SD cards were cloned, and so have the same instance id. */
 import type { z } from 'zod';
-import type { Marks } from '#shared/domain/printers/identity.ts';
+import type { Marks } from '#shared/domain/machines/schema.ts';
 import type { KlipperInfo, SystemInfo } from './messages.ts';
 
 /** Only an address that a manufacturer assigned. Containers and some boards make up a new one at each start. */

@@ -1,5 +1,5 @@
 /** Klipper printers, through Moonraker. Status is pushed over a WebSocket; files and commands go over HTTP. */
-import type { PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import {
   type CameraSource,
   type Connect,

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { z } from 'zod';
 import { type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
-import { NO_MARKS } from '#shared/domain/printers/identity.ts';
+import { NO_MARKS } from '#shared/domain/machines/schema.ts';
 import {
   type CameraSource,
   type Connect,

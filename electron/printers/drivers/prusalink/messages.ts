@@ -1,7 +1,7 @@
 /** The parts of PrusaLink's API that the driver reads (spec/openapi.yaml in prusa3d/Prusa-Link-Web). */
 import { z } from 'zod';
 import { MAX_STATUS_TEXT, type Storage } from '#shared/contract/printer-status.ts';
-import { MAX_TOOLS, PlateFilament } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS, PlateFilament } from '#shared/domain/files/schema.ts';
 import { Degrees, Nozzle, Progress, Seconds, Text, orNull } from '../fields.ts';
 
 export const Version = z.object({

@@ -5,7 +5,7 @@ import {
   type PrinterReport,
   unknownTray,
 } from '#shared/contract/printer-status.ts';
-import { NO_MARKS } from '#shared/domain/printers/identity.ts';
+import { NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { DriverError } from '../driver.ts';
 import { type HttpClient, optionalJson, parseJson } from '../http.ts';
 import {

@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
-import { latchingFaults } from '#shared/domain/printers/machine.ts';
+import { latchingFaults } from '#shared/domain/machines/status.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';

@@ -1,6 +1,6 @@
 /** Opens clients for plugs. Besides the dialer, this is the only place that reads a stored key. */
 import type { Plug, PlugKind } from '#shared/domain/power/schema.ts';
-import type { Connection, PrinterProblemCode } from '#shared/domain/printers/connection.ts';
+import type { Connection, PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { type DialerPorts, readKey } from '../../connection/dialer.ts';
 import { DriverError } from '../../drivers/driver.ts';
 import { connectMoonrakerPower } from './moonraker.ts';

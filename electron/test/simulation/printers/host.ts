@@ -5,7 +5,7 @@
 import { OFFLINE_REPORT, type PlugReading, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { LiveStatus } from '#shared/dispatch/model.ts';
 import { InternalCommand } from '#shared/domain/commands.ts';
-import { needsIdentifying } from '#shared/domain/printers/connection.ts';
+import { needsIdentifying } from '#shared/domain/printers/identity.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import { ShopClock } from '../../../node/clock/shop-clock.ts';

@@ -6,7 +6,7 @@ import {
   type Tray,
   unknownTray,
 } from '#shared/contract/printer-status.ts';
-import { NO_MARKS } from '#shared/domain/printers/identity.ts';
+import { NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { nozzle } from '#shared/domain/testing/connected.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';

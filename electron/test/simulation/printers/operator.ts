@@ -1,6 +1,7 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
-import { isAutomatic, isHeld, unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { isHeld } from '#shared/domain/preflight/automatic.ts';
+import { isAutomatic, unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';

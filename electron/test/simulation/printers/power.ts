@@ -1,8 +1,8 @@
 /** Puts some machines on smart plugs, and plays the network and the people around them. See docs/development/power.md. */
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import { unconfirmedReason } from '#shared/domain/dispatch/rules.ts';
+import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState } from '#shared/domain/model.ts';
-import { shutdownOf } from '#shared/domain/power/rules.ts';
+import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { clearPlate } from '#shared/domain/testing/connected.ts';
 import { DriverError } from '../../../printers/drivers/driver.ts';
 import type { PlugClient } from '../../../printers/power/plugs/plug.ts';

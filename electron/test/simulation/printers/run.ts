@@ -9,7 +9,7 @@ import {
   isInternalCommand,
 } from '#shared/domain/commands.ts';
 import type { LiveState } from '#shared/domain/model.ts';
-import { MAX_UNOBSERVED_MS } from '#shared/domain/dispatch/rules.ts';
+import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { token } from '#shared/domain/testing/people.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';

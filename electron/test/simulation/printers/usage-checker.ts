@@ -3,7 +3,7 @@
  * the product's meter. See docs/development/testing.md.
  */
 import type { LiveState, Print } from '#shared/domain/model.ts';
-import { isUncertain } from '#shared/domain/prints/figures.ts';
+import { isUncertain } from '#shared/domain/prints/usage.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { sum } from '#shared/lib/arrays.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';

@@ -1,6 +1,6 @@
 /** A job's library files as form values. Each alternate file has a field of its own, which holds `ID:PLATE`. */
 import { z } from 'zod';
-import type { Plate } from '#shared/domain/files/metadata.ts';
+import type { Plate } from '#shared/domain/files/schema.ts';
 import {
   formatPlateRef,
   jobFromFile,

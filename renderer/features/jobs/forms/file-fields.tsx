@@ -1,10 +1,10 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import type { PlateFilament } from '#shared/domain/files/metadata.ts';
+import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import { weightOf } from '#shared/domain/files/weight.ts';
 import { findPlate, formatPlateRef, jobFromFile } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
-import { fitsModel } from '#shared/domain/preflight/sliced-for.ts';
+import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { PLATES } from '#shared/domain/printers/plates.ts';
+import { PLATES } from '#shared/domain/machines/plates.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { MATERIALS } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { CheckboxField, SuggestField, TextField } from '../../../components/forms/fields.tsx';

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { expectedUsageMg, reservationsOf } from '#shared/domain/prints/usage.ts';
+import { expectedUsageMg } from '#shared/domain/prints/usage.ts';
+import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { readingWhenEnded } from '#shared/domain/prints/checkpoint.ts';
 import type { Job, Print, PrintMaterial } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';

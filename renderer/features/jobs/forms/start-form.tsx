@@ -4,7 +4,7 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { formatBlocker, formatFix } from '#shared/contract/blocker-messages.ts';
 import type { Job } from '#shared/domain/model.ts';
-import type { Blocker } from '#shared/domain/preflight/blockers.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { SelectField } from '../../../components/forms/fields.tsx';

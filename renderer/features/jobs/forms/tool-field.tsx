@@ -6,7 +6,7 @@ import { isHard } from '#shared/domain/preflight/blockers.ts';
 import { contentBlockers, isPrintingElsewhere } from '#shared/domain/preflight/filament.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { canFeed, type ToolNeed } from '#shared/domain/preflight/requirements.ts';
-import { contentOf, type SlotState } from '#shared/domain/printers/slot-states.ts';
+import { contentOf, type SlotState } from '#shared/domain/machines/slot-states.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { Swatch } from '../../../components/swatch.tsx';

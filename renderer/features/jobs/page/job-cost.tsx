@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
-import { estimateCost } from '#shared/domain/jobs/cost.ts';
+import { estimateCost } from '#shared/domain/prints/job-cost.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';

@@ -2,7 +2,7 @@ import { X } from 'lucide-react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { filamentsOf, findPlate, plateName } from '#shared/domain/jobs/files.ts';
-import type { Plate } from '#shared/domain/files/metadata.ts';
+import type { Plate } from '#shared/domain/files/schema.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';

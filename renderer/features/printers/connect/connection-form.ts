@@ -2,7 +2,7 @@
 import { useForm, type UseFormReturn } from 'react-hook-form';
 import { z } from 'zod';
 import { ConnectionInput } from '#shared/contract/printer-control.ts';
-import { isSameEndpoint } from '#shared/domain/printers/connection.ts';
+import { isSameEndpoint } from '#shared/domain/printers/identity.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Printer } from '#shared/domain/model.ts';

@@ -1,7 +1,7 @@
 import { MapPin, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';

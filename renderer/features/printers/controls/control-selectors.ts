@@ -4,7 +4,7 @@ import { CONTROL_ACTIONS } from '#shared/contract/printer-control.ts';
 import type { FilamentUnit, Limits, PrinterStatus } from '#shared/contract/printer-status.ts';
 import { materialFamily } from '#shared/domain/filaments/matching.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { isPreheated } from '#shared/domain/printers/preheat.ts';
+import { isPreheated } from '#shared/domain/machines/status.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { LivePrinter } from '../../../store/live/live-state.ts';
 

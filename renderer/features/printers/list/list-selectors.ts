@@ -1,7 +1,7 @@
 /** The printer list's order, and which printers each bulk action applies to. */
 import { type ButtonControl, CONTROLS } from '#shared/contract/controls.ts';
 import { BUTTON_CONTROLS } from '#shared/contract/printer-control.ts';
-import { needsTrialPrint } from '#shared/domain/dispatch/rules.ts';
+import { needsTrialPrint } from '#shared/domain/machines/confirmation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { byName } from '../../../lib/collections.ts';
 import {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printer } from '#shared/domain/model.ts';
-import type { Connection } from '#shared/domain/printers/connection.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Attempt } from '#shared/domain/prints/schema.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import { fileRecord } from '#shared/domain/testing/files.ts';

@@ -1,6 +1,6 @@
 import { CircleAlert, Palette, Pause, Pin, Play, Plus, Zap } from 'lucide-react';
 import { useMemo } from 'react';
-import { isAutomatic, needsTrialPrint } from '#shared/domain/dispatch/rules.ts';
+import { isAutomatic, needsTrialPrint } from '#shared/domain/machines/confirmation.ts';
 import type { Job, Printer } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';

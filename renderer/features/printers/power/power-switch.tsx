@@ -1,6 +1,6 @@
 import { Power, PowerOff } from 'lucide-react';
-import { isAutomatic } from '#shared/domain/dispatch/rules.ts';
-import { shutdownOf } from '#shared/domain/power/rules.ts';
+import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
+import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';

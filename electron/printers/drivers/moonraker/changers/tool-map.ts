@@ -1,7 +1,7 @@
 /** Tells a changer which slots a print uses, and confirms that it will. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { DriverError } from '../../driver.ts';
 import type { ChangerState, ToolMap } from './changer.ts';
 

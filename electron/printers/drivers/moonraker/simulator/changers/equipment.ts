@@ -1,5 +1,5 @@
 /** Presents a simulated printer's nozzles and slots as Klipper's extruders and, optionally, a filament changer. */
-import { MAX_TOOLS } from '#shared/domain/files/metadata.ts';
+import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import type { PrinterEvent, SimulatedPrinter } from '../../../../simulator/printer.ts';
 import { MAX_TEMP, type Objects } from '../klipper.ts';
 import { afc } from './afc.ts';

@@ -1,0 +1,63 @@
+/** Writes a command's entry in the activity log. */
+import { collectChanges } from './activity.ts';
+import type { ActivityChange } from '../model.ts';
+import type { Meta } from '../results.ts';
+import type { InternalCommand, SingleCommand } from '../commands.ts';
+import { orderTableOf, subjectOf } from './orders.ts';
+import type { Draft } from '../state/draft.ts';
+
+/** Logs an accepted command, unless it changed nothing. */
+export function logActivity(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  { at, actor }: Meta,
+): void {
+  const { event } = draft;
+  if (event === 'unlogged') return;
+  const changes = [...collectChanges(draft)];
+  // An empty change makes the event appear in the printer's history.
+  if (event !== null && !changes.some(({ table }) => table === 'printers'))
+    changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });
+  if (changes.length === 0) return;
+  draft.appendToArchive({
+    archive: 'activity',
+    // The keys are already in canonical order.
+    entity: {
+      action: event?.action ?? command.type,
+      at,
+      changes,
+      id: String(draft.archiveLength('activity') + 1),
+      note: event?.note ?? noteOf(command) ?? orderNameIn(draft, command, changes) ?? nameIn(draft, changes),
+      operator: actor.operator,
+      ...(actor.principal && { principal: actor.principal }),
+      undoes: command.type === 'activity.undo' && typeof command.id === 'string' ? command.id : null,
+      workstation: actor.workstation,
+    },
+  });
+}
+
+/** The id of a file or task means nothing to a reader, so its activities carry its name. Empty for other records. */
+function nameIn(draft: Draft, [change]: readonly ActivityChange[]): string {
+  const task = change?.table === 'tasks' ? draft.get('tasks', change.id) : undefined;
+  if (task !== undefined) return `${task.name} (${draft.get('printers', task.printer)?.name ?? ''})`;
+  if (change?.table !== 'files') return '';
+  return (draft.original('files', change.id) ?? draft.get('files', change.id))?.name ?? '';
+}
+
+/** The customer of the command's order, or the name of its product or part. Null for other commands. */
+function orderNameIn(
+  draft: Draft,
+  command: SingleCommand | InternalCommand,
+  changes: readonly ActivityChange[],
+): string | null {
+  const table = orderTableOf(command.type);
+  if (table === undefined) return null;
+  const id = subjectOf({ changes }, command.type)?.id ?? ('id' in command ? String(command.id) : '');
+  return (table === 'orders' ? draft.get(table, id)?.customer : draft.get(table, id)?.name) ?? '';
+}
+
+/** What the operator wrote, for the commands that ask. */
+function noteOf(command: SingleCommand | InternalCommand): string | null {
+  if (command.type === 'spool.weigh') return command.note;
+  return 'reason' in command && typeof command.reason === 'string' ? command.reason : null;
+}

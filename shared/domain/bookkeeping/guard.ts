@@ -1,0 +1,156 @@
+/**
+ * Keeps the clients that only keep records away from the machines: `/api/v1` and the Spoolman API, whatever their
+ * credential. `apply` judges what such a command has changed, so a new command needs no check of its own.
+ */
+import type { InternalCommand, SingleCommand } from '../commands.ts';
+import { edit, NO_PARAMS, refuse } from '../handler.ts';
+import type { Filament, Job, Printer, Spool, TableName } from '../model.ts';
+import { isConnected } from '../machines/connected.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import { isSameValue } from '../canonical.ts';
+import type { Draft, Touched } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { isFromV1, printerOfToken } from '../access/actor.ts';
+import { waitingCopies } from '../jobs/schema.ts';
+import { asIfOn, isOnStandby } from '../machines/power.ts';
+import { factsIn, type ShopFacts } from '../preflight/facts.ts';
+import { allBlockers, preflight } from '../preflight/preflight.ts';
+import { jobBlock, printerBlock } from '../preflight/automatic.ts';
+
+type AnyCommand = SingleCommand | InternalCommand;
+
+export const isBookkeeping = ({ type }: AnyCommand, meta: Meta): boolean =>
+  isFromV1(meta) || type.startsWith('spoolman.');
+
+/** The commands and fields that a printer's token may send. Anyone who can open its Mainsail can read the token. */
+const OPEN_TO_PRINTERS: Readonly<Partial<Record<AnyCommand['type'], readonly string[]>>> = {
+  'spoolman.use': ['id', 'mg', 'ng', 'isLength', 'held'],
+  'spoolman.saveField': ['field'],
+  'spoolman.updateSpool': ['id', 'extra', 'location'],
+  'spoolman.updateFilament': ['id', 'extra'],
+  'spoolman.updateVendor': ['vendor', 'extra'],
+};
+
+/** Returns a refusal if the command comes from a printer's token and is not open to it, otherwise null. */
+export function checkPrinterToken(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
+  if (printerOfToken(draft, meta) === null) return null;
+  const open = OPEN_TO_PRINTERS[command.type];
+  const isOpen =
+    open !== undefined &&
+    Object.entries<unknown>(command).every(
+      ([name, value]) => name === 'type' || value === undefined || open.includes(name),
+    );
+  return isOpen ? null : refuse({ code: 'printerToken', params: NO_PARAMS });
+}
+
+/**
+ * Call after a bookkeeping command was accepted. It puts in doubt the spools in connected printers that the command
+ * has made into something else. Returns a refusal if the command would load or unload such a printer, or lead to a
+ * start, and otherwise null.
+ */
+export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): CommandResult | null {
+  // Filament that was used is gone, and Moonraker would repeat a refused report for ever.
+  if (command.type === 'spoolman.use' && command.mg >= 0) return doubtRefunds(draft, meta);
+  const touched = draft.touched();
+  const edited: Id[] = [];
+  for (const change of touched) {
+    if (change.table === 'filaments') edited.push(...spoolsMadeDifferent(draft, change));
+    if (change.table !== 'spools') continue;
+    const { id, before } = change;
+    const after = draft.get('spools', id);
+    const printer = [before, after]
+      .map((spool) => draft.get('printers', spool?.printer ?? ''))
+      .find(isConnected);
+    if (printer === undefined || after === undefined) continue;
+    const inPrinter = refuse({ code: 'inConnectedPrinter', params: { spool: id, printer: printer.id } });
+    if (before?.printer !== after.printer || before.slot !== after.slot) return inPrinter;
+    if (isFromV1(meta) && after.printingMg > before.printingMg) return inPrinter;
+    if (!isMadeDifferent(before, after)) continue;
+    if (printerOfToken(draft, meta) !== null) return inPrinter;
+    edited.push(id);
+  }
+  for (const id of edited) edit(draft, 'spools', id, { doubt: 'edited' });
+  // The command gets its usual activity, so that the log says who caused the doubt.
+  if (edited.length > 0) draft.event = null;
+
+  if (!touched.some(({ table }) => STOCK.includes(table))) return null;
+  const start = newStart(draft, meta.at);
+  return start && refuse({ code: 'wouldStart', params: start });
+}
+
+/**
+ * Puts refunded spools in doubt. A report can move a print to another spool, and what the first spool gets back must
+ * not start a job unchecked.
+ */
+function doubtRefunds(draft: Draft, { at }: Meta): null {
+  const refunded = draft.touched().filter((change) => {
+    if (change.table !== 'spools' || change.before === undefined) return false;
+    const { remainingMg, printer } = draft.get('spools', change.id) ?? change.before;
+    return remainingMg > change.before.remainingMg && isConnected(draft.get('printers', printer ?? ''));
+  });
+  if (refunded.length === 0 || newStart(draft, at) === null) return null;
+  for (const { id } of refunded) edit(draft, 'spools', id, { doubt: 'edited' });
+  draft.event = null;
+  return null;
+}
+
+/** The tables that decide how much filament each job can have. */
+const STOCK: readonly TableName[] = ['filaments', 'spools', 'jobs'];
+
+/** Whether an edit makes an unchecked claim about a spool, such as more filament. Less is what printing does anyway. */
+const isMadeDifferent = (before: Spool, after: Spool) =>
+  after.filament !== before.filament || after.remainingMg > before.remainingMg;
+
+const PHYSICAL = [
+  'material',
+  'colour',
+  'hex',
+  'moreHexes',
+  'diameterUm',
+] as const satisfies (keyof Filament)[];
+
+/** The filament's spools in connected printers, if what can be printed with it has changed. */
+function spoolsMadeDifferent(draft: Draft, { id, before }: Extract<Touched, { table: 'filaments' }>): Id[] {
+  const after = draft.get('filaments', id);
+  if (before === undefined || PHYSICAL.every((name) => isSameValue(before[name], after?.[name]))) return [];
+  return [...draft.all('printers')]
+    .filter(isConnected)
+    .flatMap(({ loaded }) => loaded.filter((spool) => spool !== null))
+    .filter((spool) => draft.get('spools', spool)?.filament === id)
+    .sort(byId);
+}
+
+/**
+ * Returns a start that `job.dispatch` accepts with the draft's changes but not without them, or null. The draft may
+ * have changed only the stock, and jobs without a file.
+ * @param now epoch ms
+ */
+function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }> | null {
+  const { settings } = draft;
+  const printers = [...draft.all('printers')]
+    .map((one) => (isOnStandby(one, undefined) ? asIfOn(one) : one))
+    .filter((one) => printerBlock(one, settings, now) === null);
+  if (printers.length === 0) return null;
+  const jobs = [...draft.openJobs()].filter((job) => jobBlock(job) === null && waitingCopies(job) > 0);
+  const before = factsIn(draft.unchanged());
+  const after = factsIn(draft);
+  // Every workstation must return the same start.
+  for (const list of [printers, jobs]) list.sort((a, b) => byId(a.id, b.id));
+  for (const job of jobs)
+    for (const printer of printers)
+      if (fits(after, job, printer) && !fits(before, job, printer))
+        return { job: job.id, printer: printer.id };
+  return null;
+}
+
+function fits(facts: ShopFacts, job: Job, printer: Printer): boolean {
+  // These cached answers rule out nearly every pair, since an idle printer usually has nothing to print.
+  const { requirements, blockers } = facts.compatibility(job, printer);
+  if (blockers.length > 0) return false;
+  const isLoaded = requirements.tools.every(({ entry }) =>
+    entry.spool === null
+      ? facts.finder.loadedIn(printer, entry).length > 0
+      : printer.loaded.includes(entry.spool),
+  );
+  return isLoaded && allBlockers(preflight(facts, job, printer)).length === 0;
+}

@@ -1,0 +1,50 @@
+/** The access rules that depend on the job. Handlers check them in log order, so a concurrent change cannot evade them. */
+import { forbidden, refuse } from '../handler.ts';
+import { fileIdsOf } from '../files/handlers.ts';
+import { awaitsApproval, isOwned, type Job } from './schema.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import {
+  type AccessTables,
+  can,
+  OWNER,
+  type Permission,
+  type Principal,
+  principalId,
+  usesV1,
+} from '../access/permissions.ts';
+import { isConnected } from '../machines/connected.ts';
+import { byId } from '../text.ts';
+
+/** Whether `principal` may repeat a job, and change it while it is not printing. */
+export const canUseJob = (shop: AccessTables, principal: Principal, job: Job): boolean =>
+  can(shop, principal, job.submittedBy === principalId(principal) ? 'jobs.submit' : 'jobs.manage');
+
+/** Returns the permission that `principal` lacks to edit or cancel a job, or null. */
+function missingJobPermission(shop: AccessTables, principal: Principal, job: Job): Permission | null {
+  if (!canUseJob(shop, principal, job)) return 'jobs.manage';
+  return job.running > 0 && !can(shop, principal, 'prints.control') ? 'prints.control' : null;
+}
+
+/** Returns a refusal if the actor may not change the job or its prints, otherwise null. */
+export function checkJobAccess(draft: Draft, job: Job, { actor }: Meta): CommandResult | null {
+  const { principal = OWNER } = actor;
+  if (usesV1(principal) && !isOpenToV1(draft, job))
+    return refuse({ code: 'closedToV1', params: { job: job.id } });
+  const connected =
+    usesV1(principal) &&
+    [...draft.printsOf(job.id)]
+      .filter(({ outcome, printer }) => outcome === 'running' && isConnected(draft.get('printers', printer)))
+      .map(({ printer }) => printer)
+      .sort(byId)[0];
+  if (connected) return refuse({ code: 'connectedToV1', params: { printer: connected } });
+  const missing = principal.kind === 'v1' ? null : missingJobPermission(draft.access, principal, job);
+  return missing === null ? null : forbidden(missing);
+}
+
+/** `/api/v1` may change a job only if there is no file to send to a printer and no real print to stop. */
+const isOpenToV1 = (draft: Draft, job: Job) =>
+  fileIdsOf(job).length === 0 &&
+  !isOwned(job) &&
+  !awaitsApproval(job) &&
+  [...draft.printsOf(job.id)].every(({ outcome, recordOnly }) => outcome !== 'running' || recordOnly);

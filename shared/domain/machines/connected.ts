@@ -1,0 +1,53 @@
+/** Helpers that the handlers for connections and attempts share. */
+import type { Confirmation } from '../dispatch/schema.ts';
+import { edit, NO_PARAMS, refuse } from '../handler.ts';
+import type { Printer } from '../model.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import type { Connection } from '../printers/connection-schema.ts';
+
+export type ConnectedPrinter = Printer & Readonly<{ connection: Connection }>;
+
+export const STALE_REPORT = refuse({ code: 'staleReport', params: NO_PARAMS });
+export const CONTROL_OFF = refuse({ code: 'controlOff', params: NO_PARAMS });
+
+export const isConnected = (printer: Printer | undefined): printer is ConnectedPrinter =>
+  printer !== undefined && printer.connection !== null;
+
+/** Returns the printer, unless its owner or connection has changed since `generation`. */
+export function printerAt(draft: Draft, id: Id, generation: number): ConnectedPrinter | undefined {
+  const printer = draft.get('printers', id);
+  return isConnected(printer) && printer.connection.generation === generation ? printer : undefined;
+}
+
+/** Does nothing if the printer is not connected. */
+export function editConnection(draft: Draft, id: Id, fields: Partial<Connection>): void {
+  const connection = draft.get('printers', id)?.connection;
+  if (connection) edit(draft, 'printers', id, { connection: { ...connection, ...fields } });
+}
+
+/** Does nothing if the printer has no confirmation. */
+export function editConfirmation(draft: Draft, id: Id, fields: Partial<Confirmation>): void {
+  const confirmation = draft.get('printers', id)?.connection?.confirmation;
+  if (confirmation) editConnection(draft, id, { confirmation: { ...confirmation, ...fields } });
+}
+
+export function countFailure(draft: Draft, id: Id): void {
+  editConnection(draft, id, { failures: (draft.get('printers', id)?.connection?.failures ?? 0) + 1 });
+}
+
+/** Call when the plate is cleared. Until then, a print that the printer calls done may still be rejected. */
+export function resetFailuresIfDone(draft: Draft, { id, state, connection }: Printer): void {
+  if (state !== 'plate' || !connection?.lastPrint) return;
+  const last = draft.get('prints', connection.lastPrint) ?? draft.getArchived('prints', connection.lastPrint);
+  if (last?.outcome === 'done') editConnection(draft, id, { failures: 0 });
+}
+
+/**
+ * Marks the plate as occupied, unless the printer is in maintenance. On a connected printer, ending maintenance leaves
+ * the plate occupied.
+ */
+export function occupyPlate(draft: Draft, id: Id, lastPrint: Id | null): void {
+  editConnection(draft, id, { lastPrint, confirmation: null });
+  if (draft.get('printers', id)?.state === 'ready') edit(draft, 'printers', id, { state: 'plate' });
+}

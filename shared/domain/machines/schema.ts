@@ -1,0 +1,88 @@
+/** What a printer reports about its equipment. Null means "not reported". */
+import { z } from 'zod';
+
+/** Text from a printer. Lone surrogates are replaced, because they would not survive the log's UTF-8. */
+export const reportedText = (maximum = 300) =>
+  z
+    .string()
+    .max(maximum)
+    .overwrite((text) => text.toWellFormed());
+
+const Text = reportedText();
+
+export const Nozzle = z.object({
+  diameterUm: z.int().positive().nullable(),
+  type: Text.nullable().meta({ description: "The printer's own term, such as hardened_steel or HS01." }),
+  side: z.enum(['left', 'right']).nullable(),
+});
+export type Nozzle = z.output<typeof Nozzle>;
+
+/** One of a printer's slots: an AMS tray, a changer's gate or lane, a tool head's feed, or a spool holder. */
+export const TrayFacts = z.object({
+  slot: z.int().min(1).meta({ description: "Counts from 1, like a printer's slots." }),
+  label: Text,
+  external: z.boolean().meta({ description: 'A spool holder that bypasses the filament changer.' }),
+  loaded: z.boolean().nullable().meta({ description: 'Whether it holds filament. Null without a sensor.' }),
+  material: Text.nullable().meta({
+    description: 'Null if the tray is empty or its filament is undescribed.',
+  }),
+  colourHex: Text.nullable(),
+  profileId: Text.nullable().meta({ description: "The maker's filament profile, such as GFA00." }),
+  tag: Text.nullable().meta({ description: "The spool's RFID id, or `spoolman:` and its Spoolman id." }),
+  nozzles: z
+    .array(z.int().nonnegative())
+    .max(16)
+    .nullable()
+    .meta({ description: "The nozzles that it can feed, as indexes into the report's `nozzles`." }),
+});
+export type TrayFacts = z.output<typeof TrayFacts>;
+
+/** The facts that change only when someone works on the printer. The owner commits them once they have settled. */
+export const Machine = z.object({
+  nozzles: z.array(Nozzle).max(16).meta({ description: 'One for each extruder, in the printer’s order.' }),
+  trays: z.array(TrayFacts).max(40),
+  toolMapping: z.enum(['fixed', 'mapped']).meta({
+    description:
+      'With `fixed`, tool n feeds from slot n + 1. With `mapped`, each start says which slots to use.',
+  }),
+});
+export type Machine = Readonly<z.output<typeof Machine>>;
+
+/** A printer that is not connected, or reports nothing. */
+export const UNKNOWN_MACHINE: Machine = { nozzles: [], trays: [], toolMapping: 'fixed' };
+
+const FAULT_KINDS = [
+  'runout',
+  'filament',
+  'temperature',
+  'firmware',
+  'emergencyStop',
+  'attention',
+  'other',
+] as const;
+
+/**
+ * An error that the printer reports. Clients translate `kind`; `code` and `text` come from the printer, or are empty.
+ */
+export const PrinterFault = z.object({
+  kind: z.enum(FAULT_KINDS),
+  code: Text,
+  text: Text,
+  past: z.literal(true).optional().meta({ description: 'It is over, and only explains the last print.' }),
+});
+export type PrinterFault = z.output<typeof PrinterFault>;
+
+export const MAX_MACS = 8;
+
+/** What distinguishes printers that have the same identity. Each may be unknown, and each can change. */
+export const Marks = z.strictObject({
+  name: reportedText().nullable().meta({ description: 'Its host name, or else the name that it was given.' }),
+  board: reportedText().nullable().meta({ description: "The serial number of its computer's processor." }),
+  macs: z.array(reportedText()).max(MAX_MACS).readonly().meta({ description: 'Its MAC addresses.' }),
+  instance: reportedText()
+    .nullable()
+    .meta({ description: 'Which of several servers on that computer it is.' }),
+});
+export type Marks = Readonly<z.output<typeof Marks>>;
+
+export const NO_MARKS: Marks = { name: null, board: null, macs: [], instance: null };

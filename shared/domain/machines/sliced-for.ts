@@ -1,0 +1,33 @@
+/** Compares the model, nozzle and format that a file was sliced for with a printer's. What either leaves unstated fits. */
+import type { AlternateFile } from '../jobs/schema.ts';
+import { matchModel } from './models.ts';
+import type { Printer } from '../printers/schema.ts';
+import type { FileMetadata } from '../files/schema.ts';
+import type { Traits } from '../printers/connection-schema.ts';
+
+export const fitsModel = (slicedFor: string | null, printer: Printer): boolean =>
+  matchModel(slicedFor, printer) !== 'other';
+
+export const fitsNozzle = (wantsUm: number | null, hasUm: readonly number[]): boolean =>
+  wantsUm === null || hasUm.length === 0 || hasUm.includes(wantsUm);
+
+/** A wrong model is worse than a wrong nozzle, which is worse than a generic profile. */
+const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
+
+/** Ranks a job's files for a printer, lowest first. Any of its nozzles counts, since the tools are not known yet. */
+export function filePenalty(
+  { printerModel, nozzleUm }: Pick<AlternateFile, 'printerModel' | 'nozzleUm'>,
+  printer: Printer,
+): number {
+  const reported = printer.connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];
+  const hasNozzle = fitsNozzle(nozzleUm, reported.length > 0 ? reported : printer.nozzlesUm);
+  return PENALTY[matchModel(printerModel, printer)] + (hasNozzle ? 0 : PENALTY.nozzle);
+}
+
+type Format = FileMetadata['format'];
+
+/** The format in which a file is sent to a printer, or null if it cannot be. Packages are unpacked where necessary. */
+export function uploadFormat({ formats }: Traits, format: Format): Format | null {
+  if (formats.includes(format)) return format;
+  return format !== 'bgcode' && formats.includes('gcode') ? 'gcode' : null;
+}

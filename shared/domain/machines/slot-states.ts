@@ -1,0 +1,180 @@
+/** What each of a printer's slots holds: what the printer reports, the spool that is linked to it, and whether they agree. */
+import { difference, toOklab } from '../filaments/colour-space.ts';
+import {
+  colourDistance,
+  colourHex,
+  colourMatches,
+  materialFamily,
+  normalizeColour,
+} from '../filaments/matching.ts';
+import { familyOf, hasOtherProfile, refineMaterial } from '../filaments/materials.ts';
+import { SCREEN_COLOURS } from '../filaments/vocabulary.ts';
+import { memoize } from '../memoize.ts';
+import type { Filament, Printer, Spool } from '../model.ts';
+import { byId, type Id } from '../text.ts';
+import type { Machine, TrayFacts } from './schema.ts';
+
+export type SpoolWithFilament = Readonly<{ spool: Spool; filament: Filament }>;
+
+/** A filament as far as it is known. `material` is a family, and `colour` is a name or `#rrggbb`. */
+export type Content = Readonly<{ material: string | null; colour: string | null; hex: string | null }>;
+
+export type SlotState = Readonly<{
+  /** Counts from 1. */
+  slot: number;
+  /** The printer's own name for the slot, or else its number. */
+  label: string;
+  tray: TrayFacts | undefined;
+  linked: SpoolWithFilament | undefined;
+  /** Whether the linked spool may not be what the slot holds. If so, it is neither dispatched on nor charged. */
+  inDoubt: boolean;
+  /** The printer says that there is no filament, or that the slot's unit is gone. */
+  empty: boolean;
+  /**
+   * The slot's filament: the linked spool's, or the printer's report if that contradicts it. Null if neither is known.
+   */
+  content: Content | null;
+}>;
+
+export const contentOf = (filament: Filament): Content => ({
+  material: familyOf(filament),
+  colour: filament.colour,
+  hex: filament.hex,
+});
+
+/** The filament that a tray reports. Null if the tray is empty or describes nothing. */
+export function reportedContent(tray: TrayFacts | undefined): Content | null {
+  if (tray === undefined || tray.loaded === false) return null;
+  // A bare number is a code that the driver could not look up.
+  const type = tray.material === null || /^\d+$/.test(tray.material) ? null : tray.material;
+  const material = type && materialFamily(refineMaterial(type, { profileId: tray.profileId }));
+  const hex = tray.colourHex;
+  return material === null && hex === null ? null : { material, colour: hex, hex };
+}
+
+/** The screen's colours that a person might choose for this one: the nearest, and any that are nearly as close. */
+const choicesFor = memoize((hex) => {
+  const distances = SCREEN_COLOURS.map((choice) => difference(toOklab(choice), toOklab(hex)));
+  const limit = 1.25 * Math.min(...distances);
+  return SCREEN_COLOURS.filter((_, index) => (distances[index] ?? Infinity) <= limit);
+});
+
+/** Whether a printer may describe the filament by this colour. */
+function mayLookLike(reported: string, filament: Filament): boolean {
+  const { colour, moreHexes } = filament;
+  const own = filament.hex ?? colourHex(colour);
+  if (own === null || colourMatches(reported, filament) || colourMatches(reported, { colour, hex: null }))
+    return true;
+  const isColourless = /^(clear|natural)$/.test(normalizeColour(colour));
+  return [own, ...moreHexes, ...(isColourless ? ['#ffffff', '#bcbcbc'] : [])].some(
+    (hex) => colourMatches(reported, { colour: hex, hex }) || choicesFor(hex).includes(reported),
+  );
+}
+
+/** Whether a tray cannot be holding this filament. The polymer alone leaves the variant open, unless the profile tells. */
+export function contradicts(tray: TrayFacts | undefined, filament: Filament): boolean {
+  if (tray?.loaded === false) return true;
+  const { material = null, hex = null } = reportedContent(tray) ?? {};
+  const family = familyOf(filament);
+  if (material !== null && material !== family)
+    if (!family.startsWith(`${material}-`) || hasOtherProfile(family, tray?.profileId ?? '')) return true;
+  return hex !== null && !mayLookLike(hex, filament);
+}
+
+/** A tray's tag, unless it is only a Spoolman id that someone has entered. */
+export const rfidOf = ({ tag }: TrayFacts): string | null => (tag?.startsWith('spoolman:') ? null : tag);
+
+/**
+ * Whether the tray reads an RFID tag other than the spool's.
+ * @param tag the spool's tag, which is empty if it is not known
+ */
+export const hasOtherTag = (tray: TrayFacts | undefined, tag: string): boolean =>
+  tray !== undefined && tag !== '' && (rfidOf(tray) ?? tag) !== tag;
+
+/** A key that is equal for reports that describe the same filament. */
+export const descriptionOf = (tray: TrayFacts | undefined): string =>
+  JSON.stringify([tray?.material, tray?.colourHex, tray?.profileId, tray?.tag]);
+
+/** Whether a tray cannot be holding this spool, and no person has said that it does. */
+export function disagrees(tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean {
+  if (tray.loaded !== false && spool.link.accepted !== null && spool.link.accepted === descriptionOf(tray))
+    return false;
+  return hasOtherTag(tray, spool.tag) || contradicts(tray, filament);
+}
+
+/**
+ * Whether a tray has lost its description. A printer forgets it when the spool is taken out, which may be the only sign
+ * of a quick swap.
+ */
+export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): boolean =>
+  before?.label === tray.label &&
+  tray.loaded !== false &&
+  reportedContent(before) !== null &&
+  reportedContent(tray) === null;
+
+/** Whether a tray has this spool's tag. A changer's Spoolman may be another server, whose ids mean other spools. */
+export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
+  tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
+
+/** The number of slots. If the printer lists its trays, that overrides its record. */
+export const slotCount = (printer: Printer, { trays }: Machine): number =>
+  trays.length === 0 ? printer.slots : Math.max(...trays.map(({ slot }) => slot));
+
+/** The printer's own name for a slot, or else its number. */
+export const slotLabel = (printer: Printer | undefined, slot: number): string =>
+  printer?.connection?.machine.trays.find((tray) => tray.slot === slot)?.label ?? String(slot);
+
+/** Returns one state for each slot, starting with slot 1. */
+export function slotStates(
+  printer: Printer,
+  machine: Machine,
+  find: (spool: Id) => SpoolWithFilament | undefined,
+): readonly SlotState[] {
+  const { trays } = machine;
+  return Array.from({ length: slotCount(printer, machine) }, (_, index) => {
+    const slot = index + 1;
+    const tray = trays.find((one) => one.slot === slot);
+    const linked = find(printer.loaded[index] ?? '');
+    const empty = tray === undefined ? trays.length > 0 : tray.loaded === false;
+    const committed = printer.connection?.machine.trays.find((one) => one.slot === slot);
+    const isContradicted =
+      linked !== undefined &&
+      (tray === undefined ? empty : disagrees(tray, linked) || hasGoneBlank(committed, tray));
+    return {
+      slot,
+      label: tray?.label ?? String(slot),
+      tray,
+      linked,
+      inDoubt: isContradicted || (linked?.spool.doubt ?? null) !== null,
+      empty,
+      content: linked && !isContradicted ? contentOf(linked.filament) : reportedContent(tray),
+    };
+  });
+}
+
+/**
+ * The spools that a tray may be holding, best first: the one with its tag, then those that are not in a printer, the
+ * exact material, the nearest colour, and the emptiest. Empty if the tray describes nothing.
+ */
+export function likelySpools(
+  tray: TrayFacts,
+  spools: Iterable<SpoolWithFilament>,
+): readonly SpoolWithFilament[] {
+  const content = reportedContent(tray);
+  const ranked = [...spools].flatMap((found) => {
+    const { spool, filament } = found;
+    const isTagged = hasTagOf(tray, found);
+    if (spool.retired || spool.printingMg > 0) return [];
+    if (!isTagged && (content === null || spool.remainingMg === 0 || disagrees(tray, found))) return [];
+    const isOtherVariant = familyOf(filament) !== content?.material;
+    const distance = content?.hex ? colourDistance(content.hex, filament) : 0;
+    const ranks = [!isTagged, spool.printer !== null, isOtherVariant, distance, spool.remainingMg];
+    return { found, ranks: ranks.map(Number) };
+  });
+  ranked.sort(
+    (a, b) =>
+      a.ranks.map((rank, index) => rank - (b.ranks[index] ?? 0)).find(Boolean) ??
+      byId(a.found.spool.id, b.found.spool.id),
+  );
+  return ranked.map(({ found }) => found);
+}

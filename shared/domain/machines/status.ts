@@ -1,0 +1,41 @@
+/** Reads a printer's live status. */
+import type { Machine, PrinterFault, TrayFacts } from './schema.ts';
+import type { Preheat } from '../printers/connection-schema.ts';
+
+/** The faults that hold a printer: those of a heater or the firmware, and whatever has halted it. */
+export const latchingFaults = ({ state, faults }: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault[] =>
+  faults.filter(
+    ({ kind }, index) => kind === 'temperature' || kind === 'firmware' || (state === 'error' && index === 0),
+  );
+
+/** The first latching fault that is not over. */
+export const standingFault = (status: Pick<MachineStatus, 'state' | 'faults'>): PrinterFault | undefined =>
+  latchingFaults(status).find(({ past }) => !past);
+
+/** The part of a printer's live status that the rules read. See `PrinterStatus` in the contract. */
+export type MachineStatus = Machine &
+  Readonly<{
+    state: 'offline' | 'off' | 'idle' | 'busy' | 'printing' | 'paused' | 'error';
+    stale?: boolean;
+    faults: readonly PrinterFault[];
+    problem: Readonly<{ code: string; detail: string }> | null;
+    storage: Readonly<{ state: 'ready' | 'missing' | 'unusable' }> | null;
+    temperatures: readonly Readonly<{ heater: 'nozzle' | 'bed' | 'chamber'; target: number | null }>[];
+  }>;
+
+/** Returns the nozzles, trays and tool mapping in a status, or null if the printer's state makes them unreliable. */
+export function reportedMachine(status: MachineStatus | undefined): Machine | null {
+  if (status === undefined || status.stale || ['offline', 'off', 'error'].includes(status.state)) return null;
+  const { nozzles, toolMapping } = status;
+  const trays = status.trays.map((tray): TrayFacts => {
+    const { slot, label, external, loaded, material, colourHex, profileId, tag } = tray;
+    return { slot, label, external, loaded, material, colourHex, profileId, tag, nozzles: tray.nozzles };
+  });
+  return { nozzles, trays, toolMapping };
+}
+
+/** Whether a heater is on because PrintRaft was asked to preheat it. */
+export const isPreheated = (
+  preheat: Preheat | undefined,
+  { heater, target }: Readonly<{ heater: string; target: number | null }>,
+): boolean => preheat?.targets.some((one) => one.heater === heater && one.target === target) ?? false;

@@ -1,0 +1,55 @@
+/** What may start without a person. The planner, `apply` and the printer's owner all ask these functions. */
+import type { Job, Printer } from '../model.ts';
+import { recordBlockers } from './availability.ts';
+import type { Unavailability } from './blockers.ts';
+import type { Settings } from '../settings/schema.ts';
+import type { Id } from '../text.ts';
+import { needsTrialPrint, type Unconfirmed, unconfirmedReason } from '../machines/confirmation.ts';
+
+export const isHeld = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
+  failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
+
+/** Whether a job has failed to start on so many printers that it is probably at fault. */
+export const failsToStart = ({ failedStarts }: Job, { failureLimit }: Settings): boolean =>
+  failureLimit > 0 && failedStarts.length >= failureLimit;
+
+export type PrinterBlock = Readonly<
+  | { code: 'manual' | 'onTrial' | 'notConnected' | 'controlOff' | 'paused' }
+  | Unavailability
+  | { code: 'failures'; count: number }
+  | { code: 'unconfirmed'; reason: Unconfirmed }
+>;
+
+/**
+ * Returns why the records forbid an automatic start on a printer, or null.
+ * @param print the automatic print that already holds the printer, to check it again
+ */
+export function printerBlock(
+  printer: Printer,
+  settings: Settings,
+  now: number,
+  print: Id | null = null,
+): PrinterBlock | null {
+  const { connection } = printer;
+  // A fault comes first, because it also blocks a start by hand and outlasts the other reasons.
+  if (printer.fault !== null) return { code: 'fault', fault: printer.fault };
+  if (needsTrialPrint(printer)) return { code: 'onTrial' };
+  if (!printer.autoDispatch) return { code: 'manual' };
+  if (connection === null) return { code: 'notConnected' };
+  if (!settings.printerControl) return { code: 'controlOff' };
+  if (settings.dispatchPaused) return { code: 'paused' };
+  const [blocker] = recordBlockers(printer, print);
+  if (blocker !== undefined && blocker.code !== 'plate') return blocker;
+  if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
+  if (blocker !== undefined) return blocker;
+  const reason = unconfirmedReason(printer, now, print);
+  return reason === null ? null : { code: 'unconfirmed', reason };
+}
+
+/** Returns why a job cannot start automatically on any printer, or null. */
+export function jobBlock(job: Job): 'unapproved' | 'held' | 'recordOnly' | 'noFile' | null {
+  if (job.approval === 'pending') return 'unapproved';
+  if (job.held) return 'held';
+  if (job.recordOnly) return 'recordOnly';
+  return job.fileId === null ? 'noFile' : null;
+}

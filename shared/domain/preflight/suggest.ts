@@ -1,0 +1,183 @@
+/**
+ * Suggests printers for each queued job, best first, and lists what blocks it. Printers are ranked by current
+ * obstacles, then fewest filament changes, then preferred colours, then longest idle time to spread wear.
+ * Suggestions are advisory: `job.start` checks again.
+ */
+import { sumBy } from '../../lib/arrays.ts';
+import type { Shortfall } from '../jobs/allocation.ts';
+import type { Job, Printer, Shop } from '../model.ts';
+import { waitingCopies } from '../jobs/reservations.ts';
+import { inQueueOrder } from '../jobs/queue.ts';
+import { severityOf } from './blockers.ts';
+import type { Blocker } from './schema.ts';
+import { ShopFacts, type Statuses } from './facts.ts';
+import type { Choice, MappedMaterial } from './mapping.ts';
+import { preflight } from './preflight.ts';
+import type { Id } from '../text.ts';
+import { awaitsApproval } from '../jobs/schema.ts';
+
+/** A printer that a job would fit. */
+export type Placement = Readonly<{
+  printer: Id;
+  /** The spool for the first material, or null if none is suitable. */
+  spool: Id | null;
+  spools: readonly MappedMaterial[];
+  /** Number of spools to load first. */
+  changes: number;
+  /** Number of materials that do not get their preferred colour. */
+  otherColours: number;
+  /** The blockers of this placement. Empty if the job can start now. */
+  obstacles: readonly Blocker[];
+  /** What prevents only an automatic start. */
+  manual: readonly Blocker[];
+}>;
+
+export type JobSuggestions = Readonly<{
+  job: Id;
+  held: boolean;
+  places: readonly Placement[];
+  /** Why the job is waiting. Empty if it can start on the first placement. */
+  reasons: readonly Blocker[];
+  /** What is missing for all the waiting copies. The next copy may still be able to start. */
+  shortfalls: readonly Shortfall[];
+}>;
+
+/**
+ * Yields suggestions for each job with waiting copies, in queue order.
+ * @param shop read once, on the first iteration
+ */
+export function* waitingJobs(shop: Shop, statuses?: Statuses): Generator<JobSuggestions> {
+  const matcher = new Matcher(shop, statuses);
+  const jobs = [...shop.jobs.values()].filter((job) => job.completedAt === null && waitingCopies(job) > 0);
+  for (const job of jobs.sort(inQueueOrder)) yield matcher.suggest(job);
+}
+
+/** Returns the suggestions for one job. */
+export function waitingJob(shop: Shop, job: Job): JobSuggestions {
+  return new Matcher(shop).suggest(job);
+}
+
+type ScoredPlacement = Readonly<{
+  placement: Placement;
+  weight: number;
+  idleSince: number;
+}>;
+
+/** How a job would print on a printer, with spools from the shelf where necessary. */
+export function placementOf(
+  facts: ShopFacts,
+  job: Job,
+  printer: Printer,
+  chosen: readonly Choice[] = [],
+): Placement {
+  const { mapping, changes, otherColours, blockers, manual } = preflight(facts, job, printer, {
+    chosen,
+    shelf: true,
+  });
+  const spool = mapping[0]?.spool ?? null;
+  return { printer: printer.id, spool, spools: mapping, changes, otherColours, obstacles: blockers, manual };
+}
+
+/** Returns the compatible printers, even if busy, and the blockers of the closest incompatible one. */
+export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonly Printer[]) {
+  const compatible: Printer[] = [];
+  let nearest: readonly Blocker[] = [];
+  for (const printer of printers) {
+    if (job.printer !== null && job.printer !== printer.id) continue;
+    const { blockers } = facts.compatibility(job, printer);
+    // A shortage of slots can be made up for by changing spools.
+    const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
+    if (permanent.length === 0) compatible.push(printer);
+    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
+  }
+  // If several printers are all the wrong model, naming one of them would be arbitrary.
+  if (job.printer === null && printers.length > 1)
+    nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));
+  return { compatible, nearest };
+}
+
+/** Makes suggestions for one job at a time. It reads the shop once. */
+export class Matcher {
+  readonly #facts: ShopFacts;
+  readonly #printers: readonly Printer[];
+  readonly #idleSince = new Map<Id, number>();
+
+  constructor(shop: Shop, statuses?: Statuses) {
+    const filaments = new Map(shop.filaments);
+    const spools = new Map(shop.spools);
+    const files = new Map(shop.files);
+    const printers = new Map(shop.printers);
+    this.#facts = new ShopFacts(
+      { filaments, spools, files, printers, jobs: [...shop.jobs.values()] },
+      statuses,
+    );
+    this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+    for (const { printer, endedAt } of shop.prints.values())
+      this.#idleSince.set(printer, Math.max(this.#idleSince.get(printer) ?? 0, endedAt ?? Infinity));
+  }
+
+  /** @param only the printers to find placements on */
+  suggest(job: Job, only: (printer: Printer) => boolean = () => true): JobSuggestions {
+    if (awaitsApproval(job))
+      return { job: job.id, held: job.held, places: [], reasons: [UNAPPROVED], shortfalls: [] };
+    const { compatible, nearest } = compatibilityAmong(this.#facts, job, this.#printers);
+    const places = compatible
+      .filter(only)
+      .map((candidate) => this.#score(job, candidate))
+      .sort(compareByScore)
+      .map(({ placement }) => placement);
+    const { allocation } = this.#facts;
+    const shortfalls = allocation.shortfalls(job);
+    const reasons = places[0]?.obstacles ?? [
+      ...(nearest.length > 0 ? nearest : [NO_PRINTER]),
+      ...(allocation.coversNextCopy(job) ? [] : shortfalls).map((one) => ({
+        code: 'shortfall' as const,
+        ...one,
+      })),
+    ];
+    return { job: job.id, held: job.held, places, reasons: job.held ? [] : reasons, shortfalls };
+  }
+
+  /** The job's placement on one printer, or null if `suggest` would not offer that printer. */
+  placeOn(job: Job, printer: Printer): Placement | null {
+    const fits =
+      !printer.retired &&
+      !awaitsApproval(job) &&
+      compatibilityAmong(this.#facts, job, [printer]).compatible.length > 0;
+    return fits ? placementOf(this.#facts, job, printer) : null;
+  }
+
+  #score(job: Job, printer: Printer): ScoredPlacement {
+    const placement = placementOf(this.#facts, job, printer);
+    return {
+      placement,
+      weight: weightOf(placement.obstacles),
+      idleSince: this.#idleSince.get(printer.id) ?? 0,
+    };
+  }
+}
+
+function compareByScore(candidate: ScoredPlacement, other: ScoredPlacement): number {
+  return (
+    candidate.weight - other.weight ||
+    candidate.placement.changes - other.placement.changes ||
+    candidate.placement.otherColours - other.placement.otherColours ||
+    // Two busy printers are both Infinity, and their difference would be NaN.
+    (candidate.idleSince === other.idleSince ? 0 : candidate.idleSince - other.idleSince) ||
+    (candidate.placement.printer < other.placement.printer ? -1 : 1)
+  );
+}
+
+/** The most useful reasons come from a printer of the right model. */
+const DISTANCE: Partial<Record<Blocker['code'], number>> = { model: 100 };
+const distanceOf = (reasons: readonly Blocker[]) => sumBy(reasons, ({ code }) => DISTANCE[code] ?? 1);
+
+const UNAPPROVED: Blocker = { code: 'unapproved' };
+const NO_PRINTER: Blocker = { code: 'noPrinter' };
+
+/** Clearing a plate is quick, whereas an offline printer may not come back. Other obstacles weigh 2. */
+const WEIGHTS: Partial<Record<Blocker['code'], number>> = { plate: 1, offline: 5 };
+
+function weightOf(obstacles: readonly Blocker[]): number {
+  return sumBy(obstacles, ({ code }) => WEIGHTS[code] ?? 2);
+}

@@ -1,0 +1,253 @@
+/** How PrintRaft reaches a printer. */
+import { z } from 'zod';
+import { Confirmation, Trial } from '../dispatch/schema.ts';
+import { FILE_FORMATS } from '../files/schema.ts';
+import { Plug } from '../power/schema.ts';
+import { Blocker } from '../preflight/schema.ts';
+import { Count } from '../quantities.ts';
+import { Machine, Marks, reportedText } from '../machines/schema.ts';
+
+export const MAX_ADDRESS = 500;
+export const MAX_LOOKALIKES = 10;
+
+/** Why a printer cannot be reached, or why an operation on it failed. */
+export const PRINTER_PROBLEMS = [
+  'unreachable',
+  'timeout',
+  'wrongKey',
+  'keyMissing',
+  'serialMissing',
+  'developerMode',
+  'lanMode',
+  'unsupportedModel',
+  'identityChanged',
+  'certificateChanged',
+  'redirected',
+  'badResponse',
+  'loopbackOnly',
+  'tooManyClients',
+  'notReady',
+  'switchedOff',
+  'busy',
+  'storageFull',
+  'storageMissing',
+  'fileDiffers',
+  'unsupportedFile',
+  'fileMissing',
+  'trayMissing',
+  'refused',
+  'noEffect',
+  'notConnected',
+  'notPrinting',
+  'controlOff',
+  'duplicate',
+  'noDriver',
+  'unsupportedControl',
+  'printing',
+  'held',
+  'plateNotClear',
+  'plateUnknown',
+  'outOfRange',
+  'unknownObject',
+  'lastObject',
+  'readOnly',
+  'noPlug',
+  'plugUnreachable',
+  'plugChanged',
+  'plugLogin',
+  'plugAnswer',
+  'noRelay',
+  'plugSwitching',
+  'plugLoaded',
+  'hot',
+  'notKnownIdle',
+] as const;
+export type PrinterProblemCode = (typeof PRINTER_PROBLEMS)[number];
+
+/** The problems that do not go away until a person changes a setting. */
+export const SETUP_PROBLEMS: ReadonlySet<string> = new Set([
+  'wrongKey',
+  'keyMissing',
+  'serialMissing',
+  'lanMode',
+  'unsupportedModel',
+  'identityChanged',
+  'certificateChanged',
+]);
+
+/** All that the rules know about a driver. It is copied from the manifest, so a workstation without the driver agrees. */
+export const Traits = z.strictObject({
+  formats: z
+    .array(z.enum(FILE_FORMATS))
+    .readonly()
+    .meta({ description: 'The files that the printer accepts.' }),
+  uniqueIdentity: z.boolean().meta({
+    description: 'No two printers report the same identity, as they would with a cloned SD card.',
+  }),
+  experimental: z.literal(true).optional().meta({
+    description: 'The driver is untested on hardware. Automatic dispatch waits for one successful print.',
+  }),
+});
+export type Traits = Readonly<z.output<typeof Traits>>;
+
+const ATTEMPT_REASONS = [
+  ...PRINTER_PROBLEMS,
+  'notStarted',
+  'declined',
+  'wrongFile',
+  'endUnseen',
+  'fileUnavailable',
+  'plateOccupied',
+  'dispatchStopped',
+  'unobserved',
+  'restarted',
+  'superseded',
+  'disconnected',
+  'printFailed',
+  'preflight',
+] as const;
+
+/** Why a print did not start, failed or has an unknown outcome. `detail` is the printer's own text, or empty. */
+export const AttemptReason = z.object({
+  code: z.enum(ATTEMPT_REASONS),
+  detail: reportedText(),
+  blockers: z.array(Blocker).readonly().optional().meta({ description: 'With the code `preflight`.' }),
+  fileRemains: z.literal(true).optional().meta({
+    description: 'The file could not be deleted, so a delayed start may yet print it.',
+  }),
+});
+export type AttemptReason = Readonly<z.output<typeof AttemptReason>>;
+
+const ExternalPrint = z.strictObject({
+  file: z.string().nullable(),
+  startedAt: z.number(),
+  print: z
+    .string()
+    .meta({ description: 'The print that records it, which may be one that a person records by hand.' }),
+});
+
+/** How much of the printer's own history is recorded. The keys are opaque, and times are epoch milliseconds. */
+const History = z.strictObject({
+  since: z.number().meta({ description: 'When the printer was connected.' }),
+  keys: z
+    .array(z.string())
+    .readonly()
+    .nullable()
+    .meta({ description: 'The newest entries. Null until it is read.' }),
+  importSince: z.number().nullable().meta({ description: 'How far back a pending import goes.' }),
+  importedKey: z.string().nullable().meta({ description: 'The oldest entry that was imported.' }),
+});
+
+export const HeaterTarget = z.strictObject({ heater: z.enum(['nozzle', 'bed']), target: z.int().positive() });
+
+const Preheat = z.strictObject({
+  until: z.number().meta({ description: 'When the heaters are turned off, in epoch milliseconds.' }),
+  targets: z.array(HeaterTarget).readonly().meta({ description: 'Each that was asked for, in °C.' }),
+});
+export type Preheat = Readonly<z.output<typeof Preheat>>;
+
+export const Connection = z.strictObject({
+  kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
+  traits: Traits,
+  url: z.string(),
+  cameraUrl: z.string().nullable(),
+  cameraSecretName: z
+    .string()
+    .nullable()
+    .meta({ description: "The name of the camera's stored login, if any." }),
+  startOptions: z.record(z.string(), z.string()).readonly().optional().meta({
+    description: "The start options that the shop has chosen, if any. The others have their model's default.",
+  }),
+  secretName: z.string().nullable().meta({ description: 'The name of the stored key, if there is one.' }),
+  identity: z.string().nullable().meta({ description: 'The pinned serial number or other id.' }),
+  fingerprint: z.string().nullable().meta({ description: 'The SHA-256 of the pinned certificate.' }),
+  marks: Marks.meta({ description: 'What tells it from another printer with the same identity.' }),
+  lookalikes: z
+    .array(z.string())
+    .readonly()
+    .meta({
+      description: `A warning: the printers that it cannot be told from, up to ${MAX_LOOKALIKES}.`,
+    }),
+  identityInDoubt: z.boolean().meta({
+    description: 'It may have swapped addresses with a lookalike. Nothing starts until `printer.recognise`.',
+  }),
+  recognisedAt: z.number().meta({
+    description: 'When it gained lookalikes or was last told from them, in epoch milliseconds. 0 if never.',
+  }),
+  identified: z.boolean().meta({ description: 'The printer has described itself at this address.' }),
+  machine: Machine.meta({ description: 'What the printer last reported about its nozzles and slots.' }),
+  knownFaults: z.array(z.string()).readonly().meta({
+    description: 'Opaque keys of the faults that have latched and that the printer may still report.',
+  }),
+  vacated: z.array(z.string()).readonly().optional().meta({
+    description: 'The labels of the trays that still report a spool that was unloaded in the records.',
+  }),
+  preheat: Preheat.optional().meta({ description: 'A preheat that PrintRaft has yet to end.' }),
+  plug: Plug.optional().meta({ description: 'The smart plug that feeds the printer, if any.' }),
+  faultRuns: z
+    .array(z.string())
+    .readonly()
+    .meta({ description: "The printer's ids for the last runs that a fault ended." }),
+  revision: Count.meta({
+    description: 'Increases whenever a person saves the connection, unless only start options change.',
+  }),
+  owner: z.string().nullable().meta({ description: 'The id of the workstation that talks to the printer.' }),
+  generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
+  owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
+  lastRun: z.string().nullable().meta({ description: 'An opaque key of the last run that was recorded.' }),
+  history: History,
+  loadedAt: z.record(z.string(), z.number()).readonly().optional().meta({
+    description: 'By spool, when it was loaded, in epoch milliseconds. Earlier runs are not charged to it.',
+  }),
+  unorderedLoads: z.array(z.string()).readonly().optional().meta({
+    description:
+      "The spools that were loaded since the printer's runs were last read. A run that nobody saw may be older.",
+  }),
+  external: ExternalPrint.nullable().meta({
+    description: 'A running print that was started at the printer.',
+  }),
+  lastPrint: z.string().nullable().meta({
+    description: 'The print that last used the plate, or an opaque id if it was started at the printer.',
+  }),
+  confirmation: Confirmation.nullable().meta({ description: 'That the plate is clear after `lastPrint`.' }),
+  trial: Trial.optional().meta({ description: 'Automatic dispatch needs it if the driver is experimental.' }),
+  failures: Count.meta({ description: 'Failed prints and failed automatic starts in a row.' }),
+  failure: AttemptReason.extend({ job: z.string() })
+    .nullable()
+    .meta({ description: 'Why the last print failed or did not start.' }),
+});
+export type Connection = Readonly<z.output<typeof Connection>>;
+
+/** The activities of connected printers. None can be undone. Their note is the file's name, the address or the fault. */
+export const PRINTER_ACTIONS = [
+  'printer.connect',
+  'printer.startOptions',
+  'printer.disconnect',
+  'printer.recognise',
+  'printer.setPlug',
+  'printer.removePlug',
+  'printer.switchOff',
+  'printer.wake',
+  'printer.runStart',
+  'printer.runEnd',
+  'print.release',
+  'print.unknown',
+  'print.done',
+  'print.cancelled',
+  'print.failed',
+  'print.fail',
+  'print.cancel',
+  'printer.confirm',
+  'printer.refill',
+  'printer.fault',
+  'printer.release',
+  'printer.confirmSpool',
+  'printer.pause',
+  'printer.resume',
+  'printer.cancel',
+  'printer.control',
+  'job.dispatch',
+  'job.stop',
+  'job.requeue',
+] as const;
+export type PrinterAction = (typeof PRINTER_ACTIONS)[number];

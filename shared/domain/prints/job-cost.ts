@@ -1,0 +1,57 @@
+/** What a job's remaining copies will cost at today's prices. Reports work out the cost of past prints. */
+import { sum, sumBy } from '../../lib/arrays.ts';
+import type { Job, JobMaterial, Shop } from '../model.ts';
+import { filamentSuits } from '../jobs/suitability.ts';
+import { centsPerKgOf, MG_PER_KG, ratesOf } from './prices.ts';
+import { settingsOf } from '../settings/schema.ts';
+
+type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings'>;
+
+const WATTS_PER_MEGAWATT = 1e6;
+
+/** The mean price of the spools that could supply a material, in fractional cents. */
+function centsPerKgFor({ spools, filaments }: Records, entry: JobMaterial): number | null {
+  const prices = [...spools.values()].flatMap((spool) => {
+    const filament = filaments.get(spool.filament);
+    const suits =
+      entry.spool === null
+        ? !spool.retired && filament && filamentSuits(entry, filament)
+        : entry.spool === spool.id;
+    return (suits ? centsPerKgOf(spool, filament) : null) ?? [];
+  });
+  return prices.length === 0 ? null : sum(prices) / prices.length;
+}
+
+const times = (a: number | null, b: number | null) =>
+  a === 0 || b === 0 ? 0 : a === null || b === null ? null : a * b;
+
+/** Sums fractional cents, of which null is unknown. */
+function total(amounts: readonly (number | null)[]) {
+  const cents = sumBy(amounts, (amount) => Math.round(amount ?? 0));
+  const complete = !amounts.includes(null);
+  return { cents: complete || cents > 0 ? cents : null, complete };
+}
+
+/**
+ * Returns costs in the form that reports use. They cover the copies that are waiting or printing.
+ * @param printer whose rates apply, if the job names none
+ */
+export function estimateCost(shop: Records, job: Job, printer?: string) {
+  const copies = job.completedAt === null ? job.copies - job.done : 0;
+  const rates = ratesOf(shop.printers.get(job.printer ?? printer ?? ''), settingsOf(shop));
+  const hours = times(job.estimateSeconds, copies / 3_600);
+  const materials = job.materials.map((entry) =>
+    times((copies * entry.weightMg) / MG_PER_KG, centsPerKgFor(shop, entry)),
+  );
+  const machine = times(hours, rates.hourlyRateCents);
+  const energy = times(
+    times(hours, times(rates.powerWatts, 1 / WATTS_PER_MEGAWATT)),
+    rates.electricityCentsPerMwh,
+  );
+  return {
+    materialCost: total(materials),
+    machineCost: total([machine]),
+    energyCost: total([energy]),
+    totalCost: total([...materials, machine, energy]),
+  };
+}

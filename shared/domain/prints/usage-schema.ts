@@ -1,0 +1,198 @@
+/** What a print used and how well that is known. See docs/development/usage.md. */
+import { z } from 'zod';
+import { MAX_TOOLS } from '../files/schema.ts';
+import { Count, Mg } from '../quantities.ts';
+import { reportedText } from '../machines/schema.ts';
+
+const Amount = z.number().nonnegative();
+const list = <T extends z.ZodType>(item: T, maximum: number) => z.array(item).max(maximum).readonly();
+
+/** A position in the file as the printer reported it. A mark with only nulls stands for wherever the run ended. */
+const Mark = z.strictObject({
+  fileShare: Amount.nullable(),
+  layer: Amount.nullable(),
+  progress: Amount.nullable(),
+});
+export type Mark = Readonly<z.output<typeof Mark>>;
+
+/**
+ * A part of the file that was printed with the same flow, skipped objects, slots and spools. The change to the next
+ * stretch happened unobserved, between this one's `to` and that one's `from`.
+ */
+const Stretch = z.strictObject({
+  from: Mark,
+  to: Mark,
+  /** Whether the file began again from its start with this stretch. */
+  restart: z.boolean(),
+  flow: Amount.nullable(),
+  /** The skipped objects, as indexes into the track's `skipped`. */
+  skipped: list(Count, 200),
+  toolSlots: list(Count.nullable(), MAX_TOOLS),
+  /** The slot that most recently fed for the first time in this run. With only one tool, simply the slot that feeds. */
+  feeding: Count.nullable(),
+  /** The spool id in each slot, from slot 1. Null is an unknown spool, and an empty string is no filament. */
+  spools: list(z.string().nullable(), 64),
+});
+export type Stretch = Readonly<z.output<typeof Stretch>>;
+
+export const MAX_STRETCHES = 40;
+
+const Counter = z.strictObject({
+  mm: Amount,
+  /** The length that the counter had counted before it was reset, summed over all resets. */
+  earlierMm: Amount,
+  /** The counter's largest step between two consecutive reports, and where in the file it happened. */
+  leap: z.strictObject({ mm: Amount, from: Mark, to: Mark }).nullable(),
+});
+
+const End = z.strictObject({
+  /** `lost` means that the run has vanished without a result. */
+  kind: z.enum(['done', 'stopped', 'lost']),
+  /** Whether the track's `mark` is where the run ended. If not, the next three fields help to estimate that. */
+  isPlaced: z.boolean(),
+  layer: Amount.nullable(),
+  /**
+   * The time from the run's last report to its end, or an upper limit if `isLimit`. Null if it was never seen running.
+   */
+  unseenSeconds: Amount.nullable(),
+  isLimit: z.boolean(),
+  /** Whether the track's `seconds` cover the run up to its end. */
+  isClocked: z.boolean(),
+});
+
+/**
+ * What a printer's owner has seen of a run. It does not depend on the file, which may be read only later, and it is
+ * enough for another owner to go on from.
+ */
+export const Track = z.strictObject({
+  stretches: list(Stretch, MAX_STRETCHES),
+  skipped: list(reportedText(), 200),
+  plateIndex: Count.nullable(),
+  /** The last known position, and `seconds` at that point. */
+  mark: Mark.nullable(),
+  markSeconds: Amount,
+  counter: Counter.nullable(),
+  /** The printing time that is known, and how much of it came before the printer's clock restarted. */
+  seconds: Amount,
+  earlierSeconds: Amount,
+  /** The share of the file whose printing time is not in `seconds`. */
+  untimedShare: Amount,
+  /** When the run was last seen running, in epoch ms. Null if it never was. */
+  seenAt: z.number().nullable(),
+  /** Whether part of the run went unobserved. */
+  hasGap: z.boolean(),
+  /** Whether something that affects usage changed during a gap, and the printer does not say how. */
+  inDoubt: z.boolean(),
+  /** The number of checkpoints so far. */
+  checkpoints: Count,
+  end: End.nullable(),
+});
+export type Track = Readonly<z.output<typeof Track>>;
+
+/**
+ * Best first. `entered` is a person's figure, and `weighed` follows from weighing the spool. `measured` is the printer's
+ * count, `computed` follows from the position in the file, and `estimated` from progress or time. An `unknown` figure is a
+ * guess.
+ */
+export const SOURCES = ['entered', 'weighed', 'measured', 'computed', 'estimated', 'unknown'] as const;
+export const Source = z.enum(SOURCES);
+export type Source = z.output<typeof Source>;
+
+/** What one of a print's tools took from one spool. */
+export const Figure = z.strictObject({
+  tool: Count.max(MAX_TOOLS - 1),
+  slot: Count.nullable().meta({ description: 'The slot that fed, counted from 1.' }),
+  spool: z.string().nullable().meta({ description: 'Null if it is not known, and nothing was charged.' }),
+  usedMg: Mg,
+  source: Source,
+});
+export type Figure = Readonly<z.output<typeof Figure>>;
+
+export const MAX_FIGURES = 100;
+const Figures = z.array(Figure).max(MAX_FIGURES).readonly();
+
+export const BookedFigure = Figure.extend({
+  centsPerKg: z
+    .number()
+    .nullable()
+    .meta({ description: "The spool's price when it was charged, if it had one." }),
+  material: z.string().meta({ description: "The spool's material at that time. Empty without a spool." }),
+  spoolChosen: z.literal(true).optional().meta({ description: 'A person has named the spool.' }),
+});
+export type BookedFigure = Readonly<z.output<typeof BookedFigure>>;
+
+export const Duration = z.strictObject({ seconds: Count, source: Source });
+export type Duration = Readonly<z.output<typeof Duration>>;
+
+/** The usage and duration that a printer's owner has computed for a run so far. */
+export const Reading = z.strictObject({
+  usage: Figures,
+  duration: Duration.nullable(),
+  skippedParts: Count.meta({ description: 'The parts that the printer was told to leave out.' }),
+  ifDone: z
+    .strictObject({ usage: Figures, duration: Duration.nullable() })
+    .optional()
+    .meta({ description: 'Only in a checkpoint: the figures if the run goes on to its end.' }),
+  provisional: z.literal(true).optional().meta({ description: 'The file has yet to be read.' }),
+  track: Track.optional().meta({ description: 'What was seen of the run. Its shape may change.' }),
+});
+export type Reading = Readonly<z.output<typeof Reading>>;
+
+/** The rates when a print ended. Null means that none was set. */
+export const Rates = z.strictObject({
+  hourlyRateCents: z.number().nullable(),
+  powerWatts: z.number().nullable(),
+  electricityCentsPerMwh: z.number().nullable(),
+});
+export type Rates = Readonly<z.output<typeof Rates>>;
+
+/** The sum of a Spoolman client's reports for one spool. */
+export const SpoolReport = z.strictObject({
+  spool: z.string(),
+  usedMg: Count,
+  deductedMg: Count.meta({ description: 'The part that is off the spool, but not yet charged to a print.' }),
+  at: z.number().meta({ description: 'When the last one arrived, in epoch milliseconds.' }),
+});
+export type SpoolReport = Readonly<z.output<typeof SpoolReport>>;
+
+/** Reports that belong to no known print. */
+export const UnclaimedReport = SpoolReport.extend({
+  isRunningCount: z
+    .boolean()
+    .meta({ description: 'They are from a printer, and may be any part of a print.' }),
+});
+export type UnclaimedReport = Readonly<z.output<typeof UnclaimedReport>>;
+
+export const Reports = z.strictObject({
+  spools: z.array(SpoolReport).readonly(),
+  own: z.array(BookedFigure).readonly().meta({
+    description: 'What would have been booked without the reports. Empty if there are none.',
+  }),
+  cameWhileRunning: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Some came while the print was running.' }),
+  last: SpoolReport.pick({ spool: true, usedMg: true })
+    .nullable()
+    .meta({ description: 'The late report that settled the print, to recognise a repeat.' }),
+  closesAt: z
+    .number()
+    .nullable()
+    .meta({ description: 'Later reports are not about this print. Epoch milliseconds.' }),
+});
+export const NO_REPORTS = { spools: [], own: [], last: null, closesAt: null };
+
+/** A cost that can be added and taken away again without rounding. */
+export const BookedCost = z.strictObject({
+  millicents: z.int().meta({ description: 'The known share, in thousandths of a cent.' }),
+  gaps: z.int().meta({ description: 'Above 0 if a price or an amount is missing.' }),
+});
+export type BookedCost = Readonly<z.output<typeof BookedCost>>;
+export const NO_COST: BookedCost = { millicents: 0, gaps: 0 };
+
+/**
+ * `amount` was guessed or estimated. `spool` means that some filament was charged to none, and `reportedSpool` that a
+ * Spoolman client named another spool than the records.
+ */
+export const USAGE_QUESTIONS = ['amount', 'spool', 'reportedSpool', 'outcome'] as const;
+export type UsageQuestion = (typeof USAGE_QUESTIONS)[number];

@@ -1,0 +1,207 @@
+/** Slot assignments are stored on both the spool and the printer. These functions keep the two in sync. */
+import { distinct } from '../../lib/arrays.ts';
+import { colourMatches } from '../filaments/matching.ts';
+import { familyOf } from '../filaments/materials.ts';
+import { edit } from '../handler.ts';
+import { redateWeighing } from './weighed-at.ts';
+import type { Draft } from '../state/draft.ts';
+import { isPrintingElsewhere } from '../preflight/filament.ts';
+import type { Filament, Printer, Spool } from '../model.ts';
+import { NO_LINK } from './schema.ts';
+import { byId, type Id } from '../text.ts';
+import { editConnection } from '../machines/connected.ts';
+import { type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
+import {
+  contradicts,
+  descriptionOf,
+  disagrees,
+  hasTagOf,
+  reportedContent,
+  rfidOf,
+  type SlotState,
+  slotStates,
+  type SpoolWithFilament,
+} from '../machines/slot-states.ts';
+
+export function withFilament(draft: Draft, id: Id): SpoolWithFilament | undefined {
+  const spool = draft.get('spools', id);
+  const filament = draft.get('filaments', spool?.filament ?? '');
+  return spool && filament && { spool, filament };
+}
+
+export const spoolIn = (draft: Draft, printer: Id, slot: number): Spool | undefined =>
+  draft.get('spools', draft.get('printers', printer)?.loaded[slot - 1] ?? '');
+
+/** What the printer last reported about a spool's slot. */
+export const trayOf = (
+  draft: Draft,
+  { printer, slot }: Pick<Spool, 'printer' | 'slot'>,
+): TrayFacts | undefined =>
+  draft.get('printers', printer ?? '')?.connection?.machine.trays.find((tray) => tray.slot === slot);
+
+export function slotsIn(draft: Draft, id: Id): readonly SlotState[] {
+  const printer = draft.get('printers', id);
+  const machine = printer?.connection?.machine ?? UNKNOWN_MACHINE;
+  return printer ? slotStates(printer, machine, (spool) => withFilament(draft, spool)) : [];
+}
+
+/** The active spool that a tray's tag names. */
+export function spoolWithTag(draft: Draft, tray: TrayFacts): Spool | undefined {
+  if (tray.tag === null || tray.loaded === false) return undefined;
+  const spoolmanId = rfidOf(tray) === null ? Number(tray.tag.split(':')[1]) : null;
+  const matches = [...draft.all('spools')].filter(({ id, retired, tag, spoolman }) => {
+    const found = !retired && (tag === tray.tag || spoolman.id === spoolmanId) && withFilament(draft, id);
+    return found && hasTagOf(tray, found);
+  });
+  return matches.sort((a, b) => byId(a.id, b.id))[0];
+}
+
+/** Gives a spool the tray's RFID tag, if it has one. */
+export function teachTag(draft: Draft, id: Id, tray: TrayFacts): void {
+  const tag = rfidOf(tray);
+  if (tag !== null && tray.loaded !== false) setTag(draft, id, tag);
+}
+
+/** Sets a spool's tag, and removes it from any other spool. An empty string means no tag. */
+export function setTag(draft: Draft, id: Id, tag: string): void {
+  if (draft.get('spools', id)?.tag === tag) return;
+  const others = [...draft.all('spools')].flatMap((spool) =>
+    tag !== '' && spool.tag === tag ? spool.id : [],
+  );
+  edit(draft, 'spools', id, { tag });
+  for (const other of others.sort(byId)) edit(draft, 'spools', other, { tag: '' });
+}
+
+/**
+ * Whether the printer should be told what a tray holds. A tray with a tag describes itself, and one that is already
+ * right may have a profile that someone has calibrated.
+ */
+function needsSetting(tray: TrayFacts, filament: Filament): boolean {
+  const { material = null, hex = null } = reportedContent(tray) ?? {};
+  return (
+    tray.tag === null && (material !== familyOf(filament) || hex === null || !colourMatches(hex, filament))
+  );
+}
+
+/**
+ * Moves a spool into an empty slot (1-based). It may be in the printer already, or be put there next.
+ * @param isStated a person has named the slot, so the printer may be told, and the spool may learn the slot's tag
+ */
+export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
+  unload(draft, id, '');
+  redateWeighing(draft, id);
+  const found = withFilament(draft, id);
+  const target = draft.get('printers', printer);
+  if (found === undefined || target === undefined) return;
+  const { spool, filament } = found;
+  draft.put('spools', { ...spool, printer, slot, location: '' });
+  draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
+  const others = Object.entries(target.connection?.loadedAt ?? {}).filter(([one]) =>
+    target.loaded.includes(one),
+  );
+  const loadedAt = { ...Object.fromEntries(others), [id]: draft.at };
+  const unordered = target.connection?.unorderedLoads?.filter((one) => one in loadedAt) ?? [];
+  editConnection(draft, printer, { loadedAt, unorderedLoads: distinct([...unordered, id]) });
+  const tray = trayOf(draft, { printer, slot });
+  if (tray === undefined) return;
+  const wasVacated = forgetVacated(draft, printer, tray);
+  const tagged = spoolWithTag(draft, tray);
+  if (tagged?.id === id) return;
+  const expected = tagged !== undefined || wasVacated || disagrees(tray, found);
+  const link = { ...spool.link, expected, setsTray: isStated && needsSetting(tray, filament) };
+  edit(draft, 'spools', id, { link, doubt: tagged === undefined ? null : 'changed' });
+  if (isStated && !expected) teachTag(draft, id, tray);
+}
+
+/** Returns whether the tray was still reporting a spool that had been unloaded in the records. */
+export function forgetVacated(draft: Draft, printer: Id, { label }: TrayFacts): boolean {
+  const vacated = draft.get('printers', printer)?.connection?.vacated ?? [];
+  if (!vacated.includes(label)) return false;
+  editConnection(draft, printer, { vacated: vacated.filter((other) => other !== label) });
+  return true;
+}
+
+/** Takes a person's word that a spool is in its slot, until the printer reports something else. */
+export function vouchFor(draft: Draft, id: Id): void {
+  const found = withFilament(draft, id);
+  const tray = found && trayOf(draft, found.spool);
+  edit(draft, 'spools', id, { doubt: null });
+  if (found === undefined || tray === undefined) return;
+  const expected = tray.loaded === false;
+  // Where there is nothing to overrule, a later edit of the filament must still be compared with the tray.
+  const overruled = contradicts(tray, found.filament) ? descriptionOf(tray) : null;
+  const accepted = expected ? found.spool.link.accepted : overruled;
+  edit(draft, 'spools', id, { link: { expected, accepted, setsTray: needsSetting(tray, found.filament) } });
+  teachTag(draft, id, tray);
+}
+
+/** Moves a spool to `location`, freeing its slot if it has one. */
+export function unload(draft: Draft, id: Id, location: string): void {
+  const spool = draft.get('spools', id);
+  if (spool === undefined) return;
+  const printer = draft.get('printers', spool.printer ?? '');
+  if (printer !== undefined && spool.slot !== null) {
+    const { tray, inDoubt } = slotsIn(draft, printer.id)[spool.slot - 1] ?? {};
+    draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
+    const vacated = printer.connection?.vacated ?? [];
+    if (tray !== undefined && !inDoubt)
+      editConnection(draft, printer.id, { vacated: distinct([...vacated, tray.label]) });
+  }
+  // A tag describes its spool in the same way in every tray.
+  const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };
+  if (spool.printer !== null || spool.location !== location)
+    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link });
+}
+
+/**
+ * Gives slots new numbers, and leaves their links as they are.
+ * @param numbers each new number is of an empty slot, or of one that is renumbered too
+ */
+export function relocate(draft: Draft, id: Id, numbers: ReadonlyMap<number, number>): void {
+  const before = draft.get('printers', id);
+  if (before === undefined) return;
+  let printer: Printer = { ...before, loaded: [] };
+  before.loaded.forEach((spool, index) => {
+    if (spool === null) return;
+    const slot = numbers.get(index + 1) ?? index + 1;
+    printer = { ...printer, loaded: withSlot(printer, slot, spool) };
+    edit(draft, 'spools', spool, { slot });
+  });
+  draft.put('printers', printer);
+}
+
+/** Records that a print has used a spool, which shows that it is no longer merely expected in its slot. */
+export function markUsed(draft: Draft, id: Id): void {
+  const link = draft.get('spools', id)?.link;
+  if (link?.expected) edit(draft, 'spools', id, { link: { ...link, expected: false } });
+}
+
+function withSlot({ loaded }: Printer, slot: number, spool: Id | null): readonly (Id | null)[] {
+  const slots = Array.from({ length: Math.max(loaded.length, slot) }, (_, i) => loaded[i] ?? null);
+  slots[slot - 1] = spool;
+  while (slots.length > 0 && slots.at(-1) === null) slots.pop();
+  return slots;
+}
+
+/** The spool's slot, or null if it is not in this printer. */
+export function slotOf(draft: Draft, id: Id, printer: Id): number | null {
+  const spool = draft.get('spools', id);
+  return spool?.printer === printer ? spool.slot : null;
+}
+
+/**
+ * Loads a spool for a print into a free slot, or else replaces the last spool that is not in `keep`. Does
+ * nothing if there is no such slot or the spool is printing elsewhere.
+ */
+export function mount(draft: Draft, id: Id, printerId: Id, keep: readonly Id[]): void {
+  const spool = draft.get('spools', id);
+  const printer = draft.get('printers', printerId);
+  if (!spool || !printer || spool.printer === printerId || isPrintingElsewhere(spool, printerId)) return;
+  const slots = Array.from({ length: printer.slots }, (_, i) => printer.loaded[i] ?? null);
+  const occupant = slots.includes(null)
+    ? null
+    : slots.findLast((other) => other !== null && !keep.includes(other));
+  if (occupant === undefined) return;
+  if (occupant !== null) unload(draft, occupant, '');
+  load(draft, id, printerId, slots.indexOf(occupant) + 1, false);
+}

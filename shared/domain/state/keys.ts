@@ -1,0 +1,54 @@
+/** The keys by which a draft looks up filaments, orders, products, parts and stock jobs without a scan. */
+import type { Entities, TableName } from '../entities.ts';
+import { lowerCase } from '../letter-case.ts';
+import type { Id } from '../text.ts';
+import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
+
+/** The key of the order with this external id, in any state. */
+export const byExternalId = (id: string) => `external/${id}`;
+/** The key of the live product with this SKU, and of the open orders that wait for such a product. */
+export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
+/** Finds a part's open and ready orders, live products and open stock jobs. */
+export const byPart = (part: Id) => `part/${part}`;
+/** Finds the open orders whose jobs print a part. */
+export const byAwaitedPart = (part: Id) => `awaited/${part}`;
+/** Finds a file's parts, and its open and ready orders. */
+export const byFile = (file: Id) => `file/${file}`;
+
+const NONE: readonly string[] = [];
+
+function orderKeys(order: Order): readonly string[] {
+  const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
+  if (!isActive(order)) return keys;
+  for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
+  for (const { fileId, part, coming } of order.items.filter(({ wanted }) => wanted > 0)) {
+    keys.push(byFile(fileId));
+    if (part !== null) keys.push(byPart(part));
+    if (part !== null && coming > 0) keys.push(byAwaitedPart(part));
+  }
+  return keys;
+}
+
+export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs';
+
+const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {
+  orders: orderKeys,
+  products: ({ retired, sku, aliases, parts }) =>
+    retired ? NONE : [...[sku, ...aliases].map(bySku), ...parts.map(({ part }) => byPart(part))],
+  parts: ({ fileId }) => [byFile(fileId)],
+  jobs: ({ order, part, completedAt }) =>
+    part !== null && order === null && completedAt === null ? [byPart(part)] : NONE,
+};
+
+const isKeyed = (table: TableName): table is KeyedTable => Object.hasOwn(KEYS, table);
+
+export function keysOf(table: TableName, record: Entities[TableName] | null | undefined): readonly string[] {
+  // Each table is paired with its record type, but TypeScript cannot correlate them across a union.
+  return record && isKeyed(table) ? KEYS[table](record as never) : NONE;
+}
+
+export type ProductName = Pick<Entities['filaments'], 'maker' | 'material' | 'colour'>;
+
+/** A product's maker, material and colour name, ignoring case. Products may share it if their traits differ. */
+export const productKey = ({ maker, material, colour }: ProductName): string =>
+  JSON.stringify([material, lowerCase(maker), lowerCase(colour)]);

@@ -1,0 +1,310 @@
+/**
+ * Undoes an activity, provided that every record it changed is still as it left it. Changes are reverted
+ * through the ordinary command handlers, so an undo passes the same checks as a manual change. Print events
+ * are in `undo-print.ts`.
+ */
+import { z } from 'zod';
+import { isPrinterAction, isUnchanged } from '../activity/activity.ts';
+import type { Activity, ActivityChange, Job, Print, Printer } from '../model.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { ENTITIES } from '../entities.ts';
+import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
+import { editFile } from '../files/handlers.ts';
+import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
+import { setMaterials } from '../spools/weighing.ts';
+import { restoreTask, retireTask } from '../maintenance/handlers.ts';
+import { orderTableOf, subjectOf } from '../activity/orders.ts';
+import { undoOrderActivity } from '../orders/undo.ts';
+import { editPrinter, restorePrinter, retirePrinter } from '../printers/handlers.ts';
+import { cancelJob } from '../prints/handlers.ts';
+import { setArchivedRejects } from '../prints/rejects.ts';
+import { isCorrection, undoCorrection } from './undo-correction.ts';
+import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
+import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
+import {
+  editSpool,
+  placeSpool,
+  restoreSpool,
+  retireSpool,
+  setWeight,
+  weighSpool,
+} from '../spools/handlers.ts';
+import { Id } from '../text.ts';
+import { isConnected } from '../machines/connected.ts';
+
+/** Maximum number of activities in one undo list. */
+export const MAX_UNDO = 200;
+/** An undo list stops after activities with this many records in total, so that it cannot stall the event loop. */
+export const MAX_UNDO_RECORDS = 1_000;
+
+const Undo = z.object({
+  id: z
+    .union([
+      Id,
+      z.array(Id).min(1, 'must not be empty').max(MAX_UNDO, `must be at most ${MAX_UNDO} activities`),
+    ])
+    .meta({
+      description:
+        'An activity, or a list to undo in order (newest first). For a list, the response has the undone activities in ' +
+        `"ids" and the refused ones in "conflicts". It stops after ${MAX_UNDO_RECORDS} records; send the rest again.`,
+    }),
+});
+
+/** Whether the activity commanded a printer, or recorded what one did. */
+const involvesMachine = ({ action, changes }: Activity) =>
+  isPrinterAction(action) ||
+  action === 'print.meter' ||
+  (action === 'printer.changeSpool' && changes.some(({ table }) => table !== 'spools')) ||
+  changes.some(({ table, after }) => table === 'prints' && Boolean(after?.attempt));
+
+/** Whether an order's or product's activity only queued parts. It cannot be undone: the jobs are cancelled instead. */
+const onlyQueuedParts = (activity: Activity) =>
+  orderTableOf(activity.action) !== undefined && subjectOf(activity, activity.action) === undefined;
+
+/**
+ * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
+ * not in the log; for what a machine has done; for a Spoolman client's edits, which our commands cannot reverse; and
+ * for an activity that was converted from a pre-release backup, which would be reversed only in part.
+ */
+export const isUndoable = (activity: Activity) =>
+  activity.changes.length > 0 &&
+  !activity.converted &&
+  !involvesMachine(activity) &&
+  !onlyQueuedParts(activity) &&
+  !activity.action.startsWith('spoolman.') &&
+  activity.changes.every(
+    ({ table, before, after }) => table !== 'files' || (before !== null && after !== null),
+  );
+
+/** Whether reverting the change would mark the plate of a connected printer as clear. */
+export const clearsConnectedPlate = ({ table, before }: ActivityChange, printer: Printer | undefined) =>
+  table === 'printers' && before?.state === 'ready' && isConnected(printer);
+
+type ActivityLookup = (activity: Id) => Activity | undefined;
+
+/** Follows a chain of undos back to the original command's type. */
+function originalAction(activity: Activity, getActivity: ActivityLookup): string {
+  let first = activity;
+  while (first.undoes !== null) {
+    const undone = getActivity(first.undoes);
+    if (undone === undefined) break;
+    first = undone;
+  }
+  return first.action;
+}
+
+export const undoActivity = command(
+  { permission: 'activity.undo', summary: 'Undo an entry of the activity log.', batchable: false },
+  Undo,
+  (draft, { id }, meta) => {
+    if (Array.isArray(id)) throw new TypeError('`apply` splits an undo list into single commands');
+    const getActivity: ActivityLookup = (activityId) => draft.getArchived('activity', activityId);
+    const activity = getActivity(id);
+    if (activity === undefined) return refuse({ code: 'notFound', params: { kind: 'activity', id } });
+    const action = originalAction(activity, getActivity);
+    if (!isUndoable(activity)) return refuse({ code: 'notUndoable', params: { activity: id } });
+    const cleared = activity.changes.find((change) =>
+      clearsConnectedPlate(change, draft.get('printers', change.id)),
+    );
+    if (cleared !== undefined) return refuse({ code: 'undoClearsPlate', params: { printer: cleared.id } });
+    if (orderTableOf(action) !== undefined) {
+      const result = undoOrderActivity(draft, activity, action, meta);
+      return result.ok ? accept(id) : result;
+    }
+    if (action === 'job.reject' && isArchivedRejection(activity))
+      return revertAll(draft, activity, action, meta) ?? accept(id);
+    if (isCorrection(action)) return undoCorrection(draft, activity, meta.at) ?? accept(id);
+    if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
+    if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
+    // A job also ends when it is declined, its copies are reduced or its creation is undone.
+    if (changesCompletion(activity)) return undoCompletingEdit(draft, activity, meta) ?? accept(id);
+    return revertAll(draft, activity, action, meta) ?? accept(id);
+  },
+);
+
+/**
+ * Undoes or redoes an approval. Undoing a submitter's edit, in contrast, leaves the job pending, because later edits
+ * would otherwise be approved unseen.
+ */
+function undoApproval(draft: Draft, { changes }: Activity): CommandResult | null {
+  for (const change of changes) {
+    const job = draft.get('jobs', change.id);
+    if (job?.status !== 'Queued' || !isUnchanged(change, job))
+      return refuse({ code: 'changedSince', params: { kind: 'job', id: change.id } });
+    const result = setApproval(draft, job, job.approval === 'pending' ? 'approved' : 'pending');
+    if (!result.ok) return result;
+  }
+  return null;
+}
+
+/** Rejecting parts of an archived job changes no print. It cannot be redone once its replacement job is cancelled. */
+export const isArchivedRejection = (activity: Activity) =>
+  !changesCompletion(activity) && activity.changes.every(({ table }) => table !== 'prints');
+
+/** `undoPrintActivity` adjusts copies by a delta, so the same edit must not be undone twice. */
+function undoCompletingEdit(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
+  const edited = activity.changes.find(({ table, after }) => table === 'jobs' && after?.copies !== undefined);
+  const job = edited && draft.get('jobs', edited.id);
+  if (job !== undefined && job.copies !== edited?.after?.copies)
+    return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
+  return undoPrintActivity(draft, activity, meta);
+}
+
+/**
+ * Returns the refusal, or null if every change was reverted.
+ * @param action the command at the start of the undo chain
+ */
+function revertAll(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
+  const changes =
+    action === 'spool.create' || action === 'printer.addSpool'
+      ? withoutSharedFilament(draft, activity.changes)
+      : activity.changes;
+  for (const change of changes) {
+    const { table, id } = change;
+    const record = draft.get(table, id) ?? (table === 'jobs' ? draft.getArchived(table, id) : undefined);
+    if (!isUnchanged(change, record))
+      return refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
+  }
+  for (const change of changes.toSorted((a, b) => phaseOf(a) - phaseOf(b))) {
+    const answer = revert(draft, activity.id, change, meta);
+    if (!answer.ok) return answer;
+  }
+  return null;
+}
+
+/** Whether reverting the change takes its record out of use. Records are never deleted. */
+const removesRecord = ({ before }: ActivityChange) => before === null || before.retired === true;
+
+/** Keeps a filament that was created together with spools if other spools now use it. */
+function withoutSharedFilament(draft: Draft, changes: readonly ActivityChange[]): readonly ActivityChange[] {
+  const spools = changes.filter((change) => change.table === 'spools' && removesRecord(change));
+  const isShared = changes.some(
+    (change) =>
+      change.table === 'filaments' &&
+      removesRecord(change) &&
+      (draft.get('filaments', change.id)?.spools ?? 0) > spools.length,
+  );
+  return isShared ? changes.filter(({ table }) => table !== 'filaments') : changes;
+}
+
+/** Spools refer to filaments and printers, so those are restored first and retired last. A print must release a spool before it moves. */
+function phaseOf(change: ActivityChange): number {
+  if (change.table === 'prints') return -1;
+  if (change.table !== 'filaments' && change.table !== 'printers') return 0;
+  return removesRecord(change) ? 1 : -1;
+}
+
+const LIFECYCLE = {
+  filaments: { retire: retireFilament, restore: restoreFilament },
+  spools: { retire: retireSpool, restore: restoreSpool },
+  tasks: { retire: retireTask, restore: restoreTask },
+  printers: { retire: retirePrinter, restore: restorePrinter },
+} as const;
+
+const hasLifecycle = (table: string): table is keyof typeof LIFECYCLE => Object.hasOwn(LIFECYCLE, table);
+
+function revert(draft: Draft, activity: Id, change: ActivityChange, meta: Meta): CommandResult {
+  const { table, id, before } = change;
+  if (table === 'jobs' && before === null) return cancelJob.handle(draft, { id, used: [] }, meta);
+  // Retiring the printer would unload the spools that were loaded since.
+  const hasSpools = table === 'printers' && draft.get(table, id)?.loaded.some((spool) => spool !== null);
+  if (hasSpools && before === null) return refuse({ code: 'changedSince', params: { kind: 'printer', id } });
+  if (hasLifecycle(table)) {
+    const { retire, restore } = LIFECYCLE[table];
+    if (removesRecord(change)) return retire.handle(draft, { id }, meta);
+    if (before?.retired === false) {
+      const restored = restore.handle(draft, { id }, meta);
+      if (!restored.ok) return restored;
+    }
+  }
+  return revertFields(draft, activity, change, before ?? {}, meta);
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function revertFields(
+  draft: Draft,
+  activity: Id,
+  { table, id }: ActivityChange,
+  before: Fields,
+  meta: Meta,
+): CommandResult {
+  /** Runs a command's handler with the fields of `before` that its schema accepts. */
+  const runHandler = <S extends z.ZodObject>({ schema, handle }: CommandDefinition<S>): CommandResult => {
+    const body = schema.safeParse({ ...before, id }).data;
+    return body === undefined
+      ? refuse({ code: 'notUndoable', params: { activity } })
+      : handle(draft, body, meta);
+  };
+  switch (table) {
+    case 'orders':
+    case 'products':
+    case 'parts':
+      return refuse({ code: 'notUndoable', params: { activity } });
+    case 'filaments':
+      return runHandler(editFilament);
+    case 'tasks':
+      return edit(draft, 'tasks', id, before);
+    case 'files':
+      return runHandler(editFile);
+    case 'printers': {
+      const { state } = before as Partial<Printer>;
+      // A later start has cleared the plate.
+      if (state === 'plate' && draft.get('printers', id)?.print !== null)
+        return refuse({ code: 'printing', params: { kind: 'printer', id } });
+      if (state !== undefined) return edit(draft, 'printers', id, { state });
+      return runHandler(editPrinter);
+    }
+    case 'spools':
+      if ('weighedAt' in before)
+        edit(draft, 'spools', id, { weighedAt: before.weighedAt as number | null, weighedPrints: [] });
+      if ('remainingMg' in before) return runHandler({ ...weighSpool, handle: setWeight });
+      if (typeof before.tag === 'string') edit(draft, 'spools', id, { tag: before.tag });
+      if ('slot' in before || 'location' in before || 'printer' in before) {
+        const spool = draft.get('spools', id);
+        const { printer = null, slot = null, location = '' } = { ...spool, ...before };
+        const occupant = draft.get('printers', printer ?? '')?.loaded[(slot ?? 0) - 1];
+        const { changes = [] } = draft.getArchived('activity', activity) ?? {};
+        // Two spools have changed places.
+        const replace = changes.some((other) => other.table === 'spools' && other.id === occupant);
+        return placeSpool(draft, { id, printer, slot, location, replace }, false);
+      }
+      return runHandler(editSpool);
+    case 'jobs': {
+      const { held, rank, orderDueAt, priority, rejectedParts } = before as Partial<Job>;
+      const archived = draft.getArchived('jobs', id);
+      if (archived !== undefined && rejectedParts !== undefined)
+        setArchivedRejects(draft, archived, rejectedParts);
+      // Editing the due date resets the sort date, which a move may have set independently.
+      const sortDate = draft.get('jobs', id)?.orderDueAt;
+      const answer = revertJobEdit(draft, id, before, meta);
+      const current = draft.get('jobs', id);
+      if (!answer.ok || current === undefined) return answer;
+      const affectsQueue = held !== undefined || rank !== undefined || orderDueAt !== undefined;
+      if (current.completedAt !== null && affectsQueue)
+        return refuse({ code: 'jobEnded', params: { job: id } });
+      return edit(draft, 'jobs', id, {
+        held,
+        rank,
+        priority,
+        orderDueAt: orderDueAt === undefined ? sortDate : orderDueAt,
+      });
+    }
+    case 'prints': {
+      // Reverts a figure that followed from a weighing. The spool gets its weight back separately.
+      if ('usage' in before) return edit(draft, 'prints', id, before);
+      // Reverts a mid-print weighing. Once the print has ended, its final usage supersedes that.
+      const print = draft.get('prints', id);
+      if (print?.outcome !== 'running')
+        return refuse({ code: 'changedSince', params: { kind: 'print', id } });
+      const { materials = print.materials } = before as Partial<Print>;
+      const gone = materials.find(
+        ({ spool, plannedMg }) => plannedMg > 0 && draft.get('spools', spool)?.retired,
+      );
+      if (gone !== undefined) return retired('spools', gone.spool);
+      setMaterials(draft, print, materials);
+      return accept(id);
+    }
+  }
+}

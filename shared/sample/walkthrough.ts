@@ -1,0 +1,277 @@
+/**
+ * A story that starts from an empty shop and sends every client command at least once. It is published as the OpenAPI
+ * examples, and the tests of access, undo and activity text take their commands from it.
+ */
+import { type CommandInput, type CommandType, type InternalCommand, toCommand } from '../domain/commands.ts';
+import { NO_COST } from '../domain/prints/usage-schema.ts';
+
+/** A request to a command's own route. `id` is the path parameter. */
+export type Step = Readonly<{ summary: string; type: CommandType; id?: string; body: object }>;
+/** A step that goes through `POST /commands`. */
+export type CommandStep = Readonly<{ summary: string; command: CommandInput }>;
+/** A query of `GET /stock`. */
+export type StockStep = Readonly<{ summary: string; stock: Readonly<Record<string, string>> }>;
+/** An upload to `POST /files`. */
+export type UploadStep = Readonly<{ summary: string; upload: string }>;
+
+const GCODE = 'G28\nG1 X100 E10\nM84\n';
+/** The SHA-256 of `GCODE`. */
+const FILE = 'f818892b3529dd8b32a1365ad4f5f4733d41bc3a5593dbaaadd164d320bb1836';
+/** What the library reports after storing `GCODE`. */
+export const ADD_FILE = {
+  type: 'file.add',
+  id: FILE,
+  name: 'purge.gcode',
+  tags: [],
+  sizeBytes: GCODE.length,
+  thumbnails: [],
+  holder: 'node-1',
+  metadata: {
+    format: 'gcode',
+    slicer: null,
+    slicerVersion: null,
+    printerModel: null,
+    nozzleUm: null,
+    plates: [{ index: 1, estimateSeconds: null, filaments: [], objectCount: null, thumbnail: false }],
+  },
+} satisfies InternalCommand;
+
+const FILAMENT = 'F-0001';
+const FIRST = 'S-0001';
+const SECOND = 'S-0002';
+const JOB = 'J-0001';
+const REPEAT_JOB = 'J-0002';
+const PRINTER = 'MK4S-1';
+const ORDER = 'O-0001';
+const PRODUCT = 'PD-0001';
+const PART = 'PT-0001';
+
+const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
+  summary,
+  type,
+  id,
+  body,
+});
+const create = (type: CommandType, body: object, summary: string): Step => ({ summary, type, body });
+
+const product = {
+  maker: 'Prusament',
+  material: 'PETG',
+  colour: 'Orange',
+  hex: '#ff6f1e',
+  netMg: 1_000_000,
+  emptyReelMg: 201_000,
+  priceCents: 2_999,
+};
+
+const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
+
+/** The file states neither its material nor its weight. */
+const clip = { fileId: FILE, material: 'PETG', weightMg: 4_000 };
+const waitingLine = {
+  id: 1,
+  name: 'Ring',
+  quantity: 2,
+  priceCents: null,
+  sku: 'RING',
+  product: null,
+  fileId: null,
+  plateIndex: null,
+  colour: null,
+  material: null,
+  weightMg: null,
+};
+
+export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
+  create('filament.create', product, 'Add a filament with a generated ID.'),
+  step('filament.edit', FILAMENT, { reorderBelowMg: 500_000 }, 'Set its reorder threshold to 500 g.'),
+  { summary: 'With no stock yet, it needs reordering.', stock: { reorder: 'true' } },
+  create(
+    'spool.create',
+    { filament: { id: FILAMENT }, totalMg: 1_000_000, remainingMg: 1_000_000, location: 'Shelf A', count: 2 },
+    'Add two full spools.',
+  ),
+  step('spool.edit', FIRST, { lot: '2026-17' }, 'Set a lot number.'),
+  create(
+    'printer.create',
+    { id: PRINTER, maker: 'Prusa', model: 'MK4S', nozzlesUm: [400], group: 'Window' },
+    'Add a printer with a 0.4 mm nozzle.',
+  ),
+  step('printer.edit', PRINTER, { plate: 'Textured', tags: ['enclosed'] }, 'Set the build plate and a tag.'),
+  step('spool.move', FIRST, { printer: PRINTER, slot: 1 }, 'Load a spool into slot 1.'),
+  step(
+    'spool.weigh',
+    FIRST,
+    { grossMg: 1_101_000, note: 'opened' },
+    'Record a gross weight that leaves 900 g of filament.',
+  ),
+  create(
+    'job.create',
+    { file: 'bracket.gcode', weightMg: 120_000, material: 'PETG', copies: 3, customer: 'Ada Lovelace' },
+    'Queue three copies for any PETG spool and any suitable printer.',
+  ),
+  { summary: 'The job has reserved part of the stock.', stock: { material: 'PETG' } },
+  step('job.repeat', JOB, { copies: 1 }, 'Queue one more copy as a separate job.'),
+  step('job.edit', REPEAT_JOB, { note: 'without supports' }, 'Add a note.'),
+  step('job.move', REPEAT_JOB, { before: JOB }, 'Move the new job ahead of the first.'),
+  step('job.hold', REPEAT_JOB, { held: true }, 'Put it on hold.'),
+  step('job.start', JOB, { printer: PRINTER }, 'Start the first copy on the matching spool.'),
+  step('job.changeSpool', JOB, { spool: SECOND, usedMg: 40_000 }, 'Switch spools after 40 g.'),
+  step('job.finish', JOB, {}, 'Finish the copy with the planned usage.'),
+  {
+    summary: 'Rejected: the build plate has not been cleared.',
+    command: { type: 'job.start', id: JOB, printer: PRINTER },
+  },
+  step('printer.clear', PRINTER, {}, 'Clear the build plate.'),
+  { summary: 'Start the second copy.', command: { type: 'job.start', id: JOB, printer: PRINTER } },
+  step('job.stop', JOB, {}, 'Rejected: only a connected printer can be stopped.'),
+  step('job.requeue', JOB, {}, 'Rejected: the print was not sent to a printer.'),
+  step('job.fail', JOB, { usedMg: 15_000 }, 'Record a failure after 15 g and queue the copy again.'),
+  step(
+    'print.correct',
+    'P-0002',
+    { usage: [{ usedMg: 18_000 }], durationSeconds: 1_200 },
+    'Correct the failed print to 18 g and 20 minutes.',
+  ),
+  step('print.assign', 'P-0002', { job: REPEAT_JOB }, 'Rejected: the print was started in PrintRaft.'),
+  step('print.fail', 'P-0002', { reason: 'Spaghetti' }, 'Rejected: the print was recorded by hand.'),
+  step('print.cancel', 'P-0002', { retry: false }, 'Rejected for the same reason.'),
+  step('job.reject', JOB, { reason: 'Cracked' }, 'Reject the first copy, which is queued again.'),
+  step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
+  step('printer.addSpool', PRINTER, { slot: 1 }, 'Rejected: the printer does not report its filament.'),
+  step('printer.changeSpool', PRINTER, { from: SECOND, spool: FIRST }, 'Put the first spool back in.'),
+  step(
+    'spool.link',
+    SECOND,
+    { printer: PRINTER, slot: 1 },
+    'Confirm that slot 1 holds the second after all.',
+  ),
+  step('printer.refill', PRINTER, {}, 'Refill its stack of plates, if it has a plate changer.'),
+  step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
+  step(
+    'printer.recognise',
+    PRINTER,
+    {},
+    'Confirm that it is the printer at its address, if that is in doubt.',
+  ),
+  step('printer.importHistory', PRINTER, { days: 30 }, 'Import its earlier prints, if it is connected.'),
+  step('printer.release', PRINTER, {}, 'Release the printer after a fault, if it had one.'),
+  step('printer.disconnect', PRINTER, {}, 'Remove the connection, if there is one.'),
+  step('printer.maintain', PRINTER, { on: true }, 'Turn maintenance mode on.'),
+  {
+    summary: 'Add a maintenance task.',
+    type: 'task.create',
+    body: { printer: PRINTER, name: 'Lubricate the rails', everyHours: 200 },
+  },
+  step('task.edit', 'M-0001', { everyHours: 150 }, 'Shorten its interval.'),
+  step('task.complete', 'M-0001', { note: 'The Y axis was dry' }, 'Log it as done.'),
+  step('task.retire', 'M-0001', {}, 'Retire the task.'),
+  step('task.restore', 'M-0001', {}, 'Restore the task.'),
+  step('activity.undo', '2', {}, 'Undo the change of the reorder threshold.'),
+  step('spool.retire', SECOND, {}, 'Retire a spool.'),
+  step('spool.restore', SECOND, {}, 'Restore the spool.'),
+  step('printer.retire', PRINTER, {}, 'Retire the printer.'),
+  step('printer.restore', PRINTER, {}, 'Restore the printer.'),
+  {
+    summary: 'Add a filament with a custom ID.',
+    command: { type: 'filament.create', id: 'clear-pc', maker: 'Polymaker', material: 'PC', colour: 'Clear' },
+  },
+  { summary: "Set the shop's time zone.", type: 'settings.edit', body: { timeZone: 'Europe/Prague' } },
+  {
+    summary: 'Queue the files that were in a watched folder already, if there is one.',
+    type: 'folder.include',
+    body: { workstation: 'node-1' },
+  },
+  {
+    summary: 'Ignore a file that it could not import, if there is one.',
+    type: 'folder.dismiss',
+    body: { file: '0'.repeat(64) },
+  },
+  { summary: 'Stop watching the folder.', type: 'folder.stop', body: { workstation: 'node-1' } },
+  { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
+  step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
+  step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),
+  {
+    summary: 'Run two commands atomically.',
+    command: {
+      type: 'batch',
+      commands: [
+        { type: 'job.create', id: 'lid', file: 'lid.gcode', weightMg: 30_000, material: 'PETG' },
+        { type: 'job.hold', id: 'lid', held: true },
+      ],
+    },
+  },
+  {
+    summary: 'Rejected as a whole: the printer does not exist.',
+    command: {
+      type: 'batch',
+      commands: [
+        { type: 'job.hold', id: 'lid', held: false },
+        { type: 'printer.clear', id: 'MK3' },
+      ],
+    },
+  },
+  create('job.create', { ...pendingJob, id: 'vase' }, 'Add a job that waits for approval.'),
+  step('job.approve', 'vase', {}, 'Approve it.'),
+  create('job.create', { ...pendingJob, id: 'vases', copies: 50 }, 'Add another.'),
+  step('job.decline', 'vases', { reason: 'Too many copies' }, 'Decline it.'),
+  { summary: 'Upload a G-code file.', upload: GCODE },
+  step('file.delete', FILE, {}, 'Delete the file.'),
+  { summary: 'Upload it again, which gives the same ID.', upload: GCODE },
+  step('file.edit', FILE, { tags: ['maintenance'] }, 'Tag the file.'),
+  create(
+    'product.create',
+    { sku: 'CLIP-2', name: 'Pair of clips', priceCents: 450, parts: [{ ...clip, quantity: 2 }] },
+    'Add a product that takes two of one part.',
+  ),
+  step('part.edit', PART, { name: 'Clip' }, 'Name the part.'),
+  step('part.count', PART, { stock: 6 }, 'Count six in stock.'),
+  create(
+    'order.create',
+    { customer: 'Grace Hopper', externalId: 'shop-1001', lines: [{ sku: 'CLIP-2', quantity: 5 }] },
+    'Order five pairs. Six clips come from stock, and a job prints the other four.',
+  ),
+  step('order.requeue', ORDER, {}, 'Queue its missing parts, if it has any.'),
+  step('order.edit', ORDER, { lines: [{ id: 1, quantity: 3 }] }, 'Make it three pairs, so that it is ready.'),
+  step('order.deliver', ORDER, {}, 'Deliver it.'),
+  create(
+    'order.create',
+    { customer: 'Ada Lovelace', dueAt: 1_800_000_000_000, lines: [{ ...clip, colour: 'Red', quantity: 8 }] },
+    'Order eight parts from a file.',
+  ),
+  step('order.cancel', 'O-0002', {}, 'Cancel that order.'),
+  step('product.edit', PRODUCT, { minimumStock: 10 }, 'Keep ten pairs in stock.'),
+  step('product.retire', PRODUCT, {}, 'Retire the product.'),
+  step('product.restore', PRODUCT, {}, 'Restore the product.'),
+  step(
+    'part.import',
+    'hook',
+    {
+      ...clip,
+      plateIndex: 1,
+      colour: 'Red',
+      name: 'Hook',
+      stock: 12,
+      printed: 0,
+      printCost: NO_COST,
+      createdAt: 0,
+    },
+    'Bring in a part from another shop, as a full import does.',
+  ),
+  step(
+    'product.import',
+    'hooks',
+    { sku: 'HOOK', name: 'Hook', parts: [{ part: 'hook', quantity: 1 }], createdAt: 0 },
+    'Bring in its product.',
+  ),
+  step(
+    'order.import',
+    'rings',
+    { customer: 'Alan Turing', state: 'open', lines: [waitingLine], items: [], createdAt: 0 },
+    'Bring in an order that waits for its SKU.',
+  ),
+  step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
+];
+
+export const commandOf = (step: Step | CommandStep): CommandInput =>
+  'command' in step ? step.command : toCommand(step.type, step.id, step.body);
