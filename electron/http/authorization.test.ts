@@ -4,7 +4,7 @@ import { EventEmitter, once } from 'node:events';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { type Failure, PROTOCOL_VERSION, type RequestName } from '#shared/contract/protocol.ts';
-import { type Role, ROLES } from '#shared/domain/access/permissions.ts';
+import { type Role, ROLES } from '#shared/domain/access/schema.ts';
 import { idField, isInternalCommand } from '#shared/domain/commands.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { job } from '#shared/domain/testing/shop-fixture.ts';

@@ -6,8 +6,8 @@
  * are not commands because they carry passwords and PINs, which a client must never store.
  */
 import { z } from 'zod';
-import { Permission, Role } from '../domain/access/permissions.ts';
-import { Scope } from '../domain/access/schema.ts';
+import { Permission } from '../domain/access/permissions.ts';
+import { Role, Scope } from '../domain/access/schema.ts';
 import type { Refusal } from '../domain/results.ts';
 import { Id, requiredLine } from '../domain/text.ts';
 import { authErrors } from '../i18n/en/auth-errors.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ROLES } from '../domain/access/permissions.ts';
+import { ROLES } from '../domain/access/schema.ts';
 import { type Allows, allowsFor } from './requirements.ts';
 import { anIdentity } from './testing/identity.ts';
 

@@ -1,6 +1,7 @@
 /** Command validation, which keeps malformed commands out of the log. */
 import { describe, expect, it } from 'vitest';
-import { CommandSchema, MAX_MG } from './commands.ts';
+import { CommandSchema } from './commands.ts';
+import { MAX_MG } from './quantities.ts';
 
 const job = {
   type: 'job.create',

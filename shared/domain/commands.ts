@@ -84,8 +84,6 @@ import { forgetFaults, latchFault, releasePrinter } from './printers/faults.ts';
 import { advanceAttempt, endAttempt, releaseAttempt, requeuePrint, stopPrint } from './prints/attempts.ts';
 import { removeChannel, reportDelivery, saveChannel, updateAlerts } from './notifications/handlers.ts';
 
-export { MAX_MG } from './quantities.ts';
-
 /** The commands that clients can send. Each is declared with `command(options, schema, handler)`. */
 export const COMMANDS = {
   'filament.create': createFilament,

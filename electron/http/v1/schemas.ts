@@ -1,6 +1,6 @@
 /** Request schemas for `/api/v1`. Weights are grams in the API and milligrams internally. */
 import { z } from 'zod';
-import { MAX_MG } from '#shared/domain/commands.ts';
+import { MAX_MG } from '#shared/domain/quantities.ts';
 import { JOB_STATUSES, MATERIALS } from '#shared/domain/model.ts';
 import { Id, requiredLine } from '#shared/domain/text.ts';
 import { Consistency } from '../consistency.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { MAX_MG } from '#shared/domain/commands.ts';
+import { MAX_MG } from '#shared/domain/quantities.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatIssue } from './format-issue.ts';
 import { formatListInput, formatNumberListInput, formatNumberInput } from './format-input.ts';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Job, Shop } from '#shared/domain/model.ts';
-import { waitingCopies } from '#shared/domain/jobs/reservations.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { type Move, applyMove, type Moves, availableMoves } from './queue-moves.ts';
 import { type PendingCommands, usePendingCommands } from '../../store/commands/pending-store.ts';

@@ -1,6 +1,5 @@
 /** Selectors for the jobs screen. */
-import { JOB_STATUSES } from '#shared/domain/model.ts';
-import type { Job, JobStatus, Print, Shop } from '#shared/domain/model.ts';
+import { type Job, JOB_STATUSES, type JobStatus, type Print, type Shop } from '#shared/domain/model.ts';
 import {
   type SearchContext,
   type TimeRange,
@@ -10,7 +9,7 @@ import {
   normaliseQuery,
   splitTerms,
 } from '#shared/domain/jobs/search.ts';
-import { waitingCopies } from '#shared/domain/jobs/reservations.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';

@@ -1,4 +1,5 @@
-import { type Role, ROLE_PERMISSIONS } from '../../domain/access/permissions.ts';
+import { ROLE_PERMISSIONS } from '../../domain/access/permissions.ts';
+import type { Role } from '../../domain/access/schema.ts';
 import type { Identity, SessionState } from '../access.ts';
 
 export const anIdentity = (role: Role, id = 'U-0001'): Identity => ({

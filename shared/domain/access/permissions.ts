@@ -4,8 +4,6 @@ import { type Settings, settingsOf } from '../settings/schema.ts';
 import { Id, sameText } from '../text.ts';
 import { isIntegration, type Role, type Scope, type Token, type User } from './schema.ts';
 
-export { Role, ROLES } from './schema.ts';
-
 const VIEWER = [
   'shop.view',
   // Change one's own password and PIN.

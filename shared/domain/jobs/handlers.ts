@@ -17,16 +17,9 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { awaitsApproval, isOwned, jobFields, JobMaterial } from './schema.ts';
+import { awaitsApproval, isOwned, jobFields, JobMaterial, waitingCopies } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
-import {
-  assignedMg,
-  availableOn,
-  releaseWaiting,
-  tryReserve,
-  waitingCopies,
-  waitingReservations,
-} from './reservations.ts';
+import { assignedMg, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
 import { Copies, Count, Parts, Timestamp } from '../quantities.ts';
 import {

@@ -14,8 +14,6 @@ import { holdsStock, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
 
-export { waitingCopies };
-
 export const inventoryOf = (draft: Draft): Inventory => ({
   filaments: { get: (id) => draft.get('filaments', id), values: () => draft.all('filaments') },
   spools: { get: (id) => draft.get('spools', id), values: () => draft.all('spools') },

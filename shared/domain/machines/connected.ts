@@ -1,4 +1,4 @@
-/** Helpers that the handlers for connections and attempts share. */
+/** Reads and edits the records of a printer's connection and plate, for the handlers of higher features. */
 import type { Confirmation } from '../dispatch/schema.ts';
 import { edit, NO_PARAMS, refuse } from '../handler.ts';
 import type { Printer } from '../model.ts';

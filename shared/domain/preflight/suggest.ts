@@ -6,7 +6,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import type { Shortfall } from '../jobs/allocation.ts';
 import type { Job, Printer, Shop } from '../model.ts';
-import { waitingCopies } from '../jobs/reservations.ts';
+import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { severityOf } from './blockers.ts';
 import type { Blocker } from './schema.ts';
@@ -14,7 +14,6 @@ import { ShopFacts, type Statuses } from './facts.ts';
 import type { Choice, MappedMaterial } from './mapping.ts';
 import { preflight } from './preflight.ts';
 import type { Id } from '../text.ts';
-import { awaitsApproval } from '../jobs/schema.ts';
 
 /** A printer that a job would fit. */
 export type Placement = Readonly<{

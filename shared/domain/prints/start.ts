@@ -13,13 +13,8 @@ import { jobForTransition } from '../jobs/handlers.ts';
 import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields, reservationsOf } from './schema.ts';
-import {
-  insufficient,
-  releaseWaiting,
-  reservePrint,
-  reserveWaiting,
-  waitingCopies,
-} from '../jobs/reservations.ts';
+import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
+import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
@@ -34,7 +29,6 @@ import { summarise } from './usage.ts';
 import { plateOf } from '../jobs/variants.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/actor.ts';
-import { awaitsApproval } from '../jobs/schema.ts';
 import { CONTROL_OFF, editConnection, resetFailuresIfDone } from '../machines/connected.ts';
 import type { Traits } from '../printers/connection-schema.ts';
 import { uploadFormat } from '../machines/sliced-for.ts';

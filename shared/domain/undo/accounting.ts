@@ -12,9 +12,9 @@ import {
   releaseWaiting,
   reservePrint,
   tryReserve,
-  waitingCopies,
   waitingReservations,
 } from '../jobs/reservations.ts';
+import { waitingCopies } from '../jobs/schema.ts';
 import { edit, refuse, retired } from '../handler.ts';
 import { reservationsOf } from '../prints/schema.ts';
 
