@@ -49,5 +49,8 @@ export function byId(a: Id, b: Id): number {
   return a.length - b.length || (a < b ? -1 : a === b ? 0 : 1);
 }
 
+/** Sorts records by id. */
+export const inIdOrder = (a: Readonly<{ id: Id }>, b: Readonly<{ id: Id }>): number => byId(a.id, b.id);
+
 export const Note = line(500);
 export const Tags = z.array(requiredLine(40)).max(20, 'must be at most 20 tags').transform(distinct);

@@ -9,7 +9,7 @@ import { isConnected } from '../machines/connected.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft, Touched } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, inIdOrder } from '../text.ts';
 import { isFromV1, printerOfToken } from '../access/actor.ts';
 import { waitingCopies } from '../jobs/schema.ts';
 import { asIfOn, isOnStandby } from '../machines/power.ts';
@@ -135,7 +135,7 @@ function newStart(draft: Draft, now: number): Readonly<{ job: Id; printer: Id }>
   const before = factsIn(draft.unchanged());
   const after = factsIn(draft);
   // Every workstation must return the same start.
-  for (const list of [printers, jobs]) list.sort((a, b) => byId(a.id, b.id));
+  for (const list of [printers, jobs]) list.sort(inIdOrder);
   for (const job of jobs)
     for (const printer of printers)
       if (fits(after, job, printer) && !fits(before, job, printer))

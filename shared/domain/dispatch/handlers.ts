@@ -9,7 +9,7 @@ import { allBlockers, preflight } from '../preflight/preflight.ts';
 import { editConfirmation, editConnection, isConnected, STALE_REPORT } from '../machines/connected.ts';
 import { doubtIdentity } from '../printers/lookalikes.ts';
 import { startJob } from '../prints/start.ts';
-import { byId, Id } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import { jobBlock, printerBlock } from '../preflight/automatic.ts';
 import { hasLapsed } from '../machines/confirmation.ts';
 import { Decision, ObservedBy } from './schema.ts';
@@ -124,7 +124,7 @@ export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserve
  */
 export function followPrinterControl(draft: Draft): void {
   if (!hasSettingChanged(draft, 'printerControl')) return;
-  for (const { id } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
+  for (const { id } of [...draft.all('printers')].sort(inIdOrder)) {
     editConfirmation(draft, id, { voided: 'controlOff' });
     // A backup's count of spare plates may be days old.
     if (draft.settings.printerControl) edit(draft, 'printers', id, { platesLeft: 0 });

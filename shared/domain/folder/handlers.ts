@@ -7,7 +7,7 @@ import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.t
 import { createJob } from '../jobs/handlers.ts';
 import { Count, PlateIndex } from '../quantities.ts';
 import { settingsOf } from '../settings/schema.ts';
-import { byId, Id } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import {
   FolderPath,
   FolderProblem,
@@ -120,7 +120,7 @@ export const dismissFile = command(
   },
   z.object({ file: Sha256 }),
   (draft, { file }) => {
-    for (const folder of [...draft.all('watchedFolders')].sort((a, b) => byId(a.id, b.id))) {
+    for (const folder of [...draft.all('watchedFolders')].sort(inIdOrder)) {
       const rejected = folder.rejected.filter(({ id }) => id !== file);
       if (rejected.length === folder.rejected.length) continue;
       draft.put('watchedFolders', { ...folder, rejected });

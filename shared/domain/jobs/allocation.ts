@@ -10,7 +10,7 @@ import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
-import { byId, type Id } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 
 type Table<T> = Readonly<{ get: (id: Id) => T | undefined; values: () => Iterable<T> }>;
 
@@ -50,9 +50,7 @@ export class Allocation {
   #front: { pool: StockPool; count: number } | null = null;
 
   constructor({ filaments, spools, jobs, printers }: Inventory) {
-    this.#filaments = [...filaments.values()]
-      .filter(({ retired }) => !retired)
-      .sort((a, b) => byId(a.id, b.id));
+    this.#filaments = [...filaments.values()].filter(({ retired }) => !retired).sort(inIdOrder);
     // An overbooked spool counts as empty, so it does not reduce what other spools offer.
     for (const spool of spools.values()) {
       if (!spool.retired && freeOn(spool) > 0)

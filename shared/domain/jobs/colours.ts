@@ -6,7 +6,7 @@ import { sharedColour } from '../filaments/matching.ts';
 import type { Content } from '../machines/slot-states.ts';
 import { hasColour } from './suitability.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, inIdOrder } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
 import type { Job, JobMaterial } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
@@ -120,7 +120,7 @@ export function followShop(draft: Draft, job: Job): Job {
 /** Call after each command. Open jobs follow the shop's setting. */
 export function applyShopColours(draft: Draft): void {
   if (!hasSettingChanged(draft, 'anyColour')) return;
-  for (const job of [...draft.openJobs()].sort((a, b) => byId(a.id, b.id))) {
+  for (const job of [...draft.openJobs()].sort(inIdOrder)) {
     const next = followShop(draft, job);
     if (next !== job) draft.shift(next);
   }

@@ -2,7 +2,7 @@
 import { edit } from '../handler.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId } from '../text.ts';
+import { inIdOrder } from '../text.ts';
 
 const addedSeconds = (before: Print | undefined, after: Print) =>
   (after.duration?.seconds ?? 0) - (before?.duration?.seconds ?? 0);
@@ -24,6 +24,6 @@ export function skipLaterIntervals(draft: Draft, before: Print | undefined, afte
     // A time in the future comes from a wrong clock.
     return printer === after.printer && countsFrom > endedAt && countsFrom <= draft.at;
   });
-  for (const { id, sinceSeconds } of later.sort((a, b) => byId(a.id, b.id)))
+  for (const { id, sinceSeconds } of later.sort(inIdOrder))
     edit(draft, 'tasks', id, { sinceSeconds: sinceSeconds + seconds });
 }

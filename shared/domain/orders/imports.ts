@@ -16,8 +16,19 @@ import { resolveSkusOf } from './handlers.ts';
 import { byExternalId } from '../state/keys.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
-import { Colour, isActive, MAX_ORDER_LINES, MAX_PRODUCT_PARTS, Name, ORDER_STATES, Sku } from './schema.ts';
-import { orderFields, type OrderItem, partFields, productFields } from './schema.ts';
+import {
+  Colour,
+  isActive,
+  MAX_ORDER_LINES,
+  MAX_PRODUCT_PARTS,
+  Name,
+  ORDER_STATES,
+  orderFields,
+  type OrderItem,
+  partFields,
+  productFields,
+  Sku,
+} from './schema.ts';
 
 /** The longest lists that a command can have. */
 const MAX_ITEMS = 200;

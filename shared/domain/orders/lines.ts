@@ -8,8 +8,16 @@ import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { DesignInput, findPart, resolveDesign } from './designs.ts';
 import { bySku } from '../state/keys.ts';
-import { designOf, hasUnknownSku, MAX_ORDER_LINES, Name, Sku } from './schema.ts';
-import type { Order, OrderItem, OrderLine } from './schema.ts';
+import {
+  designOf,
+  hasUnknownSku,
+  MAX_ORDER_LINES,
+  Name,
+  type Order,
+  type OrderItem,
+  type OrderLine,
+  Sku,
+} from './schema.ts';
 
 const Line = DesignInput.extend({
   fileId: DesignInput.shape.fileId.nullish(),

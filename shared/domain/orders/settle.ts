@@ -7,7 +7,7 @@ import type { Job } from '../model.ts';
 import { findPrint } from '../prints/lookup.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, inIdOrder } from '../text.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, trySupplyItem, withoutStockParts } from './items.ts';
 import { asShop } from './jobs.ts';
@@ -59,7 +59,7 @@ function bookCosts(draft: Draft, touched: readonly Touched[]): void {
   if (!touched.some(({ table }) => table === 'firstPrices')) return;
   // A price that is set for the first time also applies to earlier prints.
   const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
-  for (const print of booked.sort((a, b) => byId(a.id, b.id))) bookCost(draft, print.id, print);
+  for (const print of booked.sort(inIdOrder)) bookCost(draft, print.id, print);
 }
 
 function replaceItem(draft: Draft, order: Order, old: OrderItem, item: OrderItem): void {

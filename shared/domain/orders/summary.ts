@@ -4,8 +4,15 @@ import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
 import type { BookedCost } from '../prints/usage-schema.ts';
 import { addCost, MILLICENTS_PER_CENT, shareOf } from './cost.ts';
-import { goodPartsOf, hasUnknownSku, missingParts, neededParts } from './schema.ts';
-import type { Order, OrderItem, OrderLine } from './schema.ts';
+import {
+  goodPartsOf,
+  hasUnknownSku,
+  missingParts,
+  neededParts,
+  type Order,
+  type OrderItem,
+  type OrderLine,
+} from './schema.ts';
 
 type Records = Pick<Shop, 'jobs' | 'spools' | 'filaments' | 'printers' | 'settings'>;
 

@@ -4,7 +4,7 @@ import { accept, ById, command, edit, notFound } from '../handler.ts';
 import type { Printer } from '../model.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 import { type Connection, MAX_LOOKALIKES } from './connection-schema.ts';
 import { looksAlike } from './identity.ts';
 
@@ -17,7 +17,7 @@ const lookalikesOf = ({ id, connection }: Printer, printers: readonly Printer[])
 
 /** Call when a connection's pins have changed, or it was removed. */
 export function updateLookalikes(draft: Draft, at: number): void {
-  const printers = [...draft.all('printers')].sort((a, b) => byId(a.id, b.id));
+  const printers = [...draft.all('printers')].sort(inIdOrder);
   for (const printer of printers) {
     const { id, connection } = printer;
     if (connection === null) continue;
@@ -31,7 +31,7 @@ export function updateLookalikes(draft: Draft, at: number): void {
 }
 
 function withLookalikes(draft: Draft, printer: Printer): Printer[] {
-  return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort((a, b) => byId(a.id, b.id));
+  return [printer, ...lookalikesOf(printer, [...draft.all('printers')])].sort(inIdOrder);
 }
 
 /** @param recognisedAt when a person recognised the printers, in epoch ms. Null puts their identity in doubt. */

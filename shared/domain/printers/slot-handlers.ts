@@ -6,7 +6,7 @@ import { accept, ById, command, edit, NO_PARAMS, notFound, refuse } from '../han
 import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
-import { byId, Id } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import { reportedContent } from '../machines/slot-states.ts';
 import { slotOf, spoolIn } from '../spools/slots.ts';
 
@@ -53,7 +53,7 @@ export const addSpoolFromTray = command(
     const { material = null, hex = null } = reportedContent(tray) ?? {};
     const [known] = [...draft.all('filaments')]
       .filter((one) => !one.retired && one.hex === hex && familyOf(one) === material)
-      .sort((a, b) => byId(a.id, b.id));
+      .sort(inIdOrder);
     const weightMg = totalMg ?? known?.netMg ?? USUAL_SPOOL_MG;
     const body = createSpool.schema.safeParse({
       filament: known ? { id: known.id } : { product: { material, colour: hex && colourName(hex), hex } },

@@ -5,7 +5,7 @@ import type { Spool } from '../model.ts';
 import { adoptSpools, continueOn, renumberPrint } from '../prints/adoption.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 import { editConnection } from '../machines/connected.ts';
 import type { TrayFacts } from '../machines/schema.ts';
 import { descriptionOf, disagrees, hasGoneBlank, reportedContent, rfidOf } from '../machines/slot-states.ts';
@@ -141,7 +141,7 @@ function review(draft: Draft, spool: Spool, { before, tray }: TrayChange): void 
  * spool has gone back. The tag is forgotten there, so that it counts as a change if it is reported again.
  */
 function askAgainFor(draft: Draft, tag: string): void {
-  for (const { id, connection, loaded } of [...draft.all('printers')].sort((a, b) => byId(a.id, b.id))) {
+  for (const { id, connection, loaded } of [...draft.all('printers')].sort(inIdOrder)) {
     const isUnlinked = (tray: TrayFacts) => tray.tag === tag && (loaded[tray.slot - 1] ?? null) === null;
     if (connection?.machine.trays.some(isUnlinked) !== true) continue;
     const trays = connection.machine.trays.map((tray) => (isUnlinked(tray) ? { ...tray, tag: null } : tray));

@@ -11,7 +11,7 @@ import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, Id } from '../text.ts';
+import { Id, inIdOrder } from '../text.ts';
 import { slotOf, unload } from '../spools/slots.ts';
 
 const Change = ById.extend({
@@ -154,7 +154,7 @@ function putInSlot(draft: Draft, id: Id, printer: Id, slot: number): CommandResu
 /** Unassigns a spool from waiting copies, which then ask for its material and colour instead. */
 function releaseFromJobs(draft: Draft, spool: Id): void {
   const jobs = [...draft.openJobs()].filter((job) => (waitingReservations(job).get(spool) ?? 0) > 0);
-  for (const job of jobs.sort((a, b) => byId(a.id, b.id))) {
+  for (const job of jobs.sort(inIdOrder)) {
     const next = { ...job, ...unassignSpools(draft, job, ({ id }) => id === spool) };
     releaseWaiting(draft, job);
     reserveWaiting(draft, next);

@@ -4,7 +4,7 @@ import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import type { Print, Printer, Spool } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, inIdOrder } from '../text.ts';
 import { bookWithReports } from './booking.ts';
 import { charge } from './charge.ts';
 import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
@@ -68,7 +68,7 @@ const printerThatReplaced = (draft: Draft, spool: Id) =>
     .filter(
       ({ outcome, spoolChanges }) => outcome === 'running' && spoolChanges.some(({ from }) => from === spool),
     )
-    .sort((a, b) => byId(a.id, b.id))
+    .sort(inIdOrder)
     .at(-1)?.printer;
 
 /** For a token that names no printer: where the spool is printing, is loaded or was last charged. */
@@ -77,7 +77,7 @@ export function printerOfSpool(draft: Draft, spool: Spool, at: number): Id | und
   const [running] = draft
     .runningPrintsOf(spool.id)
     .filter(({ attempt }) => attempt === null || attempt.state === 'printing' || spool.printer === null)
-    .toSorted((a, b) => byId(a.id, b.id));
+    .toSorted(inIdOrder);
   return (
     running?.printer ??
     spool.printer ??

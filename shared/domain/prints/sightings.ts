@@ -4,7 +4,7 @@ import { MAX_TOOLS } from '../files/schema.ts';
 import type { Print } from '../model.ts';
 import { reportedText } from '../machines/schema.ts';
 import { Count, Mg, Parts, Seconds } from '../quantities.ts';
-import { byId, Id } from '../text.ts';
+import { byId, Id, inIdOrder } from '../text.ts';
 import { Reading } from './usage-schema.ts';
 import { Seen } from './schema.ts';
 
@@ -70,9 +70,7 @@ export function printOfRun(
   now: number,
 ): Print | undefined {
   const { historyKey, runId, file, endedAt = now, startedAt = endedAt } = sighting;
-  const all = [...prints]
-    .filter((print) => print.printer === printer && hasRun(print))
-    .sort((a, b) => byId(a.id, b.id));
+  const all = [...prints].filter((print) => print.printer === printer && hasRun(print)).sort(inIdOrder);
   // An entry of the history stands for one run.
   const candidates = all.filter(
     (print) => mayBeRunOf(print, sighting) && agree(print.run?.historyKey, historyKey),

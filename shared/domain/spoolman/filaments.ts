@@ -7,7 +7,7 @@ import type { Filament, Spool } from '../model.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 import { ExtraEdit, withExtra } from './extra-fields.ts';
 import { updateSpool } from './handlers.ts';
 import { AnyDiameter, ColourDirection, ExternalId, Originals, type Vendor } from './schema.ts';
@@ -80,7 +80,7 @@ export const updateFilament = command(
     });
     // As in Spoolman, a spool without a weight of its own has its filament's.
     if (netMg && filament.netMg === null)
-      for (const spool of spoolsOf(draft, id).sort((a, b) => byId(a.id, b.id)))
+      for (const spool of spoolsOf(draft, id).sort(inIdOrder))
         if (spool.spoolman.weightUnknown) updateSpool.handle(draft, { id: spool.id, totalMg: netMg }, meta);
     const maker = vendor === undefined ? undefined : (findVendor(draft, vendor)?.name ?? '');
     return keptApart(id, fields.article ?? plainArticle(filament), (article) =>

@@ -5,7 +5,7 @@ import type { Spool } from '../model.ts';
 import type { CommandResult } from '../results.ts';
 import { spoolFields } from '../spools/schema.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId } from '../text.ts';
+import { inIdOrder } from '../text.ts';
 import { parseValue, withExtra } from './extra-fields.ts';
 import { FieldKey, FieldValue } from './schema.ts';
 
@@ -43,7 +43,7 @@ function editEach(draft: Draft, changesFor: (spool: Spool) => Partial<Spool> | n
       const changes = spool.spoolman.deleted ? null : changesFor(spool);
       return changes === null ? [] : { id: spool.id, changes };
     })
-    .sort((a, b) => byId(a.id, b.id));
+    .sort(inIdOrder);
   for (const { id, changes } of edits) edit(draft, 'spools', id, changes);
   return { ok: true, id: edits[0]?.id ?? '', ids: edits.map(({ id }) => id) };
 }

@@ -8,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
 import { NO_LINK } from './schema.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, inIdOrder } from '../text.ts';
 import { editConnection } from '../machines/connected.ts';
 import { type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import {
@@ -53,7 +53,7 @@ export function spoolWithTag(draft: Draft, tray: TrayFacts): Spool | undefined {
     const found = !retired && (tag === tray.tag || spoolman.id === spoolmanId) && withFilament(draft, id);
     return found && hasTagOf(tray, found);
   });
-  return matches.sort((a, b) => byId(a.id, b.id))[0];
+  return matches.sort(inIdOrder)[0];
 }
 
 /** Gives a spool the tray's RFID tag, if it has one. */

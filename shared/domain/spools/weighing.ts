@@ -9,7 +9,7 @@ import { supersedeReports } from '../prints/claims.ts';
 import { deductedMg, mgOn } from '../prints/reports.ts';
 import { summarise, usageBySpool, weighedMg } from '../prints/usage.ts';
 import { settleByWeight } from '../prints/weighed.ts';
-import { byId, type Id } from '../text.ts';
+import { type Id, inIdOrder } from '../text.ts';
 import { balanceOf } from './schema.ts';
 import { dateWeighing } from './weighed-at.ts';
 
@@ -47,7 +47,7 @@ const outsidePrintsOf = (draft: Draft, spool: Id): Print[] =>
   [...draft.all('printers')]
     .flatMap(({ connection }) => draft.get('prints', connection?.external?.print ?? '') ?? [])
     .filter(({ outside, reading }) => outside !== null && reading?.usage.some((one) => one.spool === spool))
-    .sort((a, b) => byId(a.id, b.id));
+    .sort(inIdOrder);
 
 /** Credits an outside print with the weight already lost, so that its ending charges only the rest. */
 function recordOutsideUsage(draft: Draft, print: Print, spool: Id, lostMg: number): void {
