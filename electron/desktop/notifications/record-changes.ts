@@ -53,11 +53,11 @@ export class RecordRules {
 
   #updateSpool(id: string, spool: Spool | null): readonly RecordNotification[] {
     const wasStocked = this.#stocked.delete(id);
-    if (spool === null || spool.retired) return [];
+    if (spool === null) return [];
     if (!isLow(spool)) {
       this.#stocked.add(id);
       return [];
     }
-    return wasStocked ? [{ kind: 'low', spool }] : [];
+    return wasStocked && !spool.retired ? [{ kind: 'low', spool }] : [];
   }
 }

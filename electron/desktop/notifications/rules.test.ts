@@ -106,6 +106,11 @@ describe('low spools', () => {
     expect(kinds(notificationsFor(rules, spoolChange('S-1', 80_000)))).toEqual(['low']);
   });
 
+  it('notifies of a spool that returns to use and runs low in one change', () => {
+    const rules = rulesFor(spoolChange('S-1', 500_000, { retired: true }));
+    expect(kinds(notificationsFor(rules, spoolChange('S-1', 10_000)))).toEqual(['low']);
+  });
+
   it('ignores spools that were already low, added low or retired', () => {
     const rules = rulesFor(spoolChange('S-2', 10_000), full);
     const changes = [
@@ -283,7 +288,7 @@ describe('record properties', () => {
             if (table === 'jobs' && tables.jobs.get(id)?.status === 'Running' && entity?.status === 'Done')
               happened++;
             const before = tables.spools.get(id);
-            const wasStocked = before !== undefined && !before.retired && !isLow(before);
+            const wasStocked = before !== undefined && !isLow(before);
             if (table === 'spools' && entity && wasStocked && !entity.retired && isLow(entity)) happened++;
             tables.commit([recordChange]);
           }
