@@ -3,13 +3,8 @@ import { createHash } from 'node:crypto';
 import { about, type AttentionItem } from '#shared/attention/item.ts';
 import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import {
-  type Channel,
-  type EventType,
-  isForSoftware,
-  isSubscribed,
-  outboxId,
-} from '#shared/domain/notifications/schema.ts';
+import type { EventType } from '#shared/domain/notifications/events.ts';
+import { type Channel, isForSoftware, isSubscribed, outboxId } from '#shared/domain/notifications/schema.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
 import { printName } from '#shared/domain/prints/names.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';

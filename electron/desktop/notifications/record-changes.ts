@@ -1,63 +1,45 @@
-/** Detects finished jobs, outside prints that end, and spools that run low. */
-import type { Change, Job, Print, Shop, Spool } from '#shared/domain/model.ts';
-import { isLow } from '#shared/domain/spools/stock.ts';
-import { isNews } from '#shared/domain/notifications/outbox.ts';
+/** Picks the record events that the desktop shows: finished jobs, outside prints that end, and spools that run low. */
+import type { Change, Shop } from '#shared/domain/model.ts';
+import { eventsOf, hasJustEnded } from '#shared/domain/notifications/events.ts';
+import { ShopTables } from '#shared/domain/state/tables.ts';
 import type { RecordNotification } from './types.ts';
 
-/** Tracks running jobs and spools above the low threshold, so that each transition is reported once. */
 export class RecordRules {
-  readonly #running = new Set<string>();
-  readonly #endedPrints = new Set<string>();
-  /** The printer of each job's latest print. */
-  readonly #printers = new Map<string, string>();
-  readonly #stocked = new Set<string>();
+  /** The previous version of each record, because a change carries only the new one. */
+  #before = new ShopTables();
 
   /** Takes the current records as the baseline, without notifying. */
   reset({ jobs, prints, spools }: Pick<Shop, 'jobs' | 'prints' | 'spools'>): void {
-    this.#running.clear();
-    this.#endedPrints.clear();
-    this.#stocked.clear();
-    this.#printers.clear();
-    for (const print of prints.values()) this.#updatePrint(print.id, print);
-    for (const job of jobs.values()) this.#updateJob(job.id, job);
-    for (const spool of spools.values()) this.#updateSpool(spool.id, spool);
+    const copies = { jobs: new Map(jobs), prints: new Map(prints), spools: new Map(spools) };
+    this.#before = Object.assign(new ShopTables(), copies);
   }
 
   /** Returns the notifications for these changes, in order. */
   apply(changes: readonly Change[]): readonly RecordNotification[] {
-    // A job may come before the print that finishes it.
+    // A job's change comes before that of the print that finishes it.
+    const printerOfJob = new Map<string, string>();
     for (const { table, entity } of changes)
-      if (table === 'prints' && entity?.job) this.#printers.set(entity.job, entity.printer);
+      if (table === 'prints' && entity?.job) printerOfJob.set(entity.job, entity.printer);
     return changes.flatMap((change) => {
-      if (change.table === 'jobs') return this.#updateJob(change.id, change.entity);
-      if (change.table === 'prints') return this.#updatePrint(change.id, change.entity);
-      if (change.table === 'spools') return this.#updateSpool(change.id, change.entity);
-      return [];
+      const notification = notificationFor(change, this.#before, printerOfJob);
+      this.#before.put(change);
+      return notification ?? [];
     });
   }
+}
 
-  #updateJob(id: string, job: Job | null): readonly RecordNotification[] {
-    const wasRunning = this.#running.delete(id);
-    if (job?.status === 'Running') this.#running.add(id);
-    const printer = this.#printers.get(id) ?? job?.printer ?? null;
-    if (job?.status !== 'Running') this.#printers.delete(id);
-    return wasRunning && job?.status === 'Done' ? [{ kind: 'finished', job, printer }] : [];
-  }
-
-  #updatePrint(id: string, print: Print | null): readonly RecordNotification[] {
-    const hadEnded = this.#endedPrints.delete(id);
-    if (print === null || print.outcome === 'running') return [];
-    this.#endedPrints.add(id);
-    return !hadEnded && print.job === null && isNews(print) ? [{ kind: 'outside', print }] : [];
-  }
-
-  #updateSpool(id: string, spool: Spool | null): readonly RecordNotification[] {
-    const wasStocked = this.#stocked.delete(id);
-    if (spool === null) return [];
-    if (!isLow(spool)) {
-      this.#stocked.add(id);
-      return [];
-    }
-    return wasStocked && !spool.retired ? [{ kind: 'low', spool }] : [];
-  }
+function notificationFor(
+  { table, id, entity }: Change,
+  { jobs, prints, spools }: Shop,
+  printerOfJob: ReadonlyMap<string, string>,
+): RecordNotification | null {
+  if (entity === null) return null;
+  if (table === 'spools' && eventsOf(table, entity, spools.get(id)).includes('spool.low'))
+    return { kind: 'low', spool: entity };
+  if (table === 'prints' && entity.job === null && hasJustEnded(entity, prints.get(id)))
+    return { kind: 'outside', print: entity };
+  // The title is "Print finished", which does not suit a waiting job that an edit has completed.
+  if (table !== 'jobs' || jobs.get(id)?.status !== 'Running') return null;
+  if (!eventsOf(table, entity, jobs.get(id)).includes('job.finished')) return null;
+  return { kind: 'finished', job: entity, printer: printerOfJob.get(id) ?? entity.printer };
 }

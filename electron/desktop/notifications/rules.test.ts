@@ -4,7 +4,7 @@ import { Mode } from '#shared/contract/health.ts';
 import { JOB_STATUSES, type Change, type Print } from '#shared/domain/model.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { printFields } from '#shared/domain/prints/schema.ts';
-import { isLow } from '#shared/domain/spools/stock.ts';
+import { isLow } from '#shared/domain/spools/warning.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { aHealth, jobChange, spoolChange } from '../testing/fake-workstation.ts';
 import type { AppNotification } from './types.ts';

@@ -78,7 +78,8 @@ export function members(...unreachable: readonly string[]): Member[] {
 export function jobChange(id: string, status: Job['status'] | null, fields: Partial<Job> = {}): Change {
   if (status === null) return { table: 'jobs', id, entity: null };
   const defaults = { printer: 'MK4S-1', spool: 'S-0001', file: 'bracket.gcode', weightMg: 1_000, note: '' };
-  const values = { id, ...defaults, status, print: null, createdAt: 0, completedAt: null, ...fields };
+  const completedAt = status === 'Done' || status === 'Cancelled' ? 0 : null;
+  const values = { id, ...defaults, status, print: null, createdAt: 0, completedAt, ...fields };
   const entity = makeRecord('jobs', values);
   return { table: 'jobs', id, entity };
 }

@@ -1,6 +1,5 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { obstacleOf } from '../ejection/rules.ts';
-import { isLow } from '../spools/stock.ts';
 import type { Job, Order, Print, Spool } from '../model.ts';
 import { worstSource } from '../prints/usage.ts';
 import { printName } from '../prints/names.ts';
@@ -8,9 +7,9 @@ import { usageQuestions } from '../prints/questions.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId } from '../text.ts';
+import { eventsOf, type EventType } from './events.ts';
 import {
   type Channel,
-  type EventType,
   isForSoftware,
   isSubscribed,
   MAX_BACKLOG,
@@ -83,8 +82,8 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
   for (const { table, entity } of draft.changes()) {
     if (entity === null) continue;
     if (table === 'prints') prints.push(...printEvents(draft, entity));
-    if (table === 'jobs') consequences.push(...jobEvents(draft.original(table, entity.id), entity));
-    if (table === 'orders') consequences.push(...orderEvents(draft.original(table, entity.id), entity));
+    if (table === 'jobs') consequences.push(...jobEvents(draft, entity));
+    if (table === 'orders') consequences.push(...orderEvents(draft, entity));
     if (table === 'spools') consequences.push(...spoolEvents(draft, entity));
   }
   // A job is done on the printer that made its last copy.
@@ -104,28 +103,6 @@ export const summariseJob = ({ id, file, customer, copies, done }: Job) => ({
   done,
 });
 
-const hasBegun = (print: Print | undefined) => print !== undefined && print.attempt?.began !== false;
-
-const ENDINGS = { done: 'print.finished', failed: 'print.failed', cancelled: 'print.cancelled' } as const;
-
-const isSpoolDisputed = (print: Print) => usageQuestions(print).includes('reportedSpool');
-
-function printEventTypes(before: Print | undefined, print: Print): readonly EventType[] {
-  if (print.outcome === 'running') return hasBegun(print) && !hasBegun(before) ? ['print.started'] : [];
-  // A Spoolman client's report can come long after the end.
-  if (before !== undefined && before.outcome !== 'running')
-    return isSpoolDisputed(print) && !isSpoolDisputed(before) && !before.reviewed ? ['print.review'] : [];
-  const hasJustEnded = before !== undefined || isNews(print);
-  if (!hasJustEnded || (print.outcome === 'cancelled' && !hasBegun(print))) return [];
-  return [
-    ...(print.outcome === 'unknown' ? [] : [ENDINGS[print.outcome]]),
-    ...(usageQuestions(print).length > 0 ? (['print.review'] as const) : []),
-  ];
-}
-
-/** Whether to tell of a print that is first seen after its end. */
-export const isNews = ({ outside }: Print): boolean => outside !== null && !outside.imported;
-
 function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const { id, startedAt, endedAt, usedMg } = print;
   const before = draft.original('prints', id);
@@ -134,7 +111,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const job = draft.get('jobs', print.job ?? '');
   const source = endedAt === null ? null : worstSource(print.usage);
   const obstacle = obstacleOf(print);
-  return printEventTypes(before, print).map((type) => ({
+  return eventsOf('prints', print, before).map((type) => ({
     type,
     data: {
       printer: { id: printer.id, name: printer.name },
@@ -148,28 +125,19 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   }));
 }
 
-function jobEvents(before: Job | undefined, job: Job): readonly NewEvent[] {
-  const types: EventType[] = [];
-  if (job.completedAt === null) {
-    if (before === undefined) types.push('job.created');
-    if (job.approval === 'pending' && before?.approval !== 'pending') types.push('job.pending');
-  } else if (job.status === 'Done' && before?.completedAt === null) types.push('job.finished');
+function jobEvents(draft: Draft, job: Job): readonly NewEvent[] {
+  const types = eventsOf('jobs', job, draft.original('jobs', job.id));
   return types.map((type) => ({ type, data: { job: summariseJob(job) } }));
 }
 
-/** Undoing a delivery makes an order ready too, but that is no news. */
-function orderEvents(
-  before: Order | undefined,
-  { id, customer, externalId, state }: Order,
-): readonly NewEvent[] {
-  const isNewlyReady = state === 'ready' && (before?.state ?? 'open') === 'open';
-  return isNewlyReady ? [{ type: 'order.ready', data: { order: { id, customer, externalId } } }] : [];
+function orderEvents(draft: Draft, order: Order): readonly NewEvent[] {
+  const { id, customer, externalId } = order;
+  const types = eventsOf('orders', order, draft.original('orders', id));
+  return types.map((type) => ({ type, data: { order: { id, customer, externalId } } }));
 }
 
 function spoolEvents(draft: Draft, spool: Spool): readonly NewEvent[] {
   const { id, remainingMg } = spool;
-  const before = draft.original('spools', id);
-  if (before === undefined || isLow(before) || !isLow(spool) || spool.retired) return [];
   const filament = draft.get('filaments', spool.filament);
   const name = [filament?.maker, filament?.material, filament?.colour].filter(Boolean).join(' ');
   const printer = draft.get('printers', spool.printer ?? '');
@@ -177,5 +145,5 @@ function spoolEvents(draft: Draft, spool: Spool): readonly NewEvent[] {
     spool: { id, name, remainingMg },
     ...(printer && { printer: { id: printer.id, name: printer.name } }),
   };
-  return [{ type: 'spool.low', data }];
+  return eventsOf('spools', spool, draft.original('spools', id)).map((type) => ({ type, data }));
 }

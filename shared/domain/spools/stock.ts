@@ -4,15 +4,8 @@ import { Allocation, type Inventory, type Shortfall } from '../jobs/allocation.t
 import { filamentSuits } from '../jobs/suitability.ts';
 import { inQueueOrder } from '../jobs/queue.ts';
 import { colourDistance, materialFamily, normalizeColour } from '../filaments/matching.ts';
-import type { Filament, Spool } from '../model.ts';
+import type { Filament } from '../model.ts';
 import { byId, type Id } from '../text.ts';
-
-/** A spool is low below this fraction of its full weight. */
-const LOW_FRACTION = 0.1;
-
-export function isLow({ remainingMg, totalMg }: Pick<Spool, 'remainingMg' | 'totalMg'>): boolean {
-  return remainingMg < totalMg * LOW_FRACTION;
-}
 
 /** Totals over one filament's active spools. */
 export type FilamentStock = Readonly<{

@@ -1,6 +1,12 @@
 /** A spool's stock warning as the screens, the API's filters and the CLI show it. */
-import { isLow } from './stock.ts';
 import type { Spool } from './schema.ts';
+
+/** A spool is low below this fraction of its full weight. */
+const LOW_FRACTION = 0.1;
+
+export function isLow({ remainingMg, totalMg }: Pick<Spool, 'remainingMg' | 'totalMg'>): boolean {
+  return remainingMg < totalMg * LOW_FRACTION;
+}
 
 /** `short`: less remains than jobs have reserved. `unweighed`: a Spoolman client added it without a weight. */
 export type SpoolWarning = 'unweighed' | 'short' | 'empty' | 'low' | null;

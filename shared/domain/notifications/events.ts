@@ -1,0 +1,95 @@
+/** Declares the events, and detects those that follow from a change of records. See docs/development/notifications.md. */
+import { awaitsApproval, type Job } from '../jobs/schema.ts';
+import type { Order } from '../orders/schema.ts';
+import { usageQuestions } from '../prints/questions.ts';
+import type { Print } from '../prints/schema.ts';
+import type { Spool } from '../spools/schema.ts';
+import { isLow } from '../spools/warning.ts';
+
+type Records = { prints: Print; jobs: Job; orders: Order; spools: Spool };
+
+/** For each table, its events and the change that causes each. `before` is undefined for a new record. */
+type Declarations<Type> = {
+  readonly [T in keyof Records]: readonly Readonly<{
+    type: Type;
+    when: (record: Records[T], before: Records[T] | undefined) => boolean;
+  }>[];
+};
+
+/** The channels' outbox is replicated, so changing these is a change of the rules. */
+const RECORD_EVENTS = {
+  prints: [
+    {
+      type: 'print.started',
+      when: (print, before) => print.outcome === 'running' && hasBegun(print) && !hasBegun(before),
+    },
+    { type: 'print.finished', when: endsAs('done') },
+    { type: 'print.failed', when: endsAs('failed') },
+    { type: 'print.cancelled', when: endsAs('cancelled') },
+    { type: 'print.review', when: needsReview },
+  ],
+  jobs: [
+    { type: 'job.created', when: (job, before) => job.completedAt === null && before === undefined },
+    { type: 'job.pending', when: (job, before) => awaitsApproval(job) && before?.approval !== 'pending' },
+    {
+      type: 'job.finished',
+      when: (job, before) =>
+        job.status === 'Done' && job.completedAt !== null && before?.completedAt === null,
+    },
+  ],
+  orders: [
+    // Undoing a delivery also makes an order ready, but only an order that was open is announced.
+    {
+      type: 'order.ready',
+      when: (order, before) => order.state === 'ready' && (before?.state ?? 'open') === 'open',
+    },
+  ],
+  spools: [
+    {
+      type: 'spool.low',
+      when: (spool, before) => isLow(spool) && !spool.retired && before !== undefined && !isLow(before),
+    },
+  ],
+} as const satisfies Declarations<string>;
+
+export const EVENT_TYPES = [
+  ...Object.values(RECORD_EVENTS).flatMap((events) => events.map(({ type }) => type)),
+  // These events follow from live status or from the clock, so `electron/notifications/` raises them.
+  'printer.attention',
+  'shop.attention',
+  'maintenance.due',
+] as const;
+export type EventType = (typeof EVENT_TYPES)[number];
+
+/** Returns the events that a record's change causes, in the order of their declarations. */
+export function eventsOf<T extends keyof Records>(
+  table: T,
+  record: Records[T],
+  before: Records[T] | undefined,
+): EventType[] {
+  const declarations: Declarations<EventType> = RECORD_EVENTS;
+  return declarations[table].filter(({ when }) => when(record, before)).map(({ type }) => type);
+}
+
+/** Whether a change ends a print, with any outcome. An imported print and a start that was withdrawn do not count. */
+export function hasJustEnded(print: Print, before: Print | undefined): boolean {
+  if (print.outcome === 'running' || (print.outcome === 'cancelled' && !hasBegun(print))) return false;
+  if (before !== undefined) return before.outcome === 'running';
+  return print.outside !== null && !print.outside.imported;
+}
+
+const hasBegun = (print: Print | undefined) => print !== undefined && print.attempt?.began !== false;
+
+function endsAs(outcome: Print['outcome']) {
+  return (print: Print, before: Print | undefined) =>
+    print.outcome === outcome && hasJustEnded(print, before);
+}
+
+const isSpoolDisputed = (print: Print) => usageQuestions(print).includes('reportedSpool');
+
+function needsReview(print: Print, before: Print | undefined): boolean {
+  if (before === undefined || before.outcome === 'running')
+    return hasJustEnded(print, before) && usageQuestions(print).length > 0;
+  // A Spoolman client can report another spool long after the print has ended.
+  return isSpoolDisputed(print) && !isSpoolDisputed(before) && !before.reviewed;
+}
