@@ -1,7 +1,7 @@
 /** Watches for alarms on every workstation, and shares what has been sent. See docs/development/notifications.md. */
 import { z } from 'zod';
 import type { AttentionItem } from '#shared/attention/item.ts';
-import { attentionItems } from '#shared/attention/items.ts';
+import { findTrouble } from '#shared/attention/trouble.ts';
 import type { Health } from '#shared/contract/health.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
@@ -61,7 +61,8 @@ export class AlarmService {
     if (enabled.size + this.#workers.size === 0) return Promise.resolve();
 
     const health = this.#ports.health();
-    const items = attentionItems({ shop, statuses, health, now: Date.now() }).filter(
+    const input = { shop, statuses, health, now: Date.now() };
+    const items = findTrouble(input).filter(
       (item) => item.kind !== 'workstationDown' || this.#hasDied(item, health),
     );
     // The reader is not at this workstation, so say which one is read-only.
@@ -69,7 +70,7 @@ export class AlarmService {
     const named = items.map((item) =>
       item.kind === 'readOnly' ? { ...item, subject: { ...item.subject, name } } : item,
     );
-    const standing = findAlarms(shop, statuses, named);
+    const standing = findAlarms(input, named);
     if (this.#hasFailed) standing.push(ownFailure({ id: this.#ports.self, name }));
     const isUnknown = (id: string) => {
       if (id === '') return health?.mode === 'starting' || now - startedAt < STARTUP_MS;

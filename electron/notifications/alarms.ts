@@ -1,18 +1,15 @@
 /** Picks the alarms among what needs a person. Pure. See docs/development/notifications.md. */
 import { createHash } from 'node:crypto';
 import { about, type AttentionItem } from '#shared/attention/item.ts';
+import type { AttentionInput } from '#shared/attention/items.ts';
+import { awaitsRecord, OUTAGE_GRACE_MS, unrecordedFailures } from '#shared/attention/trouble.ts';
 import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { EventType } from '#shared/domain/notifications/events.ts';
 import { type Channel, isForSoftware, isSubscribed, outboxId } from '#shared/domain/notifications/schema.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
-import { printName } from '#shared/domain/prints/names.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';
 
-/** Wi-Fi often drops for a moment, and the print carries on. */
-const OFFLINE_GRACE_MS = 30_000;
-/** Outlasts a restart. */
-const WORKSTATION_GRACE_MS = 20_000;
 /** Outlasts an election or a slow write. */
 const SHOP_GRACE_MS = 8_000;
 /** Lets a print's failure reach the log, so that one message tells of both. */
@@ -51,66 +48,34 @@ function printerKey(printer: string, topic: string, detail = ''): string {
   return `${encodeURIComponent(printer)}/${topic}#${hash}`;
 }
 
-type Statuses = ReadonlyMap<string, PrinterStatus>;
-
-/** Returns the alarms that stand, worst first. `items` come from `attentionItems`. */
-export function findAlarms(shop: Shop, statuses: Statuses, items: readonly AttentionItem[]): Alarm[] {
-  const isWritable = !items.some(({ kind }) => kind === 'readOnly');
-  const unrecorded = unrecordedFailures(shop, statuses);
-  const hasFailed = new Set(unrecorded.map(({ subject }) => subject.id));
-  const faulty = new Set(items.flatMap(({ kind, subject }) => (kind === 'fault' ? subject.id : [])));
-  return [
-    ...items.filter(isAlarm).flatMap((item) => withReportedFault(item, statuses.get(item.subject.id))),
-    ...unrecorded.filter(({ subject }) => !faulty.has(subject.id)),
-  ].map((item) => {
+/** Returns the alarms that stand, worst first. `trouble` comes from `findTrouble`. */
+export function findAlarms(input: AttentionInput, trouble: readonly AttentionItem[]): Alarm[] {
+  const { shop, statuses } = input;
+  const hasFailed = new Set(unrecordedFailures(input).map(({ subject }) => subject.id));
+  const items = trouble
+    // Once a failure is recorded, its event in the outbox is the alarm.
+    .filter(({ kind, subject }) => kind !== 'failed' || hasFailed.has(subject.id))
+    .flatMap((item) => withReportedFault(item, statuses.get(item.subject.id)));
+  return items.map((item) => {
     if (item.subject.type !== 'printer') return shopAlarm(item);
     const alarm = printerAlarm(item);
     if (item.kind !== 'fault' && item.kind !== 'failed') return alarm;
-    const isRunning = shop.prints.get(item.print?.id ?? '')?.outcome === 'running';
     const isStopped = shop.printers.get(item.subject.id)?.fault?.kind === 'emergencyStop';
     // A printer reports an emergency stop as a fault of its firmware.
     const isHalt = isStopped && item.kind === 'fault' && item.fault?.kind === 'firmware';
     return {
       ...alarm,
       ...(isHalt && { follows: topicOfKey(alarm.key) }),
-      graceMs: isRunning && isWritable ? FAILURE_GRACE_MS : 0,
+      graceMs: awaitsRecord(item, input) ? FAILURE_GRACE_MS : 0,
       types: hasFailed.has(item.subject.id) ? [...alarm.types, 'print.failed'] : alarm.types,
     };
   });
 }
 
-/** A failed print has its own event. A plain pause or a dead spare workstation is only a task, but nobody may know of it. */
-const isAlarm = ({ kind, severity }: AttentionItem) =>
-  kind === 'workstationDown' || (severity === 'trouble' && kind !== 'failed');
-
 /** A held printer's item names its first fault, which must not hide a later one. */
 function withReportedFault(item: AttentionItem, status: PrinterStatus | undefined): AttentionItem[] {
   const fault = item.kind === 'fault' && status && status.state !== 'offline' && standingFault(status);
   return fault ? [item, { ...item, fault }] : [item];
-}
-
-/** Without a majority, a print stays running in the records after its printer has given up. */
-function unrecordedFailures({ printers, prints, jobs }: Shop, statuses: Statuses): AttentionItem[] {
-  return [...printers.values()].flatMap(({ id, name, connection, print: printId }): AttentionItem[] => {
-    const status = statuses.get(id);
-    const print = prints.get(printId ?? connection?.external?.print ?? '');
-    if (status?.outcome !== 'failed' || status.stale || print?.outcome !== 'running') return [];
-    // Until a print starts, the status describes the previous one.
-    if (print.attempt !== null && print.attempt.state !== 'printing') return [];
-    const job = jobs.get(print.job ?? '');
-    return [
-      {
-        id: `failed/${id}`,
-        kind: 'failed',
-        severity: 'trouble',
-        action: 'reprint',
-        outcome: 'failed',
-        subject: { type: 'printer', id, name },
-        reason: faultDetail(status.faults[0]),
-        print: { id: print.id, name: printName(print, job), job: print.job, customer: job?.customer ?? '' },
-      },
-    ];
-  });
 }
 
 /** Every workstation lists a warning about others under its own name, but it is one problem. */
@@ -134,7 +99,7 @@ function shopAlarm(item: AttentionItem): Alarm {
   return {
     key: `/${problemOf(item)}#`,
     types: ['shop.attention'],
-    graceMs: item.kind === 'workstationDown' ? WORKSTATION_GRACE_MS : SHOP_GRACE_MS,
+    graceMs: OUTAGE_GRACE_MS[item.kind] ?? SHOP_GRACE_MS,
     rank: 2,
     isTransient: true,
     event: { type: 'shop.attention', data: { item } },
@@ -160,7 +125,7 @@ function printerAlarm(item: AttentionItem): Alarm {
   return {
     key: printerKey(subject.id, topic, name),
     types: ['printer.attention'],
-    graceMs: kind === 'offline' ? OFFLINE_GRACE_MS : 0,
+    graceMs: OUTAGE_GRACE_MS[kind] ?? 0,
     rank: fault?.kind === 'temperature' ? 0 : kind === 'fault' ? 1 : 2,
     isTransient: kind === 'offline',
     event: { type: 'printer.attention', data: { printer, attention: attentionOf(item), ...cause, item } },
