@@ -4,7 +4,7 @@ import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/conn
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './notifications/watcher.ts';
-import { FakeWorkstation } from './testing/fake-workstation.ts';
+import { aHealth, FakeWorkstation } from './testing/fake-workstation.ts';
 import { syncTray } from './tray/watcher.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -43,7 +43,7 @@ function setup({ isLocked = false } = {}) {
       workstation.statuses.set(printer, { ...OFFLINE_REPORT, ...rest, ...fields, printer });
     vi.advanceTimersByTime(forMs);
   };
-  return { shop, seen, report };
+  return { shop, workstation, seen, report };
 }
 
 it('notifies once of several printers, and lists them in the tray until they recover', () => {
@@ -71,6 +71,22 @@ it('reports an unknown outcome and a failure, but not in the tray of a locked wi
   report({ state: 'idle' });
   expect(seen.notices.join()).toMatch(/Outcome unknown.*Print failed/);
   expect(seen.tray).not.toContain('P1');
+});
+
+it('reports a failure that a read-only shop cannot record, and not again once it is recorded', () => {
+  const { shop, workstation, seen, report } = setup();
+  const failures = () => seen.notices.filter((notice) => notice.startsWith('P1: Print failed'));
+  shop.do(reportsOf(shop, 'P1').advance('printing'));
+  report({ state: 'idle', outcome: 'failed' });
+  expect(seen.notices).toEqual([]);
+  workstation.setHealth(aHealth({ mode: 'readOnly' }));
+  vi.advanceTimersByTime(5_000);
+  expect(failures()).toHaveLength(1);
+  workstation.setHealth(aHealth());
+  vi.advanceTimersByTime(5_000);
+  shop.do(reportsOf(shop, 'P1').end('failed'));
+  vi.advanceTimersByTime(5_000);
+  expect(failures()).toHaveLength(1);
 });
 
 it('reports a pause after a print did not start, and the failure only once', () => {

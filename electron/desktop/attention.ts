@@ -1,8 +1,9 @@
 /** Follows what needs a person, for the tray and notifications. */
 import type { AttentionItem } from '#shared/attention/item.ts';
-import { attentionItems } from '#shared/attention/items.ts';
+import { type AttentionInput, attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline } from '#shared/attention/messages.ts';
 import { type AttentionPlan, attentionPlan } from '#shared/attention/plan.ts';
+import { awaitsRecord, findTrouble } from '#shared/attention/trouble.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import { liveInput, type LiveSource } from '../api/live-input.ts';
@@ -27,13 +28,13 @@ export const formatLine = (translator: Translator, item: AttentionItem): string 
     subject: { ...item.subject, name: sanitiseLine(item.subject.name, MAX_NAME_LENGTH) },
   });
 
-/** Calls `onSample` with the items and the milliseconds since the start. Returns a function that stops it. */
-function sample(source: LiveSource, plan: () => AttentionPlan, onSample: (items: Items, ms: number) => void) {
+/** Calls `onSample` with what `find` returns and the milliseconds since the start. Returns a function that stops it. */
+function sample(find: () => Items, onSample: (items: Items, ms: number) => void) {
   let ms = 0;
   let since = new Map<string, number>();
   const timer = setInterval(() => {
     ms += SAMPLE_MS;
-    const items = attentionItems({ ...liveInput(source), plan: plan() });
+    const items = find();
     since = new Map(items.map(({ id }) => [id, since.get(id) ?? ms]));
     const isPassing = ({ id, kind }: AttentionItem) =>
       (kind === 'offline' || kind === 'workstationDown') && ms - (since.get(id) ?? ms) < OFFLINE_GRACE_MS;
@@ -59,8 +60,7 @@ export function watchItems(source: LiveSource, onChange: (items: Items) => void)
   };
   let timer = setTimeout(() => void replan(), SAMPLE_MS / 2);
   const stop = sample(
-    source,
-    () => plan,
+    () => attentionItems({ ...liveInput(source), plan }),
     (items) => {
       const key = JSON.stringify(items);
       if (key !== shown) onChange(items);
@@ -74,8 +74,14 @@ export function watchItems(source: LiveSource, onChange: (items: Items) => void)
   };
 }
 
-/** The loss of the majority has its own notifications, which also tell of its return. */
-const isAlarm = ({ kind, severity }: AttentionItem) => severity === 'trouble' && kind !== 'readOnly';
+function findAlarms(input: AttentionInput): Items {
+  return findTrouble(input).filter((item) => {
+    // The records decide whether a failure needs a person, so wait for them if they can be written.
+    if (item.kind === 'failed') return !awaitsRecord(item, input);
+    // The loss of the majority has its own notifications, which also tell of its return.
+    return item.severity === 'trouble' && item.kind !== 'readOnly';
+  });
+}
 
 /** Whoever releases a printer after a fault knows that its print has failed. */
 const alarmKey = ({ id, kind, subject }: AttentionItem) => (kind === 'failed' ? `fault/${subject.id}` : id);
@@ -84,11 +90,9 @@ const alarmKey = ({ id, kind, subject }: AttentionItem) => (kind === 'failed' ? 
 export function watchAlarms(source: LiveSource, onAlarms: (items: Items) => void): () => void {
   const seenAt = new Map<string, number>();
   return sample(
-    source,
-    () => ({}),
-    (items, ms) => {
+    () => findAlarms(liveInput(source)),
+    (alarms, ms) => {
       for (const [key, at] of seenAt) if (ms - at > REPEAT_MS) seenAt.delete(key);
-      const alarms = items.filter(isAlarm);
       const added = alarms.filter((item) => !seenAt.has(alarmKey(item)));
       for (const item of alarms) seenAt.set(alarmKey(item), ms);
       if (added.length > 0) onAlarms(added);
