@@ -4,7 +4,7 @@ import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/conn
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './notifications/watcher.ts';
-import { aHealth, FakeWorkstation } from './testing/fake-workstation.ts';
+import { aHealth, FakeWorkstation, members } from './testing/fake-workstation.ts';
 import { syncTray } from './tray/watcher.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -61,6 +61,15 @@ it('reports an unreachable printer only in mid-print, and not at once', () => {
   expect(seen.notices).toEqual([]);
   vi.advanceTimersByTime(60_000);
   expect(seen.notices).toEqual([expect.stringMatching(/^P1: Connection lost/)]);
+});
+
+it('reports an unreachable workstation after 20 s', () => {
+  const { workstation, seen } = setup();
+  workstation.setHealth(aHealth({ mode: 'degraded', members: members('Laser-PC') }));
+  vi.advanceTimersByTime(20_000);
+  expect(seen.notices).toEqual([]);
+  vi.advanceTimersByTime(2_000);
+  expect(seen.notices).toEqual([expect.stringMatching(/^Laser-PC: Workstation offline/)]);
 });
 
 it('reports an unknown outcome and a failure, but not in the tray of a locked window', () => {

@@ -3,7 +3,7 @@ import type { AttentionItem } from '#shared/attention/item.ts';
 import { type AttentionInput, attentionItems } from '#shared/attention/items.ts';
 import { formatHeadline } from '#shared/attention/messages.ts';
 import { type AttentionPlan, attentionPlan } from '#shared/attention/plan.ts';
-import { awaitsRecord, findTrouble } from '#shared/attention/trouble.ts';
+import { awaitsRecord, findTrouble, OUTAGE_GRACE_MS } from '#shared/attention/trouble.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { runInSlices } from '../api/clients/time-slices.ts';
 import { liveInput, type LiveSource } from '../api/live-input.ts';
@@ -13,8 +13,6 @@ type Items = readonly AttentionItem[];
 
 /** Statuses change many times a second, so sampling them is cheaper than following them. */
 const SAMPLE_MS = 2_000;
-/** Wi-Fi often drops for a moment, and computers restart. */
-const OFFLINE_GRACE_MS = 30_000;
 /** Trouble that returns sooner is the same trouble. */
 const REPEAT_MS = 60_000;
 const MIN_PLAN_REST_MS = 10_000;
@@ -37,7 +35,7 @@ function sample(find: () => Items, onSample: (items: Items, ms: number) => void)
     const items = find();
     since = new Map(items.map(({ id }) => [id, since.get(id) ?? ms]));
     const isPassing = ({ id, kind }: AttentionItem) =>
-      (kind === 'offline' || kind === 'workstationDown') && ms - (since.get(id) ?? ms) < OFFLINE_GRACE_MS;
+      ms - (since.get(id) ?? ms) < (OUTAGE_GRACE_MS[kind] ?? 0);
     onSample(
       items.filter((item) => !isPassing(item)),
       ms,
