@@ -34,8 +34,9 @@ const put = (...value: Parameters<typeof batch>) => {
 const dataOf = (frame: Frame | null | 'gone') => {
   if (frame === null || frame === 'gone') return frame;
   const [, data = ''] = /^id: \d+\nevent: change\ndata: (.*)\n\n$/.exec(frame.bytes.toString()) ?? [];
-  const { filings, ...rest } = JSON.parse(data) as Omit<ChangeBatch, 'appends'> & { filings: unknown };
-  return { ...rest, appends: filings };
+  const { archived, filings, ...rest } = JSON.parse(data) as Record<string, unknown>;
+  expect(filings).toEqual(archived);
+  return { ...rest, appends: archived };
 };
 
 describe('ChangeBuffer', () => {
@@ -121,6 +122,19 @@ describe('ChangeBuffer', () => {
     watcher.changes({ ...batch(10, 11), changes });
     await vi.waitFor(() => expect(buffer.next(10)).toBe('gone'));
     expect(toJSON).toHaveBeenCalledTimes(4);
+  });
+
+  it('serialises archived records once, but counts both of their keys towards the byte limit', () => {
+    const buffer = new ChangeBuffer(workstation, { changes: 10_000, bytes: 100_000 });
+    const toJSON = vi.fn(() => 'x'.repeat(30_000));
+    const append = { archive: 'jobs' as const, entity: { ...job('J1'), toJSON } };
+    watcher.changes({ ...batch(10, 11), appends: [append] });
+    expect(dataOf(buffer.next(10))).toMatchObject({ appends: [{ archive: 'jobs' }] });
+    expect(toJSON).toHaveBeenCalledOnce();
+    toJSON.mockClear();
+    watcher.changes({ ...batch(11, 12), appends: [append, append, append] });
+    expect(buffer.next(11)).toBe('gone');
+    expect(toJSON).toHaveBeenCalledTimes(2);
   });
 
   it('counts empty batches towards the limit', () => {

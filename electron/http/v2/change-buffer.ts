@@ -30,25 +30,28 @@ const MAX_SYNC_CHANGES = 200;
 const encodeEvent = (to: number, data: string) => Buffer.from(`id: ${to}\nevent: change\ndata: ${data}\n\n`);
 
 /**
- * Serialises a batch, yielding after each record.
+ * Serialises records as a JSON array, yielding after each.
  * @param maxLength stops early beyond this length; `#trim` evicts such a frame before it is sent
  */
+function* serialiseList(records: readonly unknown[], maxLength: number): Generator<undefined, string> {
+  let json = '';
+  for (const record of records) {
+    json += (json === '' ? '' : ',') + JSON.stringify(record);
+    if (json.length > maxLength) break;
+    yield;
+  }
+  return `[${json}]`;
+}
+
 function* serialiseBatch(
   { from, to }: BufferEntry,
-  { changes, appends }: ChangeBatch,
+  batch: ChangeBatch,
   maxLength: number,
 ): Generator<undefined, string> {
-  let data = `{"from":${from},"to":${to}`;
-  for (const [name, list] of Object.entries({ changes, filings: appends })) {
-    data += `,"${name}":[`;
-    for (const [i, record] of list.entries()) {
-      data += (i === 0 ? '' : ',') + JSON.stringify(record);
-      if (data.length > maxLength) return data;
-      yield;
-    }
-    data += ']';
-  }
-  return `${data}}`;
+  const changes = yield* serialiseList(batch.changes, maxLength);
+  // `filings` is the old name of `archived`. Both copies count towards the limit.
+  const archived = yield* serialiseList(batch.appends, (maxLength - changes.length) / 2);
+  return `{"from":${from},"to":${to},"changes":${changes},"archived":${archived},"filings":${archived}}`;
 }
 
 /** The array is compacted once this many entries have been evicted. */

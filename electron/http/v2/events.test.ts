@@ -41,7 +41,8 @@ describe('event stream', () => {
     await add();
     await eventually(() => client.events.length).toBe(2);
     expect(resets(client)).toEqual([{ index: 1, shop: 'solo' }]);
-    expect(changes(client)).toMatchObject([{ from: 1, to: 2, filings: [{ archive: 'activity' }] }]);
+    const archived = [{ archive: 'activity' }];
+    expect(changes(client)).toMatchObject([{ from: 1, to: 2, archived, filings: archived }]);
     const entity = served.solo.shop.printers.get(`P${created}`);
     expect(changes(client)[0]?.changes).toEqual([{ table: 'printers', id: entity?.id, entity }]);
     expect(client.lastId).toBe('2');

@@ -80,7 +80,8 @@ export function registerEvents(
     schema: {
       summary: 'Stream changes as server-sent events.',
       description: [
-        'A `change` event carries `{from, to, changes, filings}` with complete records. Its ID is the new index.',
+        'A `change` event carries `{from, to, changes, archived}` with complete records. Its ID is the new index.',
+        '`filings` is the old name of `archived`, and has the same value.',
         'A `reset` event carries `{index, shop}` and means that earlier changes are not available: reload your lists and',
         'continue from that index. A stream opened without an index starts with a reset.',
       ].join(' '),
