@@ -1,5 +1,5 @@
 /** Batches record notifications, so that a burst becomes one summary. */
-import type { AppNotification, RecordNotification } from './types.ts';
+import type { AppNotification, RecordNotification, Schedule } from './types.ts';
 
 /** A batch is due after this long without additions. */
 const DEBOUNCE_MS = 1_500;
@@ -8,40 +8,23 @@ const MAX_WAIT_MS = 15_000;
 /** Larger batches become a summary. */
 const MAX_INDIVIDUAL = 3;
 
-export type Batch = Readonly<{
-  /** The first `MAX_INDIVIDUAL` notifications. */
-  items: readonly RecordNotification[];
-  finished: number;
-  low: number;
-  firstAt: number;
-  lastAt: number;
-}>;
+export class Batch implements Schedule {
+  dueAt = Infinity;
+  readonly #items: RecordNotification[] = [];
+  #firstAt = 0;
 
-export const EMPTY_BATCH: Batch = { items: [], finished: 0, low: 0, firstAt: 0, lastAt: 0 };
+  add(notification: RecordNotification, now: number): void {
+    if (this.#items.length === 0) this.#firstAt = now;
+    this.#items.push(notification);
+    this.dueAt = Math.min(now + DEBOUNCE_MS, this.#firstAt + MAX_WAIT_MS);
+  }
 
-/** @param now monotonic time in ms */
-export function addToBatch(batch: Batch, notifications: readonly RecordNotification[], now: number): Batch {
-  if (notifications.length === 0) return batch;
-  const low = notifications.filter(({ kind }) => kind === 'low').length;
-  return {
-    items: [...batch.items, ...notifications].slice(0, MAX_INDIVIDUAL),
-    finished: batch.finished + notifications.length - low,
-    low: batch.low + low,
-    firstAt: isEmpty(batch) ? now : batch.firstAt,
-    lastAt: now,
-  };
-}
-
-/** Returns when the batch is due, or null if it is empty. */
-export function dueAt(batch: Batch): number | null {
-  return isEmpty(batch) ? null : Math.min(batch.lastAt + DEBOUNCE_MS, batch.firstAt + MAX_WAIT_MS);
-}
-
-/** Returns the individual notifications, or one summary if there are too many. */
-export function summarise({ items, finished, low }: Batch): readonly AppNotification[] {
-  return finished + low <= MAX_INDIVIDUAL ? items : [{ kind: 'summary', finished, low }];
-}
-
-function isEmpty({ items }: Batch): boolean {
-  return items.length === 0;
+  /** Returns the individual notifications, or one summary if there are too many. */
+  take(): readonly AppNotification[] {
+    const items = this.#items.splice(0);
+    this.dueAt = Infinity;
+    if (items.length <= MAX_INDIVIDUAL) return items;
+    const low = items.filter(({ kind }) => kind === 'low').length;
+    return [{ kind: 'summary', finished: items.length - low, low }];
+  }
 }

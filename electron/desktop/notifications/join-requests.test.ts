@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { JoinRequest } from '#shared/contract/membership.ts';
-import { observeJoinRequests, NO_REQUESTS } from './join-requests.ts';
+import { JoinRequests } from './join-requests.ts';
 
 const healthWith = (...ids: readonly string[]) => ({
   membership: {
@@ -10,33 +10,35 @@ const healthWith = (...ids: readonly string[]) => ({
   },
 });
 
-describe('observeJoinRequests', () => {
+/** Returns the notification that is due at the moment of the observation, if any. */
+function observe(requests: JoinRequests, health: Parameters<JoinRequests['observe']>[0], now: number) {
+  requests.observe(health, now);
+  return requests.dueAt <= now ? requests.take()[0] : null;
+}
+
+describe('JoinRequests', () => {
   it('notifies immediately and only once per request', () => {
-    const first = observeJoinRequests(NO_REQUESTS, healthWith('a'), 0);
-    expect(first.notification).toEqual({ kind: 'joinRequest', name: 'PC a' });
-    expect(observeJoinRequests(first.requests, healthWith('a'), 100_000).notification).toBeNull();
+    const requests = new JoinRequests();
+    expect(observe(requests, healthWith('a'), 0)).toEqual({ kind: 'joinRequest', name: 'PC a' });
+    expect(observe(requests, healthWith('a'), 100_000)).toBeNull();
   });
 
   it('notifies again for a new request', () => {
-    const first = observeJoinRequests(NO_REQUESTS, healthWith('a'), 0);
-    expect(observeJoinRequests(first.requests, healthWith('a', 'b'), 60_000).notification).toEqual({
-      kind: 'joinRequest',
-      name: 'PC b',
-    });
+    const requests = new JoinRequests();
+    observe(requests, healthWith('a'), 0);
+    expect(observe(requests, healthWith('a', 'b'), 60_000)).toEqual({ kind: 'joinRequest', name: 'PC b' });
   });
 
   it('notifies at most once a minute', () => {
-    let { requests } = observeJoinRequests(NO_REQUESTS, healthWith('0'), 0);
+    const requests = new JoinRequests();
+    observe(requests, healthWith('0'), 0);
     const notifiedAt: number[] = [];
-    for (let second = 1; second < 180; second += 1) {
-      const next = observeJoinRequests(requests, healthWith(`${second}`), second * 1_000);
-      requests = next.requests;
-      if (next.notification !== null) notifiedAt.push(second);
-    }
+    for (let second = 1; second < 180; second += 1)
+      if (observe(requests, healthWith(`${second}`), second * 1_000) !== null) notifiedAt.push(second);
     expect(notifiedAt).toEqual([60, 120]);
   });
 
   it('does not notify without a shop', () => {
-    expect(observeJoinRequests(NO_REQUESTS, { membership: null }, 0).notification).toBeNull();
+    expect(observe(new JoinRequests(), { membership: null }, 0)).toBeNull();
   });
 });

@@ -2,19 +2,19 @@
 import type { NoticeKind } from '#shared/contract/desktop.ts';
 import type { Health } from '#shared/contract/health.ts';
 import type { Change, Shop } from '#shared/domain/model.ts';
-import { dueAt as batchDueAt, addToBatch, EMPTY_BATCH, summarise } from './batching.ts';
-import { dueAt as quorumDueAt, observeHealth, takeDue, INITIAL_QUORUM_STATE } from './quorum.ts';
-import { type JoinNotification, settingFor, type AppNotification } from './types.ts';
+import { Batch } from './batching.ts';
+import { JoinRequests } from './join-requests.ts';
+import { Quorum } from './quorum.ts';
 import { RecordRules } from './record-changes.ts';
-import { observeJoinRequests, NO_REQUESTS } from './join-requests.ts';
+import { type AppNotification, settingFor } from './types.ts';
 
-/** Deterministic: the caller supplies monotonic time in ms. */
+/** The rules are deterministic, because the caller supplies the time, in monotonic milliseconds. */
 export class NotificationRules {
   readonly #records = new RecordRules();
-  #quorum = INITIAL_QUORUM_STATE;
-  #batch = EMPTY_BATCH;
-  #requests = NO_REQUESTS;
-  #pendingJoin: { notification: JoinNotification; at: number } | null = null;
+  readonly #quorum = new Quorum();
+  readonly #requests = new JoinRequests();
+  readonly #batch = new Batch();
+  readonly #schedules = [this.#quorum, this.#requests, this.#batch];
   readonly #isEnabled: (kind: NoticeKind) => boolean;
 
   /** @param enabled checked for each notification */
@@ -28,45 +28,26 @@ export class NotificationRules {
   }
 
   onHealth(health: Health, now: number): void {
-    this.#quorum = observeHealth(this.#quorum, health, now);
-    const { requests, notification } = observeJoinRequests(this.#requests, health, now);
-    this.#requests = requests;
-    if (notification !== null) this.#pendingJoin = { notification, at: now };
+    this.#quorum.observe(health, now);
+    this.#requests.observe(health, now);
   }
 
   onChanges(changes: readonly Change[], now: number): void {
     // Disabled kinds do not count towards a summary.
-    const enabled = this.#records
-      .apply(changes)
-      .filter((notification) => this.#isEnabled(settingFor(notification)));
-    this.#batch = addToBatch(this.#batch, enabled, now);
+    for (const notification of this.#records.apply(changes))
+      if (this.#isEnabled(settingFor(notification))) this.#batch.add(notification, now);
   }
 
   /** When the next notification is due, or null if none is pending. */
   get nextAt(): number | null {
-    const times = [quorumDueAt(this.#quorum), batchDueAt(this.#batch), this.#pendingJoin?.at ?? null].filter(
-      (at) => at !== null,
-    );
-    return times.length === 0 ? null : Math.min(...times);
+    const at = Math.min(...this.#schedules.map(({ dueAt }) => dueAt));
+    return at === Infinity ? null : at;
   }
 
   /** Removes and returns the notifications due by `now`. */
   takeDue(now: number): readonly AppNotification[] {
-    return this.#takeDue(now).filter((notification) => this.#isEnabled(settingFor(notification)));
-  }
-
-  #takeDue(now: number): readonly AppNotification[] {
-    const { quorum: majority, notifications: changed } = takeDue(this.#quorum, now);
-    this.#quorum = majority;
-    const notifications = [
-      ...changed,
-      ...(this.#pendingJoin === null ? [] : [this.#pendingJoin.notification]),
-    ];
-    this.#pendingJoin = null;
-    const at = batchDueAt(this.#batch);
-    if (at === null || at > now) return notifications;
-    const records = summarise(this.#batch);
-    this.#batch = EMPTY_BATCH;
-    return [...notifications, ...records];
+    return this.#schedules
+      .flatMap((schedule) => (schedule.dueAt <= now ? schedule.take(now) : []))
+      .filter((notification) => this.#isEnabled(settingFor(notification)));
   }
 }

@@ -5,20 +5,27 @@ import type { Health } from '#shared/contract/health.ts';
 import type { Job, Print, Spool } from '#shared/domain/model.ts';
 
 export type RecordNotification =
-  | Readonly<{ kind: 'finished'; job: Job; /** The one that made the last copy. */ printer: string | null }>
+  // `printer` is the printer that made the job's last copy.
+  | Readonly<{ kind: 'finished'; job: Job; printer: string | null }>
   | Readonly<{ kind: 'outside'; print: Print }>
   | Readonly<{ kind: 'low'; spool: Spool }>;
-export type QuorumNotification = Readonly<{ kind: 'lost' | 'back'; health: Health }>;
-/** Replaces a burst of notifications, such as when a workstation catches up. */
-type SummaryNotification = Readonly<{ kind: 'summary'; finished: number; low: number }>;
-
-/** A join request. `name` is chosen by the joiner. */
-export type JoinNotification = Readonly<{ kind: 'joinRequest'; name: string }>;
-
-type AttentionNotification = Readonly<{ kind: 'attention'; items: readonly AttentionItem[] }>;
 
 export type AppNotification =
-  RecordNotification | QuorumNotification | SummaryNotification | JoinNotification | AttentionNotification;
+  | RecordNotification
+  | Readonly<{ kind: 'lost' | 'back'; health: Health }>
+  // A summary replaces a burst of notifications, such as when a workstation catches up.
+  | Readonly<{ kind: 'summary'; finished: number; low: number }>
+  // `name` is chosen by the joiner.
+  | Readonly<{ kind: 'joinRequest'; name: string }>
+  | Readonly<{ kind: 'attention'; items: readonly AttentionItem[] }>;
+
+/** Holds notifications back until they are due. Times are monotonic milliseconds. */
+export interface Schedule {
+  /** When the waiting notifications are due, or Infinity if there are none. */
+  readonly dueAt: number;
+  /** Removes and returns the waiting notifications. Call it only once they are due. */
+  take(now: number): readonly AppNotification[];
+}
 
 /** Returns the setting that controls a notification. */
 export function settingFor({ kind }: AppNotification): NoticeKind {
