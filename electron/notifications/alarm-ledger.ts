@@ -1,36 +1,39 @@
-/** Remembers which alarms one channel has been told, and decides which are due. Times are monotonic milliseconds. */
+/** Remembers which alarms have been sent to one channel, and decides which are due. Times are monotonic milliseconds. */
 import { z } from 'zod';
 import { HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { type Alarm, printerOfKey, topicOfKey } from './alarms.ts';
 
 /** An alarm that returns within this time is flapping. */
 const MEMORY_MS = 10 * MINUTE_MS;
-/** It is told again only if it then lasts this long, and twice as long each time. */
+/** A flapping alarm is sent again only if it then lasts this long, and twice as long each time. */
 const REPEAT_MS = 2 * MINUTE_MS;
 const MAX_REPEAT_MS = HOUR_MS;
-/** An alarm may show here this long after it was told, by another workstation or as a print's failure. */
+/** This workstation may see an alarm this long after it was sent, by another workstation or as a print's failure. */
 const LAG_MS = 5_000;
-/** More causes on one topic count as flapping, by the alarm's rank. A heater's fault has room above the others. */
+/** For each rank, how many causes a topic may have before further ones count as flapping. A heater's fault gets more. */
 const MAX_CAUSES = [8, 4, 4];
 
-/** What workstations share. `count` is how often the alarm has been told. */
-export const Told = z.object({ key: z.string(), count: z.int().positive(), isOver: z.boolean() });
-export type Told = z.output<typeof Told>;
+/** An alarm that has been sent `count` times, in the form that workstations exchange. */
+export const SentAlarm = z.object({ key: z.string(), count: z.int().positive(), isOver: z.boolean() });
+export type SentAlarm = z.output<typeof SentAlarm>;
 
-type Entry = Omit<Told, 'key'> & { seenAt: number; endsAfter: number; isAttended?: true };
+type Entry = Omit<SentAlarm, 'key'> & { seenAt: number; endsAfter: number; isAttended?: true };
 export type DueAlarm = { alarm: Alarm; readonly dueAt: number; seenAt: number; attempts: number };
 
 export class AlarmLedger {
-  readonly #told = new Map<string, Entry>();
+  readonly #sent = new Map<string, Entry>();
   readonly #due = new Map<string, DueAlarm>();
   /** The alarms that stand, and since when. */
   #standing = new Map<string, Readonly<{ alarm: Alarm; since: number }>>();
 
   get isEmpty(): boolean {
-    return this.#told.size + this.#due.size + this.#standing.size === 0;
+    return this.#sent.size + this.#due.size + this.#standing.size === 0;
   }
 
-  /** @param isUnknown whether a printer, or the shop for an empty id, is out of sight. Its alarms then do not end. */
+  /**
+   * Takes the alarms that stand now, and works out which have ended and which have become due.
+   * @param isUnknown whether the state of a printer, or of the shop for an empty id, is unknown. Its alarms then do not end.
+   */
   update(alarms: readonly Alarm[], isUnknown: (printer: string) => boolean, now: number): void {
     const before = this.#standing;
     this.#standing = new Map();
@@ -38,12 +41,12 @@ export class AlarmLedger {
       if (!this.#standing.has(alarm.key))
         this.#standing.set(alarm.key, { alarm, since: before.get(alarm.key)?.since ?? now });
 
-    for (const [key, entry] of this.#told) {
+    for (const [key, entry] of this.#sent) {
       // A print that stays paused once its spool is replaced is still the same alarm.
       if (this.#standing.has(key) || (!entry.isOver && this.#standing.has(topicOfKey(key))))
         entry.seenAt = now;
       else if (now < entry.endsAfter || (!entry.isOver && isUnknown(printerOfKey(key)))) continue;
-      else if (entry.isAttended || now - entry.seenAt > MEMORY_MS) this.#told.delete(key);
+      else if (entry.isAttended || now - entry.seenAt > MEMORY_MS) this.#sent.delete(key);
       else entry.isOver = true;
     }
     for (const [key, due] of this.#due) {
@@ -60,70 +63,73 @@ export class AlarmLedger {
     }
   }
 
-  /** The alarms to send, worst first. One that keeps failing does not hold up the others. */
+  /** The alarms to send, worst first. An alarm whose delivery keeps failing does not hold up the others. */
   due(): DueAlarm[] {
     return [...this.#due.values()].sort((a, b) => a.attempts - b.attempts || a.alarm.rank - b.alarm.rank);
   }
 
-  /** The alarms that stand and have never been told, whether or not they are due yet. */
-  untold(): Alarm[] {
-    return [...this.#standing.values()].flatMap(({ alarm }) => (this.#told.has(alarm.key) ? [] : alarm));
+  /** The alarms that stand and have never been sent, whether or not they are due yet. */
+  unsent(): Alarm[] {
+    return [...this.#standing.values()].flatMap(({ alarm }) => (this.#sent.has(alarm.key) ? [] : alarm));
   }
 
   knows(key: string): boolean {
-    return this.#told.has(key);
+    return this.#sent.has(key);
   }
 
-  entries(): Told[] {
-    return Array.from(this.#told, ([key, { count, isOver }]) => ({ key, count, isOver }));
+  entries(): SentAlarm[] {
+    return Array.from(this.#sent, ([key, { count, isOver }]) => ({ key, count, isOver }));
   }
 
-  /** Notes that this workstation has sent an alarm. Returns what the others need to know. */
-  sent(key: string, now: number): Told {
-    const told = { key, count: (this.#told.get(key)?.count ?? 0) + 1, isOver: false };
-    this.heard(told, now);
-    return told;
+  /** Notes that this workstation has sent an alarm. Returns the entry to pass to the other workstations. */
+  sent(key: string, now: number): SentAlarm {
+    const sent = { key, count: (this.#sent.get(key)?.count ?? 0) + 1, isOver: false };
+    this.heard(sent, now);
+    return sent;
   }
 
-  /** Notes that an alarm has just been sent. */
-  heard(told: Told, now: number): void {
-    this.#set(told, now);
+  /** Notes that any workstation has just sent an alarm. */
+  heard(sent: SentAlarm, now: number): void {
+    this.#set(sent, now);
   }
 
-  /** Adds what was sent earlier. With a `seenAt` of -Infinity, it is forgotten as soon as it is seen to be over. */
-  merge(told: Told, seenAt: number): void {
-    if (told.count > (this.#told.get(told.key)?.count ?? 0)) this.#set(told, seenAt);
+  /**
+   * Adds an alarm that was sent earlier. With a `seenAt` of -Infinity, the alarm is forgotten as soon as it is
+   * seen to be over.
+   */
+  merge(sent: SentAlarm, seenAt: number): void {
+    if (sent.count > (this.#sent.get(sent.key)?.count ?? 0)) this.#set(sent, seenAt);
   }
 
-  /** Forgets a printer's past alarms once a person has dealt with it, so that the next one is news. */
+  /** Forgets a printer's past alarms once a person has dealt with it, so that its next alarm is sent at once. */
   rearm(printer: string): void {
-    for (const [key, entry] of this.#told) {
+    for (const [key, entry] of this.#sent) {
       if (printerOfKey(key) !== printer) continue;
       if (this.#standing.has(key) && !entry.isOver) {
         entry.isAttended = true;
         entry.endsAfter = -Infinity;
-      } else this.#told.delete(key);
+      } else this.#sent.delete(key);
     }
   }
 
-  #set({ key, count, isOver }: Told, seenAt: number): void {
-    this.#told.set(key, { count, isOver, seenAt, endsAfter: seenAt + LAG_MS });
+  #set({ key, count, isOver }: SentAlarm, seenAt: number): void {
+    this.#sent.set(key, { count, isOver, seenAt, endsAfter: seenAt + LAG_MS });
     this.#due.delete(key);
   }
 
-  /** An alarm counts as told along with its cause, so it stays quiet if it outlasts that. */
+  /** An alarm counts as sent along with its cause, so it stays quiet even if it outlasts the cause. */
   #follow(key: string, cause: string, now: number): void {
-    const isTold = (one: string) => this.#told.get(one)?.isOver === false;
-    if (isTold(cause) && !isTold(key)) this.sent(key, now);
+    const isSent = (one: string) => this.#sent.get(one)?.isOver === false;
+    if (isSent(cause) && !isSent(key)) this.sent(key, now);
   }
 
-  /** How long an alarm must last, given what has been told. */
+  /** How long an alarm must last before it is due, given the alarms that have been sent. */
   #delayMs({ key, rank }: Alarm): number {
-    const entry = this.#told.get(key);
+    const entry = this.#sent.get(key);
     if (entry?.isOver === false) return Infinity;
     const topic = topicOfKey(key);
-    const related = [...this.#told.keys(), ...this.#due.keys()].filter((other) => other.startsWith(topic));
-    if (key === topic && related.some((other) => this.#told.get(other)?.isOver !== true)) return Infinity;
+    const related = [...this.#sent.keys(), ...this.#due.keys()].filter((other) => other.startsWith(topic));
+    if (key === topic && related.some((other) => this.#sent.get(other)?.isOver !== true)) return Infinity;
     if (entry !== undefined) return Math.min(REPEAT_MS * 2 ** (entry.count - 1), MAX_REPEAT_MS);
     return related.length >= (MAX_CAUSES[rank] ?? 0) ? REPEAT_MS : 0;
   }

@@ -7,14 +7,14 @@ import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import type { Channel } from '#shared/domain/notifications/schema.ts';
 import type { Channel as PeerChannel } from '../cluster/transport/channel.ts';
-import { AlarmNews, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
+import { AlarmSync, AlarmWorker, type AlarmWorkerPorts } from './alarm-worker.ts';
 import { type Alarm, alarmsFor, findAlarms, ownFailure } from './alarms.ts';
 
-/** Until the other workstations have connected and reported, the shop's health is incomplete. */
+/** For this long after the start, the shop's health is incomplete, because the other workstations have yet to report. */
 const STARTUP_MS = 10_000;
-/** A workstation that fails sooner may be restarted, and fail, again and again. */
+/** A workstation reports its own failure only after this uptime, because it may be in a loop of restarts. */
 const MIN_UPTIME_MS = 60_000;
-/** An alarm's row in the `alerts` table. */
+/** Matches the id of an alarm's row in the `alerts` table, and captures the channel and the key. */
 const ROW = /^alarm\/([^/]+)\/(.*)$/s;
 
 export type AlarmPorts = Pick<AlarmWorkerPorts, 'open' | 'send' | 'report' | 'now'> &
@@ -31,9 +31,10 @@ export type AlarmPorts = Pick<AlarmWorkerPorts, 'open' | 'send' | 'report' | 'no
 
 export class AlarmService {
   readonly #ports: AlarmPorts;
-  readonly #sendNews: (to: string, news: AlarmNews & { id: string }) => void;
-  /** By channel. */
+  readonly #sendSync: (to: string, sync: AlarmSync & { id: string }) => void;
+  /** Each channel's worker, by the channel's id. */
   readonly #workers = new Map<string, AlarmWorker>();
+  /** Each channel's alarms at the last tick, by the channel's id. */
   readonly #alarms = new Map<string, readonly Alarm[]>();
   /** The workstations that have been connected since this one started. */
   readonly #met = new Set<string>();
@@ -43,10 +44,10 @@ export class AlarmService {
 
   constructor(ports: AlarmPorts) {
     this.#ports = ports;
-    this.#sendNews = ports.channel.defineMessage(
+    this.#sendSync = ports.channel.defineMessage(
       'alarms',
-      AlarmNews.extend({ id: z.string() }),
-      (from, news) => this.#worker(news.id).receive(from, news),
+      AlarmSync.extend({ id: z.string() }),
+      (from, sync) => this.#worker(sync.id).receive(from, sync),
     ).send;
   }
 
@@ -55,7 +56,7 @@ export class AlarmService {
     const shop = this.#ports.shop();
     const statuses = this.#ports.statuses();
     const now = this.#ports.now();
-    if (this.#startedAt === undefined) this.#recall(shop);
+    if (this.#startedAt === undefined) this.#restore(shop);
     const startedAt = (this.#startedAt ??= now);
     const enabled = new Map([...shop.channels].filter(([, { settings }]) => settings.enabled));
     if (enabled.size + this.#workers.size === 0) return Promise.resolve();
@@ -99,7 +100,7 @@ export class AlarmService {
     );
   }
 
-  /** Tells that an error has stopped this workstation. Resolves like `tick`. */
+  /** Raises an alarm because an error has stopped this workstation. Resolves like `tick`. */
   failed(): Promise<unknown> {
     this.#hasFailed = this.#ports.now() - (this.#startedAt ?? Infinity) >= MIN_UPTIME_MS;
     return this.#hasFailed ? this.tick() : Promise.resolve();
@@ -108,7 +109,7 @@ export class AlarmService {
   peerConnected(peer: string): void {
     this.#met.add(peer);
     for (const [id, { ledger }] of this.#workers)
-      this.#sendNews(peer, { id, type: 'history', told: ledger.entries(), holdMs: 0 });
+      this.#sendSync(peer, { id, type: 'history', told: ledger.entries(), holdMs: 0 });
   }
 
   stop(): void {
@@ -139,14 +140,17 @@ export class AlarmService {
     );
   }
 
-  /** A desk that is shut down for the night is no alarm, unless it is meant to be always on. */
+  /**
+   * Whether an unreachable workstation is an alarm. One that was shut down properly is not, unless it should
+   * always be on.
+   */
   #hasDied({ subject: { id }, severity }: AttentionItem, health: Health | null): boolean {
     if (health?.members.some((member) => member.id === id && member.pinned)) return true;
     return !this.#ports.hasQuit(id) && (severity === 'trouble' || this.#met.has(id));
   }
 
-  /** Reads what was sent before the restart. */
-  #recall({ alerts }: Shop): void {
+  /** Restores the ledgers from the `alerts` table, so that a restart repeats no alarm. */
+  #restore({ alerts }: Shop): void {
     for (const row of alerts.keys()) {
       const [, id, key] = ROW.exec(row) ?? [];
       if (id && key) this.#worker(id).ledger.merge({ key, count: 1, isOver: false }, -Infinity);
@@ -171,8 +175,8 @@ export class AlarmService {
       this.#workers.get(id) ??
       new AlarmWorker({
         ...this.#ports,
-        broadcast: (news) => {
-          for (const peer of channel.connected()) this.#sendNews(peer, { id, ...news });
+        broadcast: (sync) => {
+          for (const peer of channel.connected()) this.#sendSync(peer, { id, ...sync });
         },
         turn: () =>
           leader() === self

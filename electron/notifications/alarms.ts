@@ -1,4 +1,7 @@
-/** Picks the alarms among what needs a person. Pure. See docs/development/notifications.md. */
+/**
+ * Turns trouble into alarms, with their keys, ranks and delays. It has no side effects. See
+ * docs/development/notifications.md.
+ */
 import { createHash } from 'node:crypto';
 import { about, type AttentionItem } from '#shared/attention/item.ts';
 import type { AttentionInput } from '#shared/attention/items.ts';
@@ -10,9 +13,9 @@ import { type Channel, isForSoftware, isSubscribed, outboxId } from '#shared/dom
 import { standingFault } from '#shared/domain/machines/status.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';
 
-/** Outlasts an election or a slow write. */
+/** How long the shop's own trouble must last, so that an election or a slow write is no alarm. */
 const SHOP_GRACE_MS = 8_000;
-/** Lets a print's failure reach the log, so that one message tells of both. */
+/** How long a fault waits for its print's failure to reach the log, so that one message reports both. */
 const FAILURE_GRACE_MS = 3_000;
 
 export type Alarm = Readonly<{
@@ -23,17 +26,17 @@ export type Alarm = Readonly<{
   key: string;
   /** The key of another alarm that this one makes needless. */
   covers?: string;
-  /** The key of an alarm that caused this one. While that stands, it tells of both. */
+  /** The key of an alarm that caused this one. While that alarm stands, its message reports both. */
   follows?: string | undefined;
-  /** A channel gets it if it has one of these. */
+  /** A channel gets the alarm if it subscribes to one of these events. */
   types: readonly EventType[];
-  /** How long it must last. */
+  /** How long the trouble must last before the alarm is sent. */
   graceMs: number;
-  /** 0 is the worst. */
+  /** The order in which due alarms are sent. Rank 0 is the worst and goes first. */
   rank: number;
-  /** It is not worth sending once it is over. */
+  /** Whether the alarm is dropped if its trouble ends before it has been sent. */
   isTransient: boolean;
-  /** Only an event from the outbox has an id and a time yet. */
+  /** The event to send. It has an id and a time only if it comes from the outbox. */
   event: Omit<Event, 'id' | 'at'> & Partial<Event>;
 }>;
 
@@ -41,7 +44,7 @@ export const printerOfKey = (key: string): string => decodeURIComponent(key.slic
 /** The key that the alarm would have without a cause. */
 export const topicOfKey = (key: string): string => key.slice(0, key.lastIndexOf('#') + 1);
 
-/** A fault is known by its code, or else by its text without the readings, which differ each time. */
+/** Returns the key of a printer's alarm. Its cause is the fault's code, or else its text without the changing readings. */
 function printerKey(printer: string, topic: string, detail = ''): string {
   const cause = /^(?=\S*\d)[\w-]+(?=: |$)/.exec(detail)?.[0] ?? detail.replace(/\b\d[\d.]*/g, '');
   const hash = cause && createHash('sha256').update(cause).digest('hex').slice(0, 8);
@@ -72,13 +75,13 @@ export function findAlarms(input: AttentionInput, trouble: readonly AttentionIte
   });
 }
 
-/** A held printer's item names its first fault, which must not hide a later one. */
+/** Adds the fault that a printer reports now, because a held printer's item names only its first fault. */
 function withReportedFault(item: AttentionItem, status: PrinterStatus | undefined): AttentionItem[] {
   const fault = item.kind === 'fault' && status && status.state !== 'offline' && standingFault(status);
   return fault ? [item, { ...item, fault }] : [item];
 }
 
-/** Every workstation lists a warning about others under its own name, but it is one problem. */
+/** Identifies a problem across workstations, each of which lists a warning about the others under its own name. */
 function problemOf(item: AttentionItem): string {
   if (item.kind !== 'warning') return item.id;
   const { warning } = item;
@@ -86,7 +89,7 @@ function problemOf(item: AttentionItem): string {
   return 'name' in warning ? `${warning.code}/${warning.name}` : item.id;
 }
 
-/** What the other workstations would say of this one, if there are any. */
+/** Returns the alarm that other workstations would raise about this one. It may be the shop's only workstation. */
 export const ownFailure = ({ id, name }: Readonly<{ id: string; name: string }>): Alarm => ({
   ...shopAlarm({
     ...about('workstationDown', 'trouble', { type: 'workstation', id, name }),
@@ -106,7 +109,7 @@ function shopAlarm(item: AttentionItem): Alarm {
   };
 }
 
-/** The printer's own words, and a code if a print did not start. */
+/** Returns an item's cause in the printer's own words, with a code if a print did not start. */
 function causeOf(item: AttentionItem): Pick<Event['data'], 'detail' | 'reason'> {
   if (item.kind === 'notStarted') return { reason: item.reason.code, detail: item.reason.detail };
   if (item.kind === 'failed') return { detail: item.reason };
@@ -120,7 +123,7 @@ function printerAlarm(item: AttentionItem): Alarm {
   const topic = kind === 'runout' ? 'paused' : kind === 'failed' ? 'fault' : kind;
   const fault = 'fault' in item ? item.fault : null;
   const printer = { id: subject.id, name: subject.name };
-  // Without a cause, an emergency stop is not told once the printer's own report of it has been.
+  // An emergency stop's key has no cause, so it is not sent if the printer's own report of the stop has been.
   const name = fault?.kind === 'emergencyStop' ? '' : (cause.reason ?? (cause.detail || fault?.kind));
   return {
     key: printerKey(subject.id, topic, name),

@@ -23,7 +23,7 @@ const ENTITIES = [
     device_class: 'problem',
   },
   { key: 'plate', component: 'binary_sensor', value: "'ON' if value_json.state == 'plate' else 'OFF'" },
-  // A state has at most 255 characters.
+  // A state in Home Assistant has at most 255 characters.
   {
     key: 'print',
     component: 'sensor',
@@ -58,7 +58,7 @@ const nodeId = ({ topicPrefix }: ChannelSettings) => `printraft_${toId(topicPref
 export function discoveryTopics(settings: ChannelSettings) {
   const node = nodeId(settings);
   return {
-    // By default, it does not follow the discovery prefix.
+    // By default, Home Assistant's birth topic does not follow the discovery prefix.
     births: distinct(['homeassistant/status', `${settings.discoveryPrefix}/status`]),
     configs: `${settings.discoveryPrefix}/+/${node}/+/config`,
     isConfig: (topic: string) => topic.split('/').at(-3) === node,

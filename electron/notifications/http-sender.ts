@@ -45,10 +45,11 @@ export function createHttpSender({ destination, loopbackOnly, signal }: SenderOp
 }
 
 function toError({ kind }: Destination, { status, headers, body }: HttpResponse): DeliveryError {
-  const told = kind === 'telegram' ? TelegramError.safeParse(readJson(body)).data : undefined;
-  const waitSeconds = told?.parameters?.retry_after || Number(headers['retry-after']) || 0;
+  const reply = kind === 'telegram' ? TelegramError.safeParse(readJson(body)).data : undefined;
+  const waitSeconds = reply?.parameters?.retry_after || Number(headers['retry-after']) || 0;
   // Telegram answers a wrong chat with 400 or 403, but neither the message nor the token is at fault.
-  const isChat = told !== undefined && (status === 403 || (status === 400 && /chat/i.test(told.description)));
+  const isChat =
+    reply !== undefined && (status === 403 || (status === 400 && /chat/i.test(reply.description)));
   const code = isChat ? 'recipient' : (PROBLEMS[status] ?? (status < 400 ? 'redirected' : 'badResponse'));
   return new DeliveryError(code, `HTTP ${status}`, 1_000 * waitSeconds);
 }

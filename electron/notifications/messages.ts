@@ -30,7 +30,7 @@ type Attention = (typeof ATTENTIONS)[keyof typeof ATTENTIONS];
 export const attentionOf = ({ kind }: AttentionItem): Attention =>
   (ATTENTIONS as Partial<Record<ItemKind, Attention>>)[kind] ?? 'error';
 
-/** Alarms never enter the log, so they have more than the outbox's events. */
+/** The data that only alarms have. They never enter the log, so the outbox's schema leaves it out. */
 type AlarmData = Readonly<{
   item: AttentionItem;
   attention: Attention;
@@ -90,7 +90,7 @@ function describe(translator: Translator, { type, data }: Event): string {
   });
 }
 
-/** Whether it is an alarm, which waits for nothing. A print that failed unobserved is no longer one. */
+/** Whether an event is an alarm, which skips the backlog. A failure that is found only later is no longer urgent. */
 export const isUrgent = ({ type, data }: Pick<Event, 'type' | 'data'>): boolean =>
   data.item !== undefined || (type === 'print.failed' && !data.late);
 
@@ -124,7 +124,7 @@ export function stateTopics(
 const round = (value: number | null | undefined, factor = 1) =>
   typeof value === 'number' ? Math.round(value * factor) : null;
 
-/** Readings are rounded, so that noise causes few messages. */
+/** Returns a printer's MQTT state. Its readings are rounded, so that noise causes few messages. */
 function printerState(
   shop: Shop,
   printer: Printer,

@@ -15,8 +15,12 @@ import {
   toDeliveryError,
 } from './sender.ts';
 
+/** The CONNACK return codes for a bad user name or password, and for a client that is not authorised. */
 const LOGIN_REFUSED = [4, 5];
-/** The broker sends only acknowledgements, and a few short messages about discovery. */
+/**
+ * The largest packet that is accepted. The broker sends only acknowledgements, and a few short messages about
+ * discovery.
+ */
 const MAX_PACKET_BYTES = 256 * 1024;
 
 /**
@@ -38,7 +42,7 @@ export async function connectMqtt(
     ...(clientId !== null && { clientId, will }),
     reconnectPeriod: 0,
     keepalive: 30,
-    // The cache would hold 65,536 buffers.
+    // The library's write cache would hold 65,536 buffers.
     writeCache: false,
   });
 
@@ -78,7 +82,7 @@ export async function connectMqtt(
     exchange(() => client.publishAsync(topic, payload, { qos: 1, retain }));
 
   await exchange(() => new Promise((resolve) => client.once('connect', resolve)));
-  /** What the broker retains. Null means that it must be published again. */
+  /** The payload that the broker retains for each topic. Null means that the topic must be published again. */
   const published = new Map<string, string | null>();
   if (clientId !== null && settings.homeAssistant) {
     const { births, configs, isConfig } = discoveryTopics(settings);

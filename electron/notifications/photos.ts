@@ -5,7 +5,7 @@ import { type Event, isUrgent, type Message } from './messages.ts';
 import { type Sender, TIMEOUT_MS, toDeliveryError } from './sender.ts';
 
 const KINDS_WITH_PHOTOS: readonly Channel['kind'][] = ['ntfy', 'telegram', 'email', 'discord'];
-/** Enough to read a stored photo, or a camera that is already connected. An alarm gets no more. */
+/** How long an alarm waits for its photo. That is enough for a stored photo, or a camera that is already connected. */
 const READ_MS = 500;
 /** How long a routine message waits for the photo. */
 const WAIT_MS = 5_000;
@@ -17,7 +17,7 @@ const URGENT_UPLOAD_MS = 3_000;
 export type PhotoPorts = Readonly<{
   /** Resolves with a print's stored JPEG, or null. */
   photo: (print: string) => Promise<Uint8Array | null>;
-  /** The same, but asks the printer's camera if there is none yet. */
+  /** Resolves with a print's stored JPEG, or else with a picture from the printer's camera, or null. */
   picture: (
     of: Readonly<{ printer: string; print: string | undefined }>,
     waitMs: number,
@@ -65,6 +65,6 @@ export async function sendWithPhoto(
         own.send(message, { jpeg: late, isFollowUp: true, timeoutMs: TIMEOUT_MS }),
       );
   };
-  // The photo is still on the print's page.
+  // A failed follow-up is not retried, because the photo is still on the print's page.
   followUp().catch(() => undefined);
 }

@@ -11,7 +11,7 @@ export const TIMEOUT_MS = 15_000;
 export type SenderOptions = Readonly<{
   destination: Destination;
   loopbackOnly: boolean;
-  /** Closes the sender. */
+  /** Aborting this signal closes the sender. */
   signal: AbortSignal;
 }>;
 
@@ -19,7 +19,7 @@ export type Photo = Readonly<{
   jpeg: Uint8Array;
   /** The message has already gone out without it, so this one should make no sound. */
   isFollowUp: boolean;
-  /** Limits the whole exchange. */
+  /** The time limit for sending the message with its photo. */
   timeoutMs: number;
 }>;
 
@@ -46,7 +46,10 @@ export class DeliveryError extends Error {
 const FIRST_RETRY_MS = 1_000;
 const MAX_RETRY_AFTER_MS = HOUR_MS;
 
-/** Doubles with each earlier failure up to `maxMs`, unless the target asks for longer. */
+/**
+ * Returns the wait before a retry. It doubles with each earlier failure up to `maxMs`, unless the target asks
+ * for longer.
+ */
 export const retryDelayMs = ({ retryAfterMs }: DeliveryError, failures: number, maxMs: number): number =>
   Math.max(Math.min(FIRST_RETRY_MS * 2 ** failures, maxMs), Math.min(retryAfterMs, MAX_RETRY_AFTER_MS));
 

@@ -33,9 +33,9 @@ import { DeliveryError, type Sender, toDeliveryError } from './sender.ts';
 import { ChannelWorker } from './worker.ts';
 
 const TICK_MS = 1_000;
-/** How long a workstation that has failed stays to say so. */
+/** How long a workstation that has failed delays its exit to send an alarm about that. */
 const LAST_ALARM_MS = 2_500;
-/** Keeps a log entry small. The rest follow in the next one. */
+/** The most alerts that one command raises or clears, to keep its log entry small. The rest follow in the next command. */
 const MAX_PER_COMMAND = 100;
 
 export type NotificationPorts = Pick<
@@ -49,14 +49,14 @@ export type NotificationPorts = Pick<
     submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
     barrier: () => Promise<void>;
     secrets: Pick<SecretStore, 'read' | 'commit'>;
-    /** Anyone on this computer may set an address, so nothing is sent beyond it. */
+    /** Whether to send only to this computer. Without authentication, any local user can set a channel's address. */
     loopbackOnly: boolean;
     /** Monotonic milliseconds. */
     now: () => number;
     log: Pick<Logger, 'error'>;
   }>;
 
-/** A worker is replaced when any of these changes. */
+/** Identifies a channel's worker by the settings that it was created with, so that a change replaces the worker. */
 const workerKey = ({ secretName, settings }: Channel) =>
   `${secretName} ${settings.language} ${settings.topicPrefix} ${settings.homeAssistant} ${settings.discoveryPrefix}`;
 
@@ -256,7 +256,7 @@ export class NotificationService {
     clientId: string | null,
   ): Promise<Sender> {
     const options = { destination, loopbackOnly: this.#ports.loopbackOnly, signal };
-    // Loaded on first use, so that their libraries add nothing to the startup time.
+    // These senders are loaded on first use, so that their libraries add nothing to the startup time.
     if (destination.kind === 'mqtt')
       return (await import('./mqtt-sender.ts')).connectMqtt(options, settings, clientId);
     if (destination.kind === 'email') return (await import('./email-sender.ts')).createEmailSender(options);
@@ -282,7 +282,7 @@ export class NotificationService {
     const { shop, shopName, statuses, now } = this.#ports;
     const { id, settings } = channel;
     const hash = createHash('sha256').update(`${id} ${settings.topicPrefix} ${shopName}`).digest('hex');
-    // Brokers need only accept 23 letters and digits.
+    // An MQTT broker only has to accept client ids of up to 23 letters and digits.
     const clientId = `printraft${hash}`.slice(0, 23);
     return new ChannelWorker(id, {
       shop,

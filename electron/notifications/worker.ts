@@ -17,7 +17,7 @@ type WorkerPorts = Readonly<{
   shop: () => Shop;
   open: (signal: AbortSignal) => Promise<Sender>;
   send: (sender: Sender, event: ShopEvent) => Promise<void>;
-  /** Whether alarms are waiting. They go first. */
+  /** Whether alarms are waiting, which are sent before the backlog. */
   hasAlarms: () => boolean;
   /** Whether an urgent event has gone out as an alarm. This worker never sends one. */
   hasSent: (event: ShopEvent) => boolean;
@@ -37,7 +37,7 @@ export class ChannelWorker {
   #isStopped = false;
   #failures = 0;
   #rejections = 0;
-  /** A successful test changes `deliveredAt`, which ends the wait early. */
+  /** When to try again after a failure. A successful test changes `deliveredAt`, which ends the wait early. */
   #retry: Readonly<{ at: number; deliveredAt: number | null }> | null = null;
   /** The last position that the target acknowledged. It is not sent again if only the commit failed. */
   #sent = -1;

@@ -42,7 +42,7 @@ export function folderItems({ watchedFolders, files }: Shop, health: Health | nu
   return [...items.values()];
 }
 
-/** Asks about one plate at a time. */
+/** Returns the item for a file's first unqueued plate, so that a person deals with one plate at a time. */
 function unqueuedItem(file: LibraryFile): AttentionItem {
   const [plateIndex = 1] = file.unqueuedPlates;
   const plate = findPlate(file, plateIndex);

@@ -9,7 +9,10 @@ import { PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 
-/** Worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a `notice` can wait. */
+/**
+ * The severities, worst first. `trouble` has stopped or endangers work, a `task` lets work go on, and a
+ * `notice` can wait.
+ */
 export const SEVERITIES = ['trouble', 'task', 'notice'] as const;
 export type Severity = (typeof SEVERITIES)[number];
 
@@ -109,7 +112,7 @@ export const ITEM_SCHEMAS = [
   item('controlOff', ['enableControl'], 'Connected printers are only monitored.', {}),
   item('dispatchPaused', ['resumeDispatch'], 'Nothing starts automatically.', {}),
   item('notReady', ['openPrinter'], 'An idle printer cannot take a print.', { problem: PrinterProblem }),
-  // Before plates, because a confirmed plate may start a job for the old spool.
+  // A spool change comes before plates, because a confirmed plate may start a job for the old spool.
   item('spoolChange', ['changeSpool', 'linkSpool'], 'The next job needs another spool.', {
     job: Named,
     loads: z.array(
@@ -129,7 +132,7 @@ export const ITEM_SCHEMAS = [
     jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
     workMs: z.number(),
   }),
-  // Before plates too, or the next print would start without ejection.
+  // An empty stack also comes before plates, or the next print would start without ejection.
   item('stack', ['refill'], 'A plate changer has no spare plates, or few.', { platesLeft: z.int() }),
   item('plate', ['clearPlate'], 'A plate has to be cleared, or confirmed as clear.', {
     print,

@@ -15,13 +15,13 @@ import { workstationItems } from './workstations.ts';
 export type AttentionInput = Readonly<{
   shop: Shop;
   statuses: ReadonlyMap<string, PrinterStatus>;
-  /** Null leaves out the shop's own trouble. */
+  /** The shop's health, or null to leave out the shop's own trouble. */
   health: Health | null;
   /** Epoch milliseconds. */
   now: number;
-  /** From `attentionPlan`. No item that depends on it is `trouble`, so alarms can do without. */
+  /** The result of `attentionPlan`. No item that depends on it is `trouble`, so alarms do not need it. */
   plan?: AttentionPlan;
-  /** What the reader may do. If omitted, everything. */
+  /** Whether the reader has a permission. If omitted, the reader has all of them. */
   allows?: (permission: Permission) => boolean;
 }>;
 

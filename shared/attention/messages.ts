@@ -8,7 +8,7 @@ import { cutInMiddle } from '../domain/prints/names.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
 
-/** None of them repeats the name of the item's subject. */
+/** An item in words. No field repeats the name of the item's subject. */
 export type ItemText = Readonly<{
   /** A few words, such as `Out of filament`. */
   title: string;
@@ -27,11 +27,11 @@ function formatNames({ t, andList }: Translator, names: readonly string[]): stri
 
 const namesOf = (list: readonly Named[]) => list.map(({ name }) => cutInMiddle(name));
 
-/** The printer's own words. */
+/** Returns a fault in the printer's own words, with its code. */
 const quote = (fault: PrinterFault | null) =>
   fault?.text && fault.code ? `${fault.text} (${fault.code})` : fault?.text || (fault?.code ?? '');
 
-/** The detail of these is the system's error code, such as `ECONNREFUSED`. Testing the connection shows it. */
+/** The problems whose detail is a system error code, such as `ECONNREFUSED`. Only a connection test shows that code. */
 const NETWORK_PROBLEMS: readonly AttemptReason['code'][] = ['unreachable', 'badResponse'];
 
 const formatProblem = (translator: Translator, problem: AttemptReason) =>

@@ -27,7 +27,7 @@ export function orderItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   ];
 }
 
-/** One item per SKU, since one product settles every order that waits for it. */
+/** Returns one item per unknown SKU, since one product settles every order that waits for it. */
 function unknownSkuItems(orders: readonly Order[]): Iterable<AttentionItem> {
   const items = new Map<string, ItemOf<'unknownSku'>>();
   for (const order of orders)

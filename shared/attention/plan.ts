@@ -11,7 +11,7 @@ type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'>;
 /** The part of a forecast that says which jobs and orders are late. */
 export type Lateness = JobOutlooks & Pick<Forecast, 'late'>;
 
-/** Items that follow from a missing part are left out. */
+/** The results of planning. If one is missing, the items that follow from it are left out. */
 export type AttentionPlan = Readonly<{
   agenda?: Agenda | null | undefined;
   lateness?: Lateness | null | undefined;
@@ -27,11 +27,11 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
   };
 }
 
-/** Without a due date no job can be late, which saves the forecast. */
+/** Whether any open job has a due date. If none has, no job can be late and the forecast can be skipped. */
 export const hasDueJobs = ({ jobs }: Pick<PlanInput['shop'], 'jobs'>): boolean =>
   [...jobs.values()].some(({ dueAt, completedAt }) => dueAt !== null && completedAt === null);
 
-/** Takes most of a plan's time. */
+/** Runs the forecast to find what is late. This takes most of `attentionPlan`'s time. */
 export function* findLateness(input: PlanInput): Generator<undefined, Lateness> {
   const { now } = input;
   if (!hasDueJobs(input.shop)) return { jobs: new Map(), late: [], now };
@@ -40,7 +40,7 @@ export function* findLateness(input: PlanInput): Generator<undefined, Lateness> 
 }
 
 /**
- * Yields often, so that the caller can run it in time slices.
+ * Computes the plan. It yields often, so that the caller can run it in time slices.
  * @param lateness a recent result of `findLateness`
  */
 export function* attentionPlan(input: PlanInput, lateness?: Lateness): Generator<undefined, AttentionPlan> {

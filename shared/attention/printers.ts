@@ -31,7 +31,7 @@ import {
 import { allowForShutdown, plugItem } from './power.ts';
 import { slotQuestions } from './slots.ts';
 
-/** Unlike these, silence may only mean that the printer is switched off. */
+/** The connection problems that do not end by themselves. Any other may only mean that the printer is switched off. */
 const LASTING_PROBLEMS = new Set([...SETUP_PROBLEMS, 'duplicate', 'noDriver', 'loopbackOnly', 'redirected']);
 
 type Facts = Readonly<{
@@ -135,7 +135,7 @@ function itemsOf(facts: Facts): AttentionItem[] {
 const reportedFault = (status: PrinterStatus | undefined) =>
   status?.state === 'offline' ? undefined : status && standingFault(status);
 
-/** The reported error and the hold that follows from it are one item. */
+/** Returns one item for both a printer's reported error and the hold that follows from it. */
 function faultItem({ shop, printer, subject, status, running, onPlate }: Facts): ItemOf<'fault'> | null {
   const fault = printer.fault ?? reportedFault(status) ?? null;
   if (fault === null && status?.state !== 'error') return null;
@@ -147,7 +147,10 @@ function faultItem({ shop, printer, subject, status, running, onPlate }: Facts):
   };
 }
 
-/** Whoever put a printer into maintenance knows of the rest. Repairs cause faults, but a heater can start a fire. */
+/**
+ * A printer in maintenance lists only its fault. Repairs cause faults, so only a heater's, which can start a
+ * fire, is trouble.
+ */
 function maintenanceFault(facts: Facts): AttentionItem[] {
   const item = faultItem(facts);
   if (item === null) return [];
@@ -191,7 +194,7 @@ function reportedItem(facts: Facts, hasFault: boolean): AttentionItem | null {
   if (state === 'paused') return { ...about('paused', 'trouble', subject), action: 'resume', fault, print };
   const problem = state === 'idle' ? (status.problem ?? storageProblem(status)) : null;
   if (problem === null || !settingsOf(shop).printerControl) return null;
-  // The failed start says so already.
+  // The item for the failed start already names this problem.
   if (problem.code === printer.connection?.failure?.code) return null;
   const severity = isAutomatic(printer) ? 'task' : 'notice';
   return { ...about('notReady', severity, subject), action: 'openPrinter', problem };
@@ -221,7 +224,7 @@ function notStartedItem({ shop, printer, subject }: Facts): AttentionItem | null
   return { ...about('notStarted', 'trouble', subject), action: 'dismiss', reason, job: namedJob(shop, job) };
 }
 
-/** Only a person can end a print that is recorded by hand. */
+/** Returns an item for a print that is recorded by hand and is past its estimate, because only a person can end it. */
 function overdueItem({ shop, printer, subject, status, running, now }: Facts): AttentionItem | null {
   const print = shop.prints.get(printer.print ?? '');
   if (
@@ -236,7 +239,7 @@ function overdueItem({ shop, printer, subject, status, running, now }: Facts): A
   return { ...about('overdue', 'task', subject), action: 'finish', print: running };
 }
 
-/** A stopped print counts while its job waits for someone to decide. */
+/** Returns an item for a failed print on the plate, or for a cancelled one whose job waits for someone to decide. */
 function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | null {
   if (onPlate === undefined || !isUnresolved(onPlate)) return null;
   const { outcome, failureReason } = onPlate;
@@ -254,7 +257,7 @@ function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | 
 
 function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): AttentionItem | null {
   const { connection, state } = printer;
-  // This clock may be wrong, so a confirmation counts until the shop has voided it.
+  // This workstation's clock may be wrong, so a confirmation counts until the shop has voided it.
   const block = printerBlock(asIfOn(printer), settingsOf(shop), connection?.confirmation?.observedAt ?? 0);
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
@@ -284,7 +287,10 @@ function stackItem({ printer, subject }: Facts): AttentionItem | null {
   return { ...about('stack', platesLeft === 0 ? 'task' : 'notice', subject), action: 'refill', platesLeft };
 }
 
-/** The plan may lag behind the records, so steps that have been taken since are left out. */
+/**
+ * Returns an idle printer's next step. The plan may lag behind the records, so a start that has since happened
+ * is left out.
+ */
 function nextItem({ shop, printer, subject, status, agenda }: Facts): AttentionItem | null {
   const change = agenda?.spoolChanges.find((one) => one.printer === printer.id);
   if (change) return spoolChangeItem(shop, printer, change);
@@ -337,7 +343,7 @@ function slotsItem(
   return { ...about('slots', severity, subject), action: 'linkSpool', slots };
 }
 
-/** One item per printer. It begins with a print whose outcome nobody knows, or else with the newest. */
+/** Returns one item per printer with prints to check. It names a print whose outcome nobody knows, or else the newest. */
 function usageItems(shop: Shop): AttentionItem[] {
   const open = new Map<string, Print[]>();
   for (const print of shop.prints.values())

@@ -14,7 +14,7 @@ export const SLOT_DOUBTS = ['unlinked', 'differs', 'empty', 'changed', 'edited']
 /** A slot whose spool is in doubt, or that has filament but no spool. */
 export type SlotQuestion = Readonly<{
   slot: number;
-  /** Null if the printer has only one slot. */
+  /** The slot's label, or null if the printer has only one slot. */
   label: string | null;
   tray: TrayFacts | undefined;
   spool: string | null;
@@ -22,7 +22,10 @@ export type SlotQuestion = Readonly<{
   reason: (typeof SLOT_DOUBTS)[number];
 }>;
 
-/** Reads the committed facts and not the live status, so that a flapping sensor does not ask again and again. */
+/**
+ * Returns a printer's doubtful slots. It reads the records, not the live status, so that a flapping sensor
+ * raises one question.
+ */
 export function slotQuestions({ printers, spools, filaments }: Shop, id: string): readonly SlotQuestion[] {
   const printer = printers.get(id);
   if (printer === undefined) return [];

@@ -12,7 +12,7 @@ export type NotificationOptions = Readonly<{
   /** Notifications are suppressed while the window has focus. */
   isFocused: () => boolean;
   translator: () => Translator;
-  /** Checked for each notification. */
+  /** Whether the user wants this kind. It is asked for each notification, so a new setting applies at once. */
   isEnabled: (kind: NoticeKind) => boolean;
 }>;
 

@@ -14,9 +14,9 @@ export const DEFAULT_BUFFER_LIMITS: ChangeBufferLimits = { changes: 10_000, byte
 type BufferEntry = {
   readonly from: number;
   readonly to: number;
-  /** The number of changes in the batch. At least 1, so that empty batches are bounded too. */
+  /** The number of records in the batch, but at least 1, so that empty batches count towards the limit too. */
   readonly changes: number;
-  /** The batch. Null once serialisation starts, or after eviction. */
+  /** The batch to serialise. Null once serialisation starts, or after eviction. */
   batch: ChangeBatch | null;
   /** The serialised event. Null until the batch is serialised, and after eviction. */
   bytes: Buffer | null;
@@ -151,7 +151,7 @@ export class ChangeBuffer {
     this.#notify();
   }
 
-  /** Does nothing if serialisation has already started. */
+  /** Starts serialising a frame's batch, unless that has already started. */
   #serialise(frame: BufferEntry): void {
     const { batch } = frame;
     if (batch === null) return;

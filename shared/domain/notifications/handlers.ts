@@ -23,7 +23,7 @@ function removeSecret(draft: Draft, { secretName }: Channel): void {
   if (draft.get('secrets', secretName) !== undefined) draft.remove('secrets', secretName);
 }
 
-/** The backlog survives a change of destination, so correcting an address loses nothing. */
+/** Creates or changes a channel. Its backlog survives a change of destination, so correcting an address loses nothing. */
 export const saveChannel = command(
   { permission: 'settings.manage' },
   z.object({
@@ -84,7 +84,10 @@ export const reportDelivery = command(
   },
 );
 
-/** Records lasting conditions, and queues the `event` of each new one. An alarm has none, because it has been sent. */
+/**
+ * Records lasting conditions, and queues the `event` of each new one. An alarm has no event, because it was
+ * already sent.
+ */
 export const updateAlerts = command(
   { permission: null },
   z.object({

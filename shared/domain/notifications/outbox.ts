@@ -56,10 +56,13 @@ function limitLatePrints(channel: Channel, events: readonly ShopEvent[], at: num
   return { latePrints, wanted: kept };
 }
 
-/** Only one call per log entry may have events, or their ids would repeat. */
+/**
+ * Queues events for the channels that subscribe to them. Only one call per log entry may have events, or ids
+ * would repeat.
+ */
 export function enqueue(draft: Draft, newEvents: readonly NewEvent[], { at, index }: Meta): void {
   if (newEvents.length === 0) return;
-  // The index alone would repeat in another shop, or after a restore.
+  // An id includes the time, because the index alone would repeat in another shop, or after a restore.
   const events = newEvents.map((event, n) => ({ ...event, at, id: `evt_${Math.trunc(at)}_${index}_${n}` }));
   for (const channel of [...draft.all('channels')].sort((a, b) => byId(a.id, b.id))) {
     const subscribed = events.filter(({ type }) => isSubscribed(channel, type));

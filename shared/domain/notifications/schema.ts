@@ -10,7 +10,7 @@ import { EVENT_TYPES, type EventType } from './events.ts';
 
 export const CHANNEL_KINDS = ['ntfy', 'telegram', 'email', 'discord', 'slack', 'webhook', 'mqtt'] as const;
 
-/** Events per channel. Beyond this, the oldest are dropped. */
+/** The most events that may wait for one channel. Beyond this, the oldest are dropped. */
 export const MAX_BACKLOG = 1_000;
 
 const Named = z.object({ id: z.string(), name: z.string() });
@@ -26,7 +26,7 @@ const EventData = z
       startedAt: z.number(),
       endedAt: z.number().nullable(),
       usedMg: Count,
-      /** Of `usedMg`. Null while it is running. */
+      /** Where `usedMg` comes from. Null while the print is running. */
       source: Source.nullable(),
     }),
     order: z.object({ id: z.string(), customer: z.string(), externalId: z.string().nullable() }),
@@ -105,7 +105,7 @@ export const channelFields = {
   kind: managed(z.enum(CHANNEL_KINDS)),
   /** The only part of the address that is not encrypted. */
   host: managed(z.string()),
-  /** Holds the destination. Each destination gets a new name. */
+  /** The name of the secret that holds the destination. Each destination gets a new name. */
   secretName: managed(z.string()),
   /** The backlog is the outbox positions from `head` up to, but not including, `tail`. */
   head: managed(Count),
@@ -124,7 +124,7 @@ export const outboxId = (channel: Id, position: number): string => `${channel}/$
 /** A lasting condition, such as a paused printer, that has been announced. */
 export const alertFields = { id: managed(z.string()), raisedAt: managed(z.number()) };
 
-/** Software gets every event by itself. People get a summary of many. */
+/** Whether a program reads the channel. A program gets every event separately, whereas people get a summary of many. */
 export const isForSoftware = ({ kind }: Channel): boolean => kind === 'webhook' || kind === 'mqtt';
 
 export const isSubscribed = ({ settings }: Channel, type: EventType): boolean =>
