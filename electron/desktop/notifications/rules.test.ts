@@ -75,6 +75,10 @@ describe('finished prints', () => {
     expect(notificationsFor(rules, ...changes)).toEqual([]);
   });
 
+  it('ignores a waiting job that is completed without a print', () => {
+    expect(notificationsFor(rulesFor(jobChange('J-1', 'Queued')), jobChange('J-1', 'Done'))).toEqual([]);
+  });
+
   it('detects a job that starts and finishes in one batch', () => {
     const steps = [jobChange('J-1', 'Queued'), jobChange('J-1', 'Running'), jobChange('J-1', 'Done')];
     expect(kinds(notificationsFor(rulesFor(), ...steps))).toEqual(['finished']);
