@@ -8,8 +8,13 @@ import type { AttentionInput } from '#shared/attention/items.ts';
 import { awaitsRecord, OUTAGE_GRACE_MS, unrecordedFailures } from '#shared/attention/trouble.ts';
 import { faultDetail, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import type { EventType } from '#shared/domain/notifications/events.ts';
-import { type Channel, isForSoftware, isSubscribed, outboxId } from '#shared/domain/notifications/schema.ts';
+import {
+  type Channel,
+  type EventType,
+  isForSoftware,
+  isSubscribed,
+  outboxId,
+} from '#shared/domain/notifications/schema.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
 import { attentionOf, type Event, isUrgent } from './messages.ts';
 

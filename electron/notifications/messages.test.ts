@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { EVENT_TYPES } from '#shared/domain/notifications/events.ts';
+import { EVENT_TYPES } from '#shared/domain/notifications/schema.ts';
 import { toMessage } from './messages.ts';
 
 it.each(EVENT_TYPES)('has words for %s', (type) => {

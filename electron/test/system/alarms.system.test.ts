@@ -1,6 +1,6 @@
 /** Alarms from real workstation processes that have lost their majority. */
 import { expect, it, onTestFinished } from 'vitest';
-import { EVENT_TYPES } from '#shared/domain/notifications/events.ts';
+import { EVENT_TYPES } from '#shared/domain/notifications/schema.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
 import { startReceiver } from '../../notifications/testing/receiver.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';

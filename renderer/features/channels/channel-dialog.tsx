@@ -7,8 +7,12 @@ import {
   type ChannelView,
   Destination,
 } from '#shared/contract/channels.ts';
-import { EVENT_TYPES, type EventType } from '#shared/domain/notifications/events.ts';
-import { CHANNEL_KINDS, ChannelSettings } from '#shared/domain/notifications/schema.ts';
+import {
+  CHANNEL_KINDS,
+  ChannelSettings,
+  EVENT_TYPES,
+  type EventType,
+} from '#shared/domain/notifications/schema.ts';
 import { LANGUAGES } from '#shared/i18n/language.ts';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';

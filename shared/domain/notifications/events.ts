@@ -1,23 +1,24 @@
-/** Declares the events, and detects those that follow from a change of records. See docs/development/notifications.md. */
+/** Detects the events that follow from a change of records, for channels and the desktop. */
 import { awaitsApproval, type Job } from '../jobs/schema.ts';
 import type { Order } from '../orders/schema.ts';
 import { usageQuestions } from '../prints/questions.ts';
 import type { Print } from '../prints/schema.ts';
 import type { Spool } from '../spools/schema.ts';
 import { isLow } from '../spools/warning.ts';
+import type { EventType } from './schema.ts';
 
 type Records = { prints: Print; jobs: Job; orders: Order; spools: Spool };
 
 /** For each table, its events and the change that causes each. `before` is undefined for a new record. */
-type Declarations<Type> = {
+type Declarations = {
   readonly [T in keyof Records]: readonly Readonly<{
-    type: Type;
+    type: EventType;
     when: (record: Records[T], before: Records[T] | undefined) => boolean;
   }>[];
 };
 
 /** The channels' outbox is replicated, so changing these is a change of the rules. */
-const RECORD_EVENTS = {
+const RECORD_EVENTS: Declarations = {
   prints: [
     {
       type: 'print.started',
@@ -50,16 +51,7 @@ const RECORD_EVENTS = {
       when: (spool, before) => isLow(spool) && !spool.retired && before !== undefined && !isLow(before),
     },
   ],
-} as const satisfies Declarations<string>;
-
-export const EVENT_TYPES = [
-  ...Object.values(RECORD_EVENTS).flatMap((events) => events.map(({ type }) => type)),
-  // These events follow from live status or from the clock, so `electron/notifications/` raises them.
-  'printer.attention',
-  'shop.attention',
-  'maintenance.due',
-] as const;
-export type EventType = (typeof EVENT_TYPES)[number];
+};
 
 /** Returns the events that a record's change causes, in the order of their declarations. */
 export function eventsOf<T extends keyof Records>(
@@ -67,8 +59,7 @@ export function eventsOf<T extends keyof Records>(
   record: Records[T],
   before: Records[T] | undefined,
 ): EventType[] {
-  const declarations: Declarations<EventType> = RECORD_EVENTS;
-  return declarations[table].filter(({ when }) => when(record, before)).map(({ type }) => type);
+  return RECORD_EVENTS[table].filter(({ when }) => when(record, before)).map(({ type }) => type);
 }
 
 /** Whether a change ends a print, with any outcome. An imported print and a start that was withdrawn do not count. */

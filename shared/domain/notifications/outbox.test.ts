@@ -7,8 +7,7 @@ import { CONNECTED_SETUP, connectedLogs, fileJob, reportsOf } from '../testing/c
 import { BOX, order, OrderShop } from '../testing/orders.ts';
 import { token } from '../testing/people.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { EVENT_TYPES } from './events.ts';
-import { ChannelSettings, MAX_BACKLOG, NewEvent } from './schema.ts';
+import { ChannelSettings, EVENT_TYPES, MAX_BACKLOG, NewEvent } from './schema.ts';
 
 const save = (settings: object = {}, secret = 'first'): InternalCommand => ({
   type: 'channel.save',

@@ -7,9 +7,10 @@ import { usageQuestions } from '../prints/questions.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId } from '../text.ts';
-import { eventsOf, type EventType } from './events.ts';
+import { eventsOf } from './events.ts';
 import {
   type Channel,
+  type EventType,
   isForSoftware,
   isSubscribed,
   MAX_BACKLOG,

@@ -6,9 +6,26 @@ import { reportedText } from '../machines/schema.ts';
 import { Source, USAGE_QUESTIONS } from '../prints/usage-schema.ts';
 import { Count } from '../quantities.ts';
 import { Id, requiredLine } from '../text.ts';
-import { EVENT_TYPES, type EventType } from './events.ts';
 
 export const CHANNEL_KINDS = ['ntfy', 'telegram', 'email', 'discord', 'slack', 'webhook', 'mqtt'] as const;
+
+/** The events that a channel can subscribe to. `events.ts` says which change of a record causes each. */
+export const EVENT_TYPES = [
+  'print.started',
+  'print.finished',
+  'print.failed',
+  'print.cancelled',
+  'print.review',
+  'job.created',
+  'job.pending',
+  'job.finished',
+  'order.ready',
+  'spool.low',
+  'printer.attention',
+  'shop.attention',
+  'maintenance.due',
+] as const;
+export type EventType = (typeof EVENT_TYPES)[number];
 
 /** The most events that may wait for one channel. Beyond this, the oldest are dropped. */
 export const MAX_BACKLOG = 1_000;
