@@ -2,10 +2,10 @@
  * Saves an export or a library file using the native dialog. The renderer only selects the records: the main process produces
  * the content and the user chooses the path.
  */
-import { access } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import type { SaveResult } from '#shared/contract/import-export.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
+import { pathExists } from '../platform/files.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { FileToSave, Saver } from '../api/clients/files.ts';
 import { coalesceChunks } from '../api/clients/time-slices.ts';
@@ -83,7 +83,7 @@ async function write({ t }: Translator, { name, parts }: FileToSave, chosen: str
   // Enforce the extension, so that a saved file is never an executable.
   const hasExtension = extname(chosen).toLowerCase() === extension;
   const path = hasExtension ? chosen : `${chosen}${extension}`;
-  if (!hasExtension && (await exists(path)))
+  if (!hasExtension && (await pathExists(path)))
     return failed(t('desktop.notSaved.taken', { name: basename(path) }));
   const file = await openAtomicFile(path);
   try {
@@ -95,9 +95,3 @@ async function write({ t }: Translator, { name, parts }: FileToSave, chosen: str
   }
   return { outcome: 'saved', name: basename(path) };
 }
-
-const exists = (path: string) =>
-  access(path).then(
-    () => true,
-    () => false,
-  );

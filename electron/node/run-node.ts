@@ -3,7 +3,7 @@
  * Stops them in reverse order.
  */
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import { access, rm, writeFile } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { HealthWarning } from '#shared/contract/health.ts';
@@ -57,7 +57,7 @@ import { commitEpoch, resumeEpoch } from './data-dir/new-epoch.ts';
 import { archiveForRejoin } from './recovery/rejoin.ts';
 import { prepareResync } from './data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
-import { listDirectory } from '../platform/files.ts';
+import { listDirectory, pathExists } from '../platform/files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { lockDirectory } from '../cluster/storage/lock.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
@@ -385,18 +385,12 @@ async function joinUnattended(
   const defaultKeyFile = join(directory, 'shop.key');
   if (startupMode.kind === 'join') lifecycle.startJoin({ kind: 'invitation', text: startupMode.invitation });
   else if (startupMode.kind === 'key') lifecycle.startJoin({ kind: 'keyFile', path: startupMode.path });
-  else if (await exists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
+  else if (await pathExists(defaultKeyFile)) lifecycle.startJoin({ kind: 'keyFile', path: defaultKeyFile });
 }
 
 const defaultName = (mode: StartupMode) => (mode.kind === 'member' ? undefined : mode.name) ?? computerName();
 
 const movedMessage = (archive: string) => `Moved the previous shop's data to ${archive}.`;
-
-const exists = (path: string): Promise<boolean> =>
-  access(path).then(
-    () => true,
-    () => false,
-  );
 
 function once<T>(work: () => Promise<T>): () => Promise<T> {
   let done: Promise<T> | null = null;

@@ -1,5 +1,5 @@
 /** File helpers whose changes survive a power failure. */
-import { mkdir, open, readFile, readdir, rename, stat, unlink } from 'node:fs/promises';
+import { access, mkdir, open, readFile, readdir, rename, stat, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { retryWhileLocked } from './retry-locked-file.ts';
 import { errorCode } from './fs-errors.ts';
@@ -122,3 +122,10 @@ export async function fileSize(path: string): Promise<number | null> {
     throw error;
   }
 }
+
+/** Also false if the path cannot be reached, for example for lack of permission. */
+export const pathExists = (path: string): Promise<boolean> =>
+  access(path).then(
+    () => true,
+    () => false,
+  );

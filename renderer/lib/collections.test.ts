@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { byId, groupBy, weakMemo } from './collections.ts';
+import { byId, weakMemo } from './collections.ts';
 
 it('computes once per argument identity', () => {
   let computed = 0;
@@ -16,11 +16,4 @@ it('sorts ids in natural order', () => {
   const ids = ['P-10', 'P-2', 'P-1'].map((id) => ({ id }));
   expect(ids.sort(byId).map(({ id }) => id)).toEqual(['P-1', 'P-2', 'P-10']);
   expect(byId({ id: 'x' }, { id: 'x' })).toBe(0);
-});
-
-it('preserves input order within groups', () => {
-  expect([...groupBy([1, 2, 3, 4], (value) => value % 2)]).toEqual([
-    [1, [1, 3]],
-    [0, [2, 4]],
-  ]);
 });

@@ -1,5 +1,6 @@
 /** Hash routing (`#/printers`, `#/printers/MK4S-1`), so Back, bookmarks and links work. */
 import { useSyncExternalStore } from 'react';
+import { tryDecodeUri } from '#shared/lib/strings.ts';
 
 /** The entries of the sidebar. */
 export const SECTIONS = [
@@ -58,7 +59,7 @@ export function parseRoute(hash: string): Route {
   const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(movedTo(hash) ?? hash) ?? [];
   const screen = SCREENS.find((candidate) => candidate === segment);
   if (screen === undefined) return { screen: 'today', item: null };
-  return { screen, item: item === '' ? null : tryDecode(item) };
+  return { screen, item: item === '' ? null : tryDecodeUri(item) };
 }
 
 /** The hash for a screen or one of its records. */
@@ -77,16 +78,7 @@ export function wallHref(group: string | null = null): string {
 export function parseWallRoute(hash: string): string | null | undefined {
   const [matches, group] = /^#?\/?wall(?:\/(.*))?$/s.exec(hash) ?? [];
   if (matches === undefined) return undefined;
-  return group === undefined ? null : tryDecode(group);
-}
-
-/** Returns malformed input unchanged. */
-function tryDecode(part: string): string {
-  try {
-    return decodeURIComponent(part);
-  } catch {
-    return part;
-  }
+  return group === undefined ? null : tryDecodeUri(group);
 }
 
 function subscribe(listener: () => void): () => void {

@@ -4,6 +4,7 @@ import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Permission } from '../domain/access/permissions.ts';
 import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
+import { compareNatural } from '../lib/strings.ts';
 import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
 import { orderItems } from './orders.ts';
@@ -35,12 +36,10 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
 
 const KINDS = ITEM_SCHEMAS.map(({ shape }) => shape.kind.value);
 
-let collator: Intl.Collator | undefined;
-
 const worstFirst = (a: AttentionItem, b: AttentionItem) =>
   SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity) ||
   KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind) ||
-  (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.subject.name, b.subject.name) ||
+  compareNatural(a.subject.name, b.subject.name) ||
   byId(a.id, b.id);
 
 /** Returns everything that needs a person, worst first. */

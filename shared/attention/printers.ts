@@ -18,6 +18,7 @@ import { usageQuestions } from '../domain/prints/questions.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { byId } from '../domain/text.ts';
+import { groupBy } from '../lib/maps.ts';
 import {
   about,
   type AttentionItem,
@@ -345,13 +346,11 @@ function slotsItem(
 
 /** Returns one item per printer with prints to check. It names a print whose outcome nobody knows, or else the newest. */
 function usageItems(shop: Shop): AttentionItem[] {
-  const open = new Map<string, Print[]>();
-  for (const print of shop.prints.values())
-    if (usageQuestions(print).length > 0)
-      open.set(print.printer, [...(open.get(print.printer) ?? []), print]);
+  const toCheck = [...shop.prints.values()].filter((print) => usageQuestions(print).length > 0);
+  const open = groupBy(toCheck, ({ printer }) => printer);
   return [...open].flatMap(([id, prints]) => {
     const isUnknown = ({ outcome }: Print) => Number(outcome === 'unknown');
-    const [first] = prints.sort((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));
+    const [first] = prints.toSorted((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));
     const printer = shop.printers.get(id);
     const question = first && usageQuestions(first).at(-1);
     if (!printer || !first || !question) return [];

@@ -10,10 +10,11 @@ import { ShopFacts } from '../domain/preflight/facts.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../domain/jobs/suitability.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
-import type { Filament, Job, JobMaterial, Print, Printer } from '../domain/model.ts';
+import type { Job, JobMaterial, Print, Printer } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
-import { byId, type Id } from '../domain/text.ts';
+import { type Id, inIdOrder } from '../domain/text.ts';
+import { groupBy } from '../lib/maps.ts';
 import { availabilityOf, DEFAULT_PRINT_MS, type Surroundings } from './availability.ts';
 import { periodsOf } from './hours.ts';
 import {
@@ -144,7 +145,7 @@ const copyRecords = (shop: Records): Records => ({
 });
 
 const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>
-  [...table.values()].filter(({ retired }) => !retired).sort((a, b) => byId(a.id, b.id));
+  [...table.values()].filter(({ retired }) => !retired).sort(inIdOrder);
 
 /** Everything that decides which jobs fit a printer. */
 const groupKey = (printer: Printer, facts: ShopFacts): string =>
@@ -207,9 +208,7 @@ function groupPrinters(
 
 function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
   const requirements = new Map<string, Requirement>();
-  const byFilament = new Map<Filament, SpoolState[]>();
-  for (const spool of spools.values())
-    byFilament.set(spool.filament, [...(byFilament.get(spool.filament) ?? []), spool]);
+  const byFilament = groupBy(spools.values(), ({ filament }) => filament);
   const inTrays = [...spools.values()].filter((spool) => spool.trayColour !== null);
 
   function resolve(entry: JobMaterial): Requirement {

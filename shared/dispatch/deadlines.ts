@@ -1,5 +1,6 @@
 /** How much time each job with a due date can spare. See docs/development/dispatch.md. */
 import { sum, sumBy } from '../lib/arrays.ts';
+import { addTo } from '../lib/maps.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
 import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
@@ -138,7 +139,7 @@ function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState,
 /** Removes the order that takes longest, as in Moore and Hodgson's rule for the fewest late jobs. Returns its time. */
 function sacrificeLargest(claims: Claim[]): number {
   const totals = new Map<OrderState, number>();
-  for (const { fit, ms } of claims) totals.set(fit.work.order, (totals.get(fit.work.order) ?? 0) + ms);
+  for (const { fit, ms } of claims) addTo(totals, fit.work.order, ms);
   let largest: OrderState | null = null;
   let largestMs: number = 0;
   for (const [order, ms] of totals)

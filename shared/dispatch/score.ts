@@ -3,6 +3,7 @@
  * docs/development/dispatch.md.
  */
 import type { Decision } from '../domain/dispatch/schema.ts';
+import { clamp } from '../lib/numbers.ts';
 import { measureSlack } from './deadlines.ts';
 import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
@@ -71,7 +72,7 @@ export function changeCost({ group }: PrinterState, requirement: Requirement): n
 }
 
 const shareOf = ({ from, to }: Readonly<{ from: number; to: number }>, slackMs: number) =>
-  Math.max(0, Math.min(1, (from - slackMs) / (from - to)));
+  clamp((from - slackMs) / (from - to), 0, 1);
 
 /** Scores the prints that would start at one time, apart from their filament. */
 export class Scorer {

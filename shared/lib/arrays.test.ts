@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { distinct, distinctBy, sum, sumBy } from './arrays.ts';
+import { distinct, distinctBy, partitionPoint, sum, sumBy } from './arrays.ts';
 
 describe('sum and sumBy', () => {
   it('are 0 for nothing', () => {
@@ -28,5 +28,18 @@ describe('distinct and distinctBy', () => {
   it('keep the first of each, in order', () => {
     expect(distinct(['b', 'a', 'b', 'c'])).toEqual(['b', 'a', 'c']);
     expect(distinctBy(['b1', 'a1', 'b2', 'c1'], (text) => text[0])).toEqual(['b1', 'a1', 'c1']);
+  });
+});
+
+describe('partitionPoint', () => {
+  const sorted = [1, 3, 3, 5];
+
+  it('finds the first item that is not before the target', () => {
+    const indexes = [0, 3, 4, 6].map((target) => partitionPoint(sorted, (item) => item < target));
+    expect(indexes).toEqual([0, 1, 3, 4]);
+  });
+
+  it('ignores the items before the start', () => {
+    expect(partitionPoint(sorted, (item) => item < 3, 2)).toBe(2);
   });
 });

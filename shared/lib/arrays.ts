@@ -29,3 +29,18 @@ export function distinctBy<T>(items: Iterable<T>, keyOf: (item: T) => unknown): 
   }
   return [...firsts.values()];
 }
+
+/**
+ * Binary search: the index of the first item from `start` on that is not before the target, or else the length.
+ * The items that are before it must come first.
+ */
+export function partitionPoint<T>(items: readonly T[], isBefore: (item: T) => boolean, start = 0): number {
+  let low = start;
+  let high = items.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(items[middle]!)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -9,6 +9,7 @@ import { isUndoneStart } from '../domain/prints/lookup.ts';
 import { printName } from '../domain/prints/names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';
+import { compareNatural } from '../lib/strings.ts';
 import { overlapMs, resolvePeriod, sameDayIn, type Span } from './period.ts';
 import { measure, printingSpan } from '../domain/prints/cost.ts';
 import { Tally } from './tally.ts';
@@ -152,10 +153,7 @@ export function* aggregate(shop: State, scope: ReportScope, now: number): Genera
 
 /** Ascending, with unknown values first. */
 function comparator(sort: ReportQuery['sort']): (a: ReportRow, b: ReportRow) => number {
-  if (sort === 'name') {
-    const collator = new Intl.Collator('en', { numeric: true });
-    return (a, b) => collator.compare(a.name, b.name);
-  }
+  if (sort === 'name') return (a, b) => compareNatural(a.name, b.name);
   const valueOf = ({ [sort]: value }: ReportRow) =>
     typeof value === 'number' ? value : (value?.cents ?? -1);
   return (a, b) => valueOf(a) - valueOf(b);

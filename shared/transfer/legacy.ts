@@ -4,6 +4,7 @@
  * weight in the file. The original timestamps are not preserved.
  */
 import type { State } from '../domain/model.ts';
+import { addTo } from '../lib/maps.ts';
 import { DryRun } from './dry-run.ts';
 import { type Located, readLegacyFile, type LegacyFile, type LegacyJob } from './legacy-file.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
@@ -70,10 +71,7 @@ function* importSpools(
   const usedBySpool = new Map<string, number>();
   for (const { value } of jobs)
     if (value.status === 'done' && !isKnown(builder, value.id))
-      usedBySpool.set(
-        value.filament_id,
-        (usedBySpool.get(value.filament_id) ?? 0) + Math.max(0, value.print_weight_in_grams),
-      );
+      addTo(usedBySpool, value.filament_id, Math.max(0, value.print_weight_in_grams));
   for (const filament of filaments)
     yield () => importSpool(builder, filament, usedBySpool.get(filament.value.id) ?? 0, created);
 }

@@ -1,6 +1,7 @@
 /** Discovers workstations on the LAN, using mdns-js over our own sockets, one per network interface. */
 import type { DNSPacket } from 'dns-js';
 import { HOUR_MS } from '#shared/lib/time.ts';
+import { sleep } from '../../platform/deadline.ts';
 import { DropCounter } from './drops.ts';
 import { PacketReader } from './packet-reader.ts';
 import { isInSubnet } from './interfaces.ts';
@@ -141,7 +142,7 @@ class MulticastDiscovery implements Discovery {
     this.#announceLoop.stop();
     this.#queryLoop.stop();
     this.#watchers.clear();
-    const timeout = delay(STOP_TIMEOUT_MS);
+    const timeout = sleep(STOP_TIMEOUT_MS);
     await Promise.race([this.#sendGoodbye(), timeout]);
     await Promise.race([this.#sockets.close(), timeout]);
   }
@@ -239,9 +240,4 @@ class MulticastDiscovery implements Discovery {
       for (const watcher of [...this.#watchers]) watcher();
     }, wait).unref();
   }
-}
-
-/** Resolves after `ms` without keeping the process alive. */
-function delay(ms: number): Promise<void> {
-  return new Promise((resolve) => void setTimeout(resolve, ms).unref());
 }

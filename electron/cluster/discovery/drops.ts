@@ -1,4 +1,5 @@
 /** Counts dropped packets and other discovery failures by reason. */
+import { addTo } from '#shared/lib/maps.ts';
 import type { PacketFault } from './packet-check.ts';
 
 export type DropReason =
@@ -30,7 +31,7 @@ export class DropCounter {
   readonly #counts = new Map<DropReason, number>();
 
   count(reason: DropReason): void {
-    this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + 1);
+    addTo(this.#counts, reason, 1);
   }
 
   counts(): Readonly<Record<string, number>> {

@@ -13,6 +13,7 @@
 import type { CommandResult } from '#shared/domain/results.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { forVersion, requiredVersion, type ShopCommand } from '#shared/domain/command-versions.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import { planUpgrade } from '../membership/upgrade.ts';
 import type { Address } from '../transport/types.ts';
 import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
@@ -89,7 +90,7 @@ export class Replica {
       reachableLeader: () => this.#reachableLeader(),
       isQuorumStalled: () => this.#isQuorumStalled(),
       leadership: (leader, term) => this.#onLeadershipChange(leader, term),
-      dropped: (reason) => this.#dropped.set(reason, (this.#dropped.get(reason) ?? 0) + 1),
+      dropped: (reason) => addTo(this.#dropped, reason, 1),
       failed: (cause) => this.#fail(cause),
     });
   }

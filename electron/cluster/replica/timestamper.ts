@@ -1,5 +1,7 @@
 /** The clock interface, and the leader's entry timestamps: wall time for display and log age for expiry. */
 
+import { clamp } from '#shared/lib/numbers.ts';
+
 /** Caps each increase in age, so that system sleep does not expire anything. */
 const MAX_STEP_MS = 10_000;
 
@@ -38,7 +40,7 @@ export class Timestamper {
   /** Call periodically, or the cap would discard most of the time between writes. */
   advance(atLeast: number): void {
     const now = this.#clock.monotonic();
-    const step = Math.min(MAX_STEP_MS, Math.max(0, now - this.#last));
+    const step = clamp(now - this.#last, 0, MAX_STEP_MS);
     this.#last = now;
     this.#age = Math.max(this.#age + step, atLeast);
   }

@@ -7,6 +7,7 @@ import type { WatchedFolder } from '#shared/domain/folder/schema.ts';
 import { refuse } from '#shared/domain/handler.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from './directory.ts';
 import { isShopBusy } from './importer.ts';
@@ -149,7 +150,7 @@ export class FolderWatcher {
     watch.listingSince ??= startedAt;
     try {
       const entries = await this.#list(watch.path).catch(toFolderProblem);
-      watch.dueAt = now() + Math.min(Math.max(POLL_MS, (now() - startedAt) / LISTING_SHARE), OUTAGE_MS);
+      watch.dueAt = now() + clamp((now() - startedAt) / LISTING_SHARE, POLL_MS, OUTAGE_MS);
       if (typeof entries === 'string') {
         if (this.#isOut(watch)) await this.#report(watch, { problem: entries });
         return;

@@ -1,4 +1,6 @@
 /** What a usage profile says about a position in a print. Pure. See docs/development/usage.md. */
+import { partitionPoint } from '#shared/lib/arrays.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';
 
 export type { UsageProfile };
@@ -22,19 +24,11 @@ type Range = readonly [from: number, to: number];
  */
 const JUST_BEFORE = 1e-12;
 
-const clamp = (value: number, [from, to]: Range) => Math.min(Math.max(value, from), to);
 const middle = ([from, to]: Range) => (from + to) / 2;
 
 /** The index of the last item that is at most `value`, or -1. */
 function lastAtMost(sorted: readonly number[], value: number): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const index = (low + high) >>> 1;
-    if ((sorted[index] ?? 0) <= value) low = index + 1;
-    else high = index;
-  }
-  return low - 1;
+  return partitionPoint(sorted, (item) => item <= value) - 1;
 }
 
 function interpolate(xs: readonly number[], ys: readonly number[], x: number): number {
@@ -63,7 +57,7 @@ function progressRange({ percentages: { places, values } }: UsageProfile, progre
  * usable value.
  */
 export function locate(profile: UsageProfile, { fileShare, layer, progress }: Position): number | null {
-  if (fileShare !== null) return clamp(fileShare, [0, 1]);
+  if (fileShare !== null) return clamp(fileShare, 0, 1);
   const range = progress === null ? null : progressRange(profile, progress);
   // Layer 0 is also what a printer reports if the file never tells it the layer.
   const from = profile.layers[(layer ?? 0) - 1];
@@ -71,7 +65,7 @@ export function locate(profile: UsageProfile, { fileShare, layer, progress }: Po
   if (from === undefined || to === undefined) return range && middle(range);
   if (range === null) return middle([from, to]);
   const bounds: Range = [from, to === profile.layers.at(-1) ? 1 : Math.max(from, to - JUST_BEFORE)];
-  return middle([clamp(range[0], bounds), clamp(range[1], bounds)]);
+  return middle([clamp(range[0], ...bounds), clamp(range[1], ...bounds)]);
 }
 
 function lengthBetween(curves: readonly Curve[], from: number, to: number): number {

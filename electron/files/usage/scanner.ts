@@ -1,6 +1,7 @@
 /** Follows the extrusion of G-code, chunk by chunk. Nearly every line is a move, so those never become strings. */
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { crossSection } from '#shared/domain/files/weight.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import { MAX_M6211_MM } from '../slicer/flush.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 
@@ -179,7 +180,7 @@ export class Scanner {
     // Without layers, nothing tells start code from a print that begins with tool 0.
     const firstTool = starts.length === 0 ? 0 : (this.#firstTool ?? 0);
     const commandedMm = new Map(this.#commandedMm.subarray(0, UNSELECTED).entries());
-    commandedMm.set(firstTool, (commandedMm.get(firstTool) ?? 0) + (this.#commandedMm[UNSELECTED] ?? 0));
+    addTo(commandedMm, firstTool, this.#commandedMm[UNSELECTED] ?? 0);
     return {
       draft: renumber(draft, (tool) => (tool === UNSELECTED ? firstTool : tool)),
       commandedMm,

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { PlateFilament } from '#shared/domain/files/schema.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 
 /** Raise this whenever the same file would get another profile. Stored ones are then computed again. */
@@ -35,7 +36,7 @@ const Stored = z.object({
 export function withTotals(profile: Omit<UsageProfile, 'tools' | 'totalMm'>): UsageProfile {
   const totalMm = new Map<number, number>();
   for (const { tool, values } of profile.curves.toSorted((a, b) => a.tool - b.tool))
-    totalMm.set(tool, (totalMm.get(tool) ?? 0) + (values.at(-1) ?? 0));
+    addTo(totalMm, tool, values.at(-1) ?? 0);
   return { ...profile, tools: [...totalMm.keys()], totalMm };
 }
 

@@ -10,7 +10,7 @@ import {
   UserEdit,
 } from '#shared/contract/access.ts';
 import { pageSchema, Token, User } from '#shared/contract/v2.ts';
-import { byId } from '#shared/domain/text.ts';
+import { inIdOrder } from '#shared/domain/text.ts';
 import { runAccessAction } from '../auth/accounts.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -47,7 +47,7 @@ export function registerAccounts(app: ZodApp, auth: Authenticator): void {
       schema: { summary, querystring: ReadQuery, response: { 200: pageSchema(record), ...problems() } },
       handler: async ({ workstation, query }) => {
         await awaitConsistency(workstation, query.consistency);
-        const items = [...workstation.shop[table].values()].sort((a, b) => byId(a.id, b.id));
+        const items = [...workstation.shop[table].values()].sort(inIdOrder);
         return { items, next: null, index: workstation.appliedIndex };
       },
     });

@@ -3,6 +3,7 @@
  * lazily, because most workstations have no stream clients.
  */
 import { drain } from '#shared/domain/steps.ts';
+import { partitionPoint } from '#shared/lib/arrays.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { ChangeBatch, Workstation } from '../../api/workstation-interface.ts';
 
@@ -111,14 +112,8 @@ export class ChangeBuffer {
   }
 
   #entryAfter(index: number): BufferEntry | undefined {
-    let low = this.#evicted;
-    let high = this.#frames.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#frames[middle]?.from ?? 0) < index) low = middle + 1;
-      else high = middle;
-    }
-    const frame = this.#frames[low];
+    const position = partitionPoint(this.#frames, (frame) => (frame?.from ?? 0) < index, this.#evicted);
+    const frame = this.#frames[position];
     // A client cannot resume mid-batch, because individual changes carry no index.
     return frame?.from === index ? frame : undefined;
   }

@@ -12,7 +12,7 @@ import { jobBlockers } from '#shared/domain/preflight/job-blockers.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { byId } from '#shared/domain/text.ts';
+import { inIdOrder } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { translatorFor } from './errors.ts';
 
@@ -27,29 +27,27 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
   const block = jobBlock(job);
   const otherWait: Wait | null = block ? { code: block } : shopWait(input);
   const active = [...shop.printers.values()].filter(({ retired }) => !retired);
-  const printers = active
-    .sort((a, b) => byId(a.id, b.id))
-    .map((printer) => {
-      const result = preflight(facts, job, printer);
-      const all = [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers];
-      if (halt === 'superseded') all.unshift({ code: halt });
-      // A start waits for a printer that is offline.
-      const blockers = all.filter(({ code }) => code !== 'offline');
-      const isAccepted = (anyway: boolean) =>
-        checkStart(job, printer, { ...result, blockers }, { anyway }) === null;
-      const wait = printerWait(input, printer) ?? otherWait;
-      const { slots } = facts.about(printer);
-      return {
-        printer: printer.id,
-        name: translator.printerName(printer.id),
-        canStart: isAccepted(false),
-        canStartAnyway: isAccepted(true),
-        canDispatch: wait === null && all.length + result.manual.length + result.changes === 0,
-        dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, now) },
-        mapping: result.mapping.map((one) => ({ ...one, label: slots[(one.slot ?? 0) - 1]?.label ?? null })),
-        blockers: [...all, ...result.manual].map((blocker) => toReason(translator, blocker)),
-      };
-    });
+  const printers = active.sort(inIdOrder).map((printer) => {
+    const result = preflight(facts, job, printer);
+    const all = [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers];
+    if (halt === 'superseded') all.unshift({ code: halt });
+    // A start waits for a printer that is offline.
+    const blockers = all.filter(({ code }) => code !== 'offline');
+    const isAccepted = (anyway: boolean) =>
+      checkStart(job, printer, { ...result, blockers }, { anyway }) === null;
+    const wait = printerWait(input, printer) ?? otherWait;
+    const { slots } = facts.about(printer);
+    return {
+      printer: printer.id,
+      name: translator.printerName(printer.id),
+      canStart: isAccepted(false),
+      canStartAnyway: isAccepted(true),
+      canDispatch: wait === null && all.length + result.manual.length + result.changes === 0,
+      dispatchWait: wait && { code: wait.code, message: formatWait(translator, wait, now) },
+      mapping: result.mapping.map((one) => ({ ...one, label: slots[(one.slot ?? 0) - 1]?.label ?? null })),
+      blockers: [...all, ...result.manual].map((blocker) => toReason(translator, blocker)),
+    };
+  });
   return { job: job.id, printers };
 }
 

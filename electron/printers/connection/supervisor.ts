@@ -37,6 +37,12 @@ export function toProblem(cause: unknown): PrinterProblem {
   return PrinterProblem.parse({ code: cause.code, detail: cause.detail.slice(0, MAX_STATUS_TEXT) });
 }
 
+/** The answer to a request that failed with a DriverError. Rethrows any other error. */
+export function toFailure(cause: unknown): Readonly<{ ok: false; problem: PrinterProblem }> {
+  if (!(cause instanceof DriverError)) throw cause;
+  return { ok: false, problem: toProblem(cause) };
+}
+
 /** Validates a driver's report, and adds the problem that its storage implies. Returns undefined if it is invalid. */
 export function checkReport(value: PrinterReport): PrinterReport | undefined {
   const report = PrinterReport.safeParse(value).data;

@@ -19,7 +19,7 @@ import type { ControlJournal } from '../journal/control-journal.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { FAILOVER_MS, type Holders } from '../ownership/holders.ts';
 import type { Journal, ShopAccess } from '../journal/journal.ts';
-import { toProblem } from '../connection/supervisor.ts';
+import { toFailure } from '../connection/supervisor.ts';
 import { isLive, TICK_MS } from '../status/telemetry.ts';
 import { valuesOf } from './rules.ts';
 
@@ -126,8 +126,7 @@ export class ControlRouter {
       void controls.flush(submit);
       return { ok: true };
     } catch (cause) {
-      if (!(cause instanceof DriverError)) throw cause;
-      return { ok: false, problem: toProblem(cause) };
+      return toFailure(cause);
     }
   }
 
@@ -135,8 +134,7 @@ export class ControlRouter {
     try {
       return { ok: true, ...(await this.#readObjects(id, null)) };
     } catch (cause) {
-      if (!(cause instanceof DriverError)) throw cause;
-      return { ok: false, problem: toProblem(cause) };
+      return toFailure(cause);
     }
   }
 

@@ -9,7 +9,7 @@ import { HTTP_ADDRESS, normaliseAddress } from '#shared/drivers/address.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import type { DialerPorts } from '../connection/dialer.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { toProblem } from '../connection/supervisor.ts';
+import { toFailure } from '../connection/supervisor.ts';
 import type { PlugState } from './plugs/plug.ts';
 import { openPlug, type PlugTarget } from './plugs/plugs.ts';
 
@@ -62,8 +62,7 @@ export class PlugSetup {
       const { relays } = await this.#read(connection, target);
       return { ok: true, relays: relays.map(({ channel, on, watts }) => ({ channel, on, watts })) };
     } catch (cause) {
-      if (!(cause instanceof DriverError)) throw cause;
-      return { ok: false, problem: toProblem(cause) };
+      return toFailure(cause);
     }
   }
 

@@ -13,7 +13,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import { type DialerPorts, readKey } from '../connection/dialer.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { definePrinterRequest } from '../ownership/peer-requests.ts';
-import { toProblem } from '../connection/supervisor.ts';
+import { toFailure } from '../connection/supervisor.ts';
 import type { Recorder } from './recorder.ts';
 
 /** The most recordings on one workstation. A new one replaces the oldest that has ended. */
@@ -109,8 +109,7 @@ export class Recordings {
       }
       return { ok: true, recording: found?.status ?? null };
     } catch (cause) {
-      if (!(cause instanceof DriverError)) throw cause;
-      return { ok: false, problem: toProblem(cause) };
+      return toFailure(cause);
     }
   }
 

@@ -7,7 +7,7 @@ import { type Library, LibraryError, type PrintableFiles } from '../../api/libra
 import type { Picture } from '../../api/printers-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { ShopAccess } from '../journal/journal.ts';
-import { type Session, toProblem } from '../connection/supervisor.ts';
+import { type Session, toFailure } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from './file-reader.ts';
 
 /** The largest picture to fetch. In Base64, it has to fit into one message between workstations. */
@@ -74,8 +74,7 @@ export class PrintFiles {
       await this.#ports.barrier();
       return saved;
     } catch (cause) {
-      if (!(cause instanceof DriverError)) throw cause;
-      return { ok: false, problem: toProblem(cause) };
+      return toFailure(cause);
     }
   }
 

@@ -10,7 +10,7 @@ import { reportedMachine } from '#shared/domain/machines/status.ts';
 import type { Reading, Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { Sighting } from '#shared/domain/prints/sightings.ts';
-import { byId } from '#shared/domain/text.ts';
+import { inIdOrder } from '#shared/domain/text.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
@@ -292,7 +292,7 @@ export class UsageRecorder {
   #printsOn(printer: string): Print[] {
     return [...this.#ports.shop().prints.values()]
       .filter((print) => print.printer === printer)
-      .sort((a, b) => byId(a.id, b.id));
+      .sort(inIdOrder);
   }
 
   /** Ends a run that has vanished. An attempt's run is left open, because a person settles it. */

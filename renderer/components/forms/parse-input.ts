@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { Id } from '#shared/domain/text.ts';
 import { parseZonedTime } from '#shared/i18n/zoned-time.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 
 /** An optional id. The shop generates one if it is blank. */
 export const optionalId = z
@@ -46,7 +47,7 @@ function parseNumber(text: string, { factor, example }: Unit, decimal: DecimalSe
   if (!NUMBER.test(trimmed)) return { reason: 'number', example };
   const value = Number(trimmed.replace(',', '.')) * factor;
   // Clamp so the schema reports huge values as too large rather than as not a number.
-  const clamped = Math.min(Number.MAX_SAFE_INTEGER, Math.max(Number.MIN_SAFE_INTEGER, value));
+  const clamped = clamp(value, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
   // Measurements are rounded; a fractional count is left to fail validation.
   return factor === 1 ? clamped : Math.round(clamped);
 }

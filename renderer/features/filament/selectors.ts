@@ -6,7 +6,8 @@ import { colourMatches, materialFamily, normalizeColour } from '#shared/domain/f
 import { familyOf, fullMaterial } from '#shared/domain/filaments/materials.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
-import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { byId, weakMemo } from '../../lib/collections.ts';
 import { getSpoolWarning, isLowStock } from '#shared/domain/spools/warning.ts';
 
 export { getSpoolWarning };

@@ -1,5 +1,6 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import type { Spool } from '#shared/domain/model.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { freeMg, getSpoolWarning } from './selectors.ts';
 
@@ -7,7 +8,7 @@ import { freeMg, getSpoolWarning } from './selectors.ts';
 export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
   const { t, roundedWeight: roughly } = useTranslator();
   const mark = getSpoolWarning(spool);
-  const share = (mg: number) => `${(100 * Math.min(1, Math.max(0, mg / spool.totalMg))).toFixed(1)}%`;
+  const share = (mg: number) => `${(100 * clamp(mg / spool.totalMg, 0, 1)).toFixed(1)}%`;
   const Icon = mark === 'low' ? TriangleAlert : CircleAlert;
   return (
     <div className="spool-bar" data-mark={mark ?? 'fine'}>

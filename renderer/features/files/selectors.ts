@@ -6,7 +6,8 @@ import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, sum } from '#shared/lib/arrays.ts';
-import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { byId, weakMemo } from '../../lib/collections.ts';
 
 export const FILE_COLUMNS = ['name', 'printer', 'filament', 'time', 'added'] as const;
 export type FileColumn = (typeof FILE_COLUMNS)[number];

@@ -11,6 +11,7 @@ import {
 } from '#shared/domain/jobs/search.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { runningPrints } from './queue-selectors.ts';
 
@@ -26,8 +27,7 @@ export const waitingJobCounts = weakMemo((jobs: Shop['jobs']): ReadonlyMap<strin
   const counts = new Map<string, number>();
   for (const job of jobs.values()) {
     const { printer, completedAt } = job;
-    if (printer !== null && completedAt === null && waitingCopies(job) > 0)
-      counts.set(printer, (counts.get(printer) ?? 0) + 1);
+    if (printer !== null && completedAt === null && waitingCopies(job) > 0) addTo(counts, printer, 1);
   }
   return counts;
 });

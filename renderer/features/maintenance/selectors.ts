@@ -1,6 +1,7 @@
 import type { Task } from '#shared/domain/maintenance/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { byId, groupBy, weakMemo } from '../../lib/collections.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { byId, weakMemo } from '../../lib/collections.ts';
 
 const NONE: readonly Task[] = [];
 const byPrinter = weakMemo((tasks: Shop['tasks']) =>

@@ -3,6 +3,8 @@
  * `printraft://` link. The workstation parses and validates it.
  */
 
+import { tryDecodeUri } from '#shared/lib/strings.ts';
+
 /** Crockford base 32: O reads as 0, I and L as 1, and U is unused. */
 const DIGITS = '0123456789abcdefghjkmnpqrstvwxyz';
 /** Allowed between digits: whitespace, dashes, email quote markers and invisible characters. */
@@ -25,7 +27,7 @@ const INVISIBLE = /\p{Cf}/gu;
 /** @returns the invitation as a single line, or null if the text has nothing resembling one */
 export function extractInvitation(text: string): string | null {
   const scanned = text.slice(0, MAX_SCAN_LENGTH).replaceAll(INVISIBLE, '');
-  const variants = [withoutTags(scanned), scanned, tryDecode(scanned)];
+  const variants = [withoutTags(scanned), scanned, tryDecodeUri(scanned)];
   for (const variant of variants) {
     for (const candidate of findCandidates(variant)) {
       const digits = digitsOf(candidate.rest);
@@ -100,13 +102,4 @@ function withoutTags(text: string): string {
   return text
     .replaceAll(/<(?!\s*(?:pr[0-9]|printraft:))[!/a-z][^<>]*>/gi, '')
     .replaceAll(/&(?:nbsp|shy|#160|#173|#8203|#8209);/gi, ' ');
-}
-
-/** URL-decodes the text, or returns it unchanged if it is malformed. */
-function tryDecode(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -5,7 +5,8 @@ import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
 import type { OrderSummary } from '#shared/domain/orders/summary.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { groupBy, weakMemo } from '../../lib/collections.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { weakMemo } from '../../lib/collections.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
 export type OrderFilter = Readonly<{ state: (typeof ORDER_FILTERS)[number]; search: string }>;

@@ -4,7 +4,8 @@ import { formatItem, type ItemText } from '#shared/attention/messages.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { byName, groupBy, weakMemo } from '../../lib/collections.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { byName, weakMemo } from '../../lib/collections.ts';
 import {
   type LivePrinter,
   livePrinter,

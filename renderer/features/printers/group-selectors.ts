@@ -1,18 +1,17 @@
 /** Finds printers by their user-defined group, such as a room, and by text. */
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { compareNatural } from '#shared/lib/strings.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 
 /** A null `group` matches all. The group `''` holds ungrouped printers. */
 export type PrinterScope = Readonly<{ retired: boolean; group: string | null; search: string }>;
 
-const collator = new Intl.Collator('en', { numeric: true });
-
 /** Group names in natural order, with `''` (ungrouped) last. */
 export const groupNames = weakMemo((printers: Shop['printers']): readonly string[] => {
   const names = new Set([...printers.values()].map(({ group }) => group));
-  return [...names].sort((a, b) => Number(a === '') - Number(b === '') || collator.compare(a, b));
+  return [...names].sort((a, b) => Number(a === '') - Number(b === '') || compareNatural(a, b));
 });
 
 /** Returns the matching printers by name. A group that no longer exists is ignored. */

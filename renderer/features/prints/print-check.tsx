@@ -2,6 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { SKIPPED } from '#shared/domain/prints/rejects.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -26,7 +27,7 @@ const skippedByJob = weakMemo((prints: Shop['prints']): ReadonlyMap<string, numb
   const counts = new Map<string, number>();
   for (const { job, rejects } of prints.values()) {
     const skipped = rejects.filter(({ reason }) => reason === SKIPPED);
-    if (job !== null && skipped.length > 0) counts.set(job, (counts.get(job) ?? 0) + sumBy(skipped, 'parts'));
+    if (job !== null && skipped.length > 0) addTo(counts, job, sumBy(skipped, 'parts'));
   }
   return counts;
 });

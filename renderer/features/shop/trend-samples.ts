@@ -1,5 +1,6 @@
 /** Builds recent performance history from this workstation's health reports. */
 import type { Health } from '#shared/contract/health.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import type { Series } from './time-series.ts';
 
 /** Health is reported at least once a second, so every step gets a sample. */
@@ -34,7 +35,7 @@ export const NO_TRENDS: Trends = { samples: [], last: null };
 
 const stepOf = (at: number) => Math.floor(at / STEP_MS);
 
-const gapOf = (steps: number) => Array<null>(Math.min(Math.max(0, steps), STEPS)).fill(null);
+const gapOf = (steps: number) => Array<null>(clamp(steps, 0, STEPS)).fill(null);
 
 /**
  * Records the first report of each step and ignores the rest.

@@ -8,6 +8,7 @@ import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
 import { goodPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Print, Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { clamp } from '#shared/lib/numbers.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -146,8 +147,7 @@ function PlateLabel({
 function PartsFields({ parts }: Readonly<{ parts: number }>) {
   const { t } = useTranslator();
   const { setValue } = useFormContext<Values>();
-  const clamp = (count: number) => Math.min(parts, Math.max(0, count));
-  const bad = clamp(Math.trunc(Number(useWatch<Values>({ name: 'badParts' }))) || 0);
+  const bad = clamp(Math.trunc(Number(useWatch<Values>({ name: 'badParts' }))) || 0, 0, parts);
   const step = (by: number, Icon: typeof Plus, label: string) => (
     <button
       type="button"
@@ -155,7 +155,7 @@ function PartsFields({ parts }: Readonly<{ parts: number }>) {
       aria-label={label}
       title={label}
       onClick={() =>
-        setValue('badParts', String(clamp(bad + by)), { shouldDirty: true, shouldValidate: true })
+        setValue('badParts', String(clamp(bad + by, 0, parts)), { shouldDirty: true, shouldValidate: true })
       }
     >
       <Icon aria-hidden size={16} />

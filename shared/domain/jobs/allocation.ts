@@ -4,6 +4,7 @@
  * demand and never stored, so it follows every delivery, weighing and move in the queue.
  */
 import { sumBy } from '../../lib/arrays.ts';
+import { addTo } from '../../lib/maps.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
 import { filamentSuits, suitsByTray, trayColour } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
@@ -53,8 +54,7 @@ export class Allocation {
     this.#filaments = [...filaments.values()].filter(({ retired }) => !retired).sort(inIdOrder);
     // An overbooked spool counts as empty, so it does not reduce what other spools offer.
     for (const spool of spools.values()) {
-      if (!spool.retired && freeOn(spool) > 0)
-        this.#free.set(spool.filament, (this.#free.get(spool.filament) ?? 0) + freeOn(spool));
+      if (!spool.retired && freeOn(spool) > 0) addTo(this.#free, spool.filament, freeOn(spool));
       if (spool.printer === null) continue;
       const filament = filaments.get(spool.filament);
       const hex = filament && trayColour(printers.get(spool.printer), { spool, filament });
@@ -112,8 +112,7 @@ export class Allocation {
   /** The allocated milligrams by filament, spread over the filaments that match. For display. */
   byFilament(): ReadonlyMap<Id, number> {
     const totals = new Map<Demand, number>();
-    for (const { requirement, coveredMg } of this.#claims)
-      totals.set(requirement.filaments, (totals.get(requirement.filaments) ?? 0) + coveredMg);
+    for (const { requirement, coveredMg } of this.#claims) addTo(totals, requirement.filaments, coveredMg);
     const pool = new StockPool(this.#free);
     for (const [demand, mg] of [...totals].sort(([a], [b]) => a.length - b.length))
       pool.takeEvenly(demand, mg);

@@ -1,5 +1,6 @@
 /** Command handlers for products and their parts. */
 import { z } from 'zod';
+import { addTo } from '../../lib/maps.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import {
   accept,
@@ -52,7 +53,7 @@ function resolveParts(draft: Draft, given: z.output<typeof ProductParts>): Pick<
     if (!draft.isTaken('parts', id))
       draft.put('parts', newRecord(partFields, { ...design, id, name, createdAt: draft.at }));
     else if (design.weightMg !== null) edit(draft, 'parts', id, { weightMg: design.weightMg });
-    quantities.set(id, (quantities.get(id) ?? 0) + entry.quantity);
+    addTo(quantities, id, entry.quantity);
   }
   return { parts: [...quantities].map(([part, quantity]) => ({ part, quantity })) };
 }

@@ -1,4 +1,5 @@
 /** Keeps a running print's materials in step with the links of its printer's slots. */
+import { clamp } from '../../lib/numbers.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { slotsIn } from '../spools/slots.ts';
 import { freeOn } from '../spools/schema.ts';
@@ -22,7 +23,7 @@ export function adoptSpools(draft: Draft, printer: Id): void {
     const state = spool === '' ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;
     if (state?.linked === undefined || state.inDoubt) continue;
     const adopted = state.linked.spool;
-    const plannedMg = Math.min(weightMg, Math.max(0, freeOn(adopted)));
+    const plannedMg = clamp(freeOn(adopted), 0, weightMg);
     editMaterials(draft, printer, (one) =>
       one.tool === tool ? { ...one, spool: adopted.id, plannedMg } : one,
     );

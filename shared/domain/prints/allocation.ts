@@ -1,5 +1,6 @@
 /** Divides what an ending print's tools have used between its spools, one material after another. */
 import { sumBy } from '../../lib/arrays.ts';
+import { addTo } from '../../lib/maps.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { slotOf } from '../spools/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -80,7 +81,7 @@ export class Allocation {
       const shareMg = Math.min(heldMg, Math.max(plannedMg, heldMg - printingMg));
       const takenMg = Math.min(leftMg, n < next.length ? shareMg : mayOverdraw ? leftMg : heldMg);
       leftMg -= takenMg;
-      this.#takenMg.set(spool, (this.#takenMg.get(spool) ?? 0) + takenMg);
+      addTo(this.#takenMg, spool, takenMg);
       const slot = n === 0 ? material.slot : slotOf(this.#draft, spool, this.#printer);
       const usedMg = takenMg + (n === 0 ? weighedMg(material) : 0);
       const isWeighed = n === 0 && weighedMg(material) > Math.max(0, mg);

@@ -1,5 +1,6 @@
 /** Finds the prints that a Spoolman client's report is about. See docs/development/usage.md. */
 import { sumBy } from '../../lib/arrays.ts';
+import { addTo } from '../../lib/maps.ts';
 import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import type { Print, Printer, Spool } from '../model.ts';
 import { setMaterials } from '../spools/weighing.ts';
@@ -253,7 +254,7 @@ function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
   const materials = materialsAsPlanned(print).map((material) => {
     const { spool, plannedMg } = material;
     const mg = Math.min(leftMg.get(spool) ?? 0, plannedMg);
-    leftMg.set(spool, (leftMg.get(spool) ?? 0) - mg);
+    addTo(leftMg, spool, -mg);
     return { ...material, plannedMg: plannedMg - mg };
   });
   if (print.outside === null) setMaterials(draft, next, materials);

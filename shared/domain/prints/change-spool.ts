@@ -1,5 +1,6 @@
 /** Continues one material of a running print from another spool. */
 import { sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { accept, command, isResult, notFound, refuse, retired } from '../handler.ts';
@@ -160,7 +161,7 @@ function spread(draft: Draft, mg: number, spools: Iterable<Id>): readonly SpoolR
   let leftMg = mg;
   for (const id of spools) {
     const spool = draft.get('spools', id);
-    const plannedMg = spool === undefined ? 0 : Math.min(leftMg, Math.max(0, freeOn(spool)));
+    const plannedMg = spool === undefined ? 0 : clamp(freeOn(spool), 0, leftMg);
     if (plannedMg > 0 || reservations.length === 0) reservations.push({ spool: id, plannedMg });
     leftMg -= plannedMg;
     if (leftMg === 0 || spool?.reservedMg !== 0) break;

@@ -3,6 +3,7 @@
  * person or the plan. See docs/development/usage.md.
  */
 import { distinct, sumBy } from '../../lib/arrays.ts';
+import { addTo } from '../../lib/maps.ts';
 import type { Id } from '../text.ts';
 import {
   type BookedFigure,
@@ -116,7 +117,7 @@ function place(figures: readonly Figure[], amounts: readonly Amount[]): readonly
   const leftMg = new Map(amounts.map(({ spool }) => [spool, mgOn(amounts, spool)]));
   const take = (spool: Id | null, wantedMg: number) => {
     const usedMg = Math.min(wantedMg, leftMg.get(spool) ?? 0);
-    leftMg.set(spool, (leftMg.get(spool) ?? 0) - usedMg);
+    addTo(leftMg, spool, -usedMg);
     return { spool, usedMg };
   };
   const kept = figures.map((figure) => ({ figure, parts: [take(figure.spool, figure.usedMg)] }));

@@ -1,5 +1,6 @@
 /** Attributes the weight that a spool has lost to the print that used it. */
 import { sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
@@ -150,15 +151,15 @@ function dueMg(
   fedMg: number | null,
 ): number {
   const { weightMg, usedMg, plannedMg, next } = material;
-  if (fedMg !== null) return Math.min(plannedMg, Math.max(0, fedMg - weighedMg(material) - reportedMg));
+  if (fedMg !== null) return clamp(fedMg - weighedMg(material) - reportedMg, 0, plannedMg);
   // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
   if (progress === null) return next.length > 0 ? plannedMg : 0;
-  return Math.min(plannedMg, Math.max(0, Math.round(progress * weightMg) - usedMg - reportedMg));
+  return clamp(Math.round(progress * weightMg) - usedMg - reportedMg, 0, plannedMg);
 }
 
 /** A print's estimated progress at time `at`, from 0 to 1. */
 export const estimatedProgress = (at: number, startedAt: number, estimateSeconds: number) =>
-  Math.min(1, Math.max(0, (at - startedAt) / (estimateSeconds * 1_000)));
+  clamp((at - startedAt) / (estimateSeconds * 1_000), 0, 1);
 
 /** Replaces a running print's materials and updates its reservations. */
 export function setMaterials(draft: Draft, print: Print, materials: readonly PrintMaterial[]): void {

@@ -2,6 +2,7 @@
  * Secondary indexes over the shop's tables. They are maintained from changes and are not part of the
  * replicated state.
  */
+import { partitionPoint } from '../../lib/arrays.ts';
 import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
 import { KeyIndex, ProductIndex } from './key-index.ts';
@@ -52,15 +53,7 @@ class FinishedJobs {
 
   /** Binary search for the entry's index or insertion point. */
   #lowerBound(entry: Completion): number {
-    let low = this.#first;
-    let high = this.#sorted.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const candidate = this.#sorted[middle];
-      if (candidate !== undefined && compareCompletions(candidate, entry) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#sorted, (other) => compareCompletions(other, entry) < 0, this.#first);
   }
 }
 

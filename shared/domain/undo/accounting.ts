@@ -2,6 +2,7 @@
  * Removes a job and its running prints from reservations and printer counters, and adds them back after an
  * undo.
  */
+import { addTo } from '../../lib/maps.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { adjustOpenJobs } from '../jobs/handlers.ts';
@@ -89,8 +90,7 @@ function requeue(draft: Draft, job: Job, before: JobWithPrints): CommandResult |
   if (printer?.retired === true) return retired('printers', printer.id);
   adjustOpenJobs(draft, job.printer, 1);
   const released = waitingReservations(before.job);
-  for (const { spool, plannedMg } of before.prints.flatMap(reservationsOf))
-    released.set(spool, (released.get(spool) ?? 0) + plannedMg);
+  for (const { spool, plannedMg } of before.prints.flatMap(reservationsOf)) addTo(released, spool, plannedMg);
   // Overbooking a spool that nothing else has reserved affects only this job.
   for (const [spool, mg] of waitingReservations(job))
     if (draft.get('spools', spool)?.reservedMg === 0) released.set(spool, mg);

@@ -11,6 +11,7 @@ import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
+import { compareNatural } from '../../lib/strings.ts';
 import { firstRow } from '../detect-format.ts';
 import { DryRun, type DryRunError } from '../dry-run.ts';
 import {
@@ -60,13 +61,9 @@ export function* orderSteps(
   return { ...planner.result(read.errors, read.columns), ...(preset && { preset }) };
 }
 
-let collator: Intl.Collator | undefined;
-
 /** Shops export the newest order first, but the oldest should get the stock and lead the queue. */
 const oldestFirst = (orders: readonly FileOrder[]) =>
-  orders.toSorted((a, b) =>
-    (collator ??= new Intl.Collator('en', { numeric: true })).compare(a.number, b.number),
-  );
+  orders.toSorted((a, b) => compareNatural(a.number, b.number));
 
 /** The field of a row that each input of `order.create` comes from, if its name differs. */
 const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = { externalId: 'order', name: 'item' };

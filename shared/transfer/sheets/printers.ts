@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { managed } from '../../domain/fields.ts';
 import type { Printer, Shop } from '../../domain/model.ts';
 import { printerFields } from '../../domain/printers/schema.ts';
+import { addTo } from '../../lib/maps.ts';
 import { type Codec, list, text } from './codecs.ts';
 import { planEdit } from './plan-edit.ts';
 import {
@@ -96,8 +97,7 @@ export function resolvePrinterName(table: Sheet['table'], given: Fields, { print
 /** The names to export in place of printer ids: those that `resolvePrinterName` maps back to the same printer. */
 export function exportedPrinterNames({ printers }: Shop): ReadonlyMap<unknown, string> {
   const counts = new Map<string, number>();
-  for (const { name } of printers.values())
-    counts.set(lowerCase(name), (counts.get(lowerCase(name)) ?? 0) + 1);
+  for (const { name } of printers.values()) addTo(counts, lowerCase(name), 1);
   const unique = [...printers.values()].filter(
     ({ name }) => counts.get(lowerCase(name)) === 1 && !printers.has(name),
   );

@@ -1,5 +1,3 @@
-import { HOUR_MS } from '#shared/lib/time.ts';
-
 /**
  * Exponential backoff for join attempts.
  *
@@ -9,6 +7,8 @@ import { HOUR_MS } from '#shared/lib/time.ts';
  * Secrets cannot be guessed, so only wrong ones count, and only per source. A flood then blocks no other
  * address, and valid joiners never block each other.
  */
+import { HOUR_MS } from '#shared/lib/time.ts';
+
 /** How a joiner is authorised. */
 export type JoinMethod = 'digits' | 'secret';
 

@@ -7,6 +7,7 @@ import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '#shared/domain/model.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '#shared/domain/state/tables.ts';
+import { partitionPoint } from '#shared/lib/arrays.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
 import { StateError } from '../errors.ts';
 import { isFull, SegmentCompressor } from './segment-compressor.ts';
@@ -185,15 +186,8 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   }
 
   #segmentOf(position: number): Segment | undefined {
-    let low = 0;
-    let high = this.#segments.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const segment = this.#segments[middle];
-      if (segment !== undefined && segment.first + segment.count <= position) low = middle + 1;
-      else high = middle;
-    }
-    return this.#segments[low];
+    const index = partitionPoint(this.#segments, ({ first, count }) => first + count <= position);
+    return this.#segments[index];
   }
 
   #lines(segment: Segment): readonly string[] {

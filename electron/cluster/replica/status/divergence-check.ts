@@ -2,6 +2,7 @@
  * Checks that replicas which applied the same entries have the same state. Raft guarantees identical logs,
  * but a bug or faulty memory can still make states diverge. Pure.
  */
+import { addTo } from '#shared/lib/maps.ts';
 import type { Index, NodeId } from '../../raft/types.ts';
 
 /** The state digest after applying entry `index` (`StateMachine.digest`). */
@@ -45,7 +46,7 @@ function verdictAt(
   for (const voter of voters) {
     const reported = voter === self ? [own] : (peers.get(voter) ?? []);
     const digest = reported.find(({ index }) => index === own.index)?.digest;
-    if (digest !== undefined) votes.set(digest, (votes.get(digest) ?? 0) + 1);
+    if (digest !== undefined) addTo(votes, digest, 1);
     else if (connected.has(voter) && !reported.some(({ index }) => index > own.index)) awaited += 1;
   }
   const same = votes.get(own.digest) ?? 0;

@@ -1,5 +1,6 @@
 /** Works out where on the memory card a run's file is. The layouts are those that ha-bambulab and Bambuddy have seen. */
 import { distinct } from '#shared/lib/arrays.ts';
+import { tryDecodeUri } from '#shared/lib/strings.ts';
 import { hasBit, type Print } from './messages.ts';
 import { baseName, type Run } from './run.ts';
 
@@ -31,7 +32,7 @@ export function placesOf(
 
   const path = ON_CARD.exec(url)?.[1];
   // Some clients encode the name, and Bambu Studio does not.
-  if (path !== undefined) return [[`/${path}`], [`/${decoded(path)}`]];
+  if (path !== undefined) return [[`/${path}`], [`/${tryDecodeUri(path)}`]];
   if (url !== '' && !isCloud) {
     // FTP does not reach the internal storage. A file of that name on the card is another, unless it was just copied.
     const isCopied =
@@ -53,12 +54,4 @@ export function placesOf(
       : [];
     return [...(isCloud || print_type === 'local' ? groups : [groups.flat()]), ...longer];
   });
-}
-
-function decoded(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
 }
