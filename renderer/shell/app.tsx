@@ -14,10 +14,10 @@ import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
-import { closeDialog, setNotice } from '../store/ui-store.ts';
+import { closeDialog, showMessage } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
-import { selectHasRecords, useReplica } from '../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Announcements } from './announcements.tsx';
 import { Banner } from './banner.tsx';
 import { DialogBoundary, PageBoundary } from './error-boundaries.tsx';
@@ -112,7 +112,7 @@ function AppFrame() {
       ? tables.orders.get(item ?? '')?.customer
       : (tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file),
   );
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
 
   useEffect(() => {
     const subject = screen === 'printers' ? printerName(item ?? '') : (recordName ?? '');
@@ -160,12 +160,12 @@ function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
 /** Shows a notice and discards a join link opened on a workstation that is already in a shop. */
 function JoinLink() {
   const { t } = useTranslator();
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
   const isInvited = useHash().startsWith('#/join');
   useEffect(() => {
     // Keep the invitation until we know that there is a shop.
     if (!isInvited || shop === '') return;
-    setNotice('page', { text: t('settings.join.member', { shop }), unconfirmed: null });
+    showMessage('page', t('settings.join.member', { shop }));
     // An invitation is a secret, so remove it from the URL.
     location.replace('#/today');
   }, [isInvited, shop, t]);

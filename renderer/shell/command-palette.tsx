@@ -11,7 +11,7 @@ import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
-import { useReplica } from '../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../store/replica/replica-store.ts';
 import { getRecordRoute, type PaletteSection, searchPalette, searchSpools } from './palette-selectors.ts';
 import type { RecordMatch } from './record-search.ts';
 import { KeyCaps } from './key-caps.tsx';
@@ -117,7 +117,7 @@ type ResultGroupProps = Readonly<{
 
 function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
   const { t } = useTranslator();
-  const jobs = useReplica(({ tables }) => tables.jobs);
+  const jobs = useTable('jobs');
   if (section.kind === 'actions') {
     const heading = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
     return (

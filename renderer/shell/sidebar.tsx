@@ -6,7 +6,7 @@ import { formatPending } from '../store/commands/format-pending.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useSlowTasks } from '../store/slow-tasks-store.ts';
 import { openOverlay } from './overlay-store.ts';
-import { useReplica } from '../store/replica/replica-store.ts';
+import { useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Navigation } from './navigation.tsx';
 import type { Screen } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
@@ -17,7 +17,7 @@ import { useHasPeople } from '../store/access/auth-store.ts';
 /** Shop name, navigation, operator and health status. */
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
   const workstationName = useReplica(
     ({ health }) => health?.members.find((member) => member.self)?.name ?? '',
   );

@@ -129,6 +129,11 @@ export function queueNotice(scope: string, notice: Notice): void {
   else useUiStore.setState({ waiting: { ...waiting, [scope]: [...(waiting[scope] ?? []), notice] } });
 }
 
+/** Shows a notice that offers no retry. */
+export function showMessage(scope: string, text: string): void {
+  setNotice(scope, { text, unconfirmed: null });
+}
+
 /** Clears the notice at `scope` unless it is unconfirmed. */
 export function clearMessage(scope: string): void {
   const current = useUiStore.getState().notices[scope];

@@ -9,7 +9,7 @@ import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
 import { LanControls, useLan } from './lan-controls.tsx';
@@ -63,7 +63,7 @@ function Connect(props: ConnectProps) {
   const { scope, isLocal, onClose } = props;
   const { t } = useTranslator();
   const { manage } = useClients().access;
-  const printers = useReplica(({ tables }) => tables.printers);
+  const printers = useTable('printers');
   const [token, setToken] = useState<string>();
   const send = async ({ name, printer }: z.output<typeof ConnectForm>) => {
     const answer = await manage({ type: 'createToken', name, scope, ...(printer && { printer }) });

@@ -5,7 +5,7 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
 import { AddPerson, EditPerson, RevokeAccess, SetCredential } from './person-dialogs.tsx';
@@ -16,7 +16,7 @@ type Open = Readonly<{ action: 'add' } | { action: PersonAction; person: User }>
 /** Lists and manages the people who can sign in. */
 export function PeopleSettings() {
   const { t, locale } = useTranslator();
-  const users = useReplica(({ tables }) => tables.users);
+  const users = useTable('users');
   const people = [...users.values()].sort((a, b) => a.name.localeCompare(b.name, locale));
   const [open, setOpen] = useState<Open | null>(null);
   const state = people.length > 0 ? 'on' : 'off';

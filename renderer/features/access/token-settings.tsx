@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Token } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
 import { RevokeAccess } from './person-dialogs.tsx';
@@ -12,7 +12,7 @@ import { CreateToken } from './token-dialog.tsx';
 /** The API tokens, including those of tablets, and the switch for the original API. */
 export function TokenSettings() {
   const { t, dateAndTime, printerName } = useTranslator();
-  const tokens = useReplica(({ tables }) => tables.tokens);
+  const tokens = useTable('tokens');
   const [creating, setCreating] = useState(false);
   const [revoking, setRevoking] = useState<Token | null>(null);
   return (

@@ -4,8 +4,8 @@ import { useRef, useState } from 'react';
 import { MenuContent } from '../../components/menu-content.tsx';
 import { useAuth, useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
-import { setNotice } from '../../store/ui-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
+import { showMessage } from '../../store/ui-store.ts';
 import { SetCredential } from './person-dialogs.tsx';
 import { useClients } from '../../store/clients.ts';
 
@@ -16,7 +16,7 @@ type Credential = (typeof CREDENTIALS)[number];
 export function UserMenu() {
   const { t } = useTranslator();
   const identity = useIdentity();
-  const person = useReplica(({ tables }) => tables.users.get(identity?.id ?? ''));
+  const person = useRecord('users', identity?.id ?? '');
   const trigger = useRef<HTMLButtonElement>(null);
   const chosen = useRef<Credential | null>(null);
   const [changing, setChanging] = useState<Credential | null>(null);
@@ -73,7 +73,7 @@ export function SignOutItem() {
   if (!hasSignedIn) return null;
   const signOut = async () => {
     const answer = await client.signOut();
-    if (!answer.ok) setNotice('page', { text: t('account.notSignedOut'), unconfirmed: null });
+    if (!answer.ok) showMessage('page', t('account.notSignedOut'));
   };
   const Icon = inApp ? Lock : LogOut;
   return (

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import type { Activity } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
-import { clearMessage, setNotice } from '../../store/ui-store.ts';
+import { clearMessage, showMessage } from '../../store/ui-store.ts';
 import { readAll } from '../../store/archive/archive-reader.ts';
 import { ACTIVITY_HEADER, toCsvRow, findActivities, createActivityLookup } from './selectors.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
@@ -47,10 +47,9 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
       const rows = await rowsOf(translator, all, filter);
       if (!isMounted()) return;
       const failed = await files.saveActivity(rows);
-      if (failed !== null)
-        setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
+      if (failed !== null) showMessage('page', formatExportError(translator, failed));
     } catch {
-      setNotice('page', { text: formatExportError(translator, { code: 'unreachable' }), unconfirmed: null });
+      showMessage('page', formatExportError(translator, { code: 'unreachable' }));
     }
   };
   return (

@@ -1,6 +1,6 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
-import { settingsFields, settingsOf } from '#shared/domain/settings/schema.ts';
+import { settingsFields } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
@@ -8,7 +8,7 @@ import { amount, type DecimalSeparator, WHOLE } from '../../components/forms/par
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopSettings } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { HoursField, HoursInput, WEEK } from './hours-field.tsx';
 
@@ -34,7 +34,7 @@ export function DispatchSettingsButton() {
 
 export function DispatchSettingsForm() {
   const { t, locale } = useTranslator();
-  const settings = useReplica(({ tables }) => settingsOf(tables));
+  const settings = useShopSettings();
   return (
     <CommandForm
       edits

@@ -5,7 +5,7 @@ import type { Wait } from '#shared/dispatch/planner.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { usePlan } from './plan-store.ts';
 import { isReadyAfter } from './selectors.ts';
 
@@ -54,7 +54,7 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
     preview: previews.get(printer),
     delay: delay && formatWait(translator, delay, now),
   }));
-  const job = useReplica(({ tables }) => tables.jobs.get(next?.preview?.job ?? ''));
+  const job = useRecord('jobs', next?.preview?.job ?? '');
   const isHeld = useLivePrinter(printer, (live) => live.printer.fault !== null);
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
   if (isHeld) return <p className="muted">{t('schedule.plate.held')}</p>;

@@ -5,7 +5,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 
 /** The part of a printer's panel about clearing its own plate. Renders nothing unless the printer has opted in. */
@@ -15,9 +15,7 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
   const runCommand = useRunCommand();
   const titleId = useId();
   const { id, cycles, maxCycles, platesLeft, stackSize } = printer;
-  const print = useReplica(({ tables }) =>
-    tables.prints.get(printer.print ?? printer.connection?.lastPrint ?? ''),
-  );
+  const print = useRecord('prints', printer.print ?? printer.connection?.lastPrint ?? '');
   if (!printer.selfClearing || printer.retired) return null;
   const share = (part: number, whole: number) =>
     t('ejection.status.of', { part: number(part), whole: number(whole) });

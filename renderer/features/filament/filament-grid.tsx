@@ -4,7 +4,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { useIncrementalRender } from '../../components/use-incremental-render.tsx';
 import { setFilter } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { type FilamentFilter, filamentGroups } from './selectors.ts';
 import { FilamentCard } from './filament-card.tsx';
 
@@ -15,8 +15,8 @@ const MAX_LISTED_SPOOLS = 60;
 
 /** One card per filament, with its spools. */
 export const FilamentGrid = memo(function FilamentGrid({ filter }: Readonly<{ filter: FilamentFilter }>) {
-  const filaments = useReplica(({ tables }) => tables.filaments);
-  const spools = useReplica(({ tables }) => tables.spools);
+  const filaments = useTable('filaments');
+  const spools = useTable('spools');
   const { printerName } = useTranslator();
   const groups = useMemo(
     () => filamentGroups({ filaments, spools }, filter, printerName),

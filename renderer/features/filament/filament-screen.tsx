@@ -9,7 +9,7 @@ import { SearchBox } from '../../components/search-box.tsx';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { setView, useSpoolList, type View, VIEWS } from './spool-list-store.ts';
 import { anyRetired, formatStock, stock } from './selectors.ts';
 import { SpoolList } from './list/spool-list.tsx';
@@ -99,7 +99,7 @@ function ShowRetired() {
 function Header() {
   const translator = useTranslator();
   const { t } = translator;
-  const spools = useReplica(({ tables }) => tables.spools);
+  const spools = useTable('spools');
   const filter = useFilters((filters) => filters.filament);
   return (
     <ScreenHeader title={t('filament.title')} summary={formatStock(translator, stock(spools))}>

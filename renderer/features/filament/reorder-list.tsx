@@ -4,17 +4,17 @@ import { shortagesOf } from '#shared/domain/spools/stock.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { shortages } from './selectors.ts';
 
 /** Filament that queued jobs lack, or that is below its reorder threshold. Hidden if there is none. */
 export function ReorderList() {
   const translator = useTranslator();
   const { t, number, roundedWeight: roughly } = translator;
-  const filaments = useReplica(({ tables }) => tables.filaments);
-  const spools = useReplica(({ tables }) => tables.spools);
-  const jobs = useReplica(({ tables }) => tables.jobs);
-  const printers = useReplica(({ tables }) => tables.printers);
+  const filaments = useTable('filaments');
+  const spools = useTable('spools');
+  const jobs = useTable('jobs');
+  const printers = useTable('printers');
   const short = shortages({ filaments, spools, jobs, printers });
   const unlisted = shortagesOf({ filaments, spools, jobs, printers }).filter(
     ({ filament }) => filament === null,

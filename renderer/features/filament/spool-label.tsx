@@ -1,12 +1,12 @@
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { Swatch } from '../../components/swatch.tsx';
 
 /** A spool's id with its filament's colour and name. */
 export function SpoolLabel({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
-  const spool = useReplica(({ tables }) => tables.spools.get(id));
+  const spool = useRecord('spools', id);
   const filament = useReplica(({ tables }) => (spool ? tables.filaments.get(spool.filament) : undefined));
   const name = filament ? productName(filament) : t('filament.spool.unknownFilament');
   return (

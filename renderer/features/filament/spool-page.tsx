@@ -4,15 +4,15 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { PrintHistory } from '../history/print-history.tsx';
 import { SpoolActions } from './spool-actions.tsx';
 
 /** A spool and the prints that it was charged for. */
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
   const { t, roundedWeight } = useTranslator();
-  const spool = useReplica(({ tables }) => tables.spools.get(id));
-  const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
+  const spool = useRecord('spools', id);
+  const filament = useRecord('filaments', spool?.filament ?? '');
   const title = t('history.spool.title', { id });
   return (
     <>

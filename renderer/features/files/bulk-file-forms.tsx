@@ -10,7 +10,7 @@ import { formSchema } from '../../components/forms/entity-form.ts';
 import { TextField } from '../../components/forms/fields.tsx';
 import { list } from '../../components/forms/parse-input.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
 import { isOpen } from '../jobs/selectors.ts';
 import { FolderField } from './file-forms.tsx';
@@ -44,7 +44,7 @@ export function MoveFiles({ ids, rename }: BulkProps & Readonly<{ rename?: strin
 
 export function TagFiles({ ids }: BulkProps) {
   const { t } = useTranslator();
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   return (
     <CommandForm
       title={t('files.bulk.tagTitle', { count: ids.length })}

@@ -8,7 +8,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
-import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
+import { clearMessage, openDialog, showMessage } from '../../store/ui-store.ts';
 import { asOneCommand, isComplete, jobsFor, selectPlates } from './queue-plates.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useClients } from '../../store/clients.ts';
@@ -61,7 +61,7 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
   const download = async () => {
     clearMessage(`file:${id}`);
     const text = await trackSlowTask('files', library.download(file, translator));
-    if (text !== null) setNotice(`file:${id}`, { text, unconfirmed: null });
+    if (text !== null) showMessage(`file:${id}`, text);
   };
   const actions = (): readonly MenuAction[] => [
     {

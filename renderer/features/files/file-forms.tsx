@@ -12,7 +12,7 @@ import { grams } from '../../components/forms/parse-input.ts';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { asOneCommand, jobsFor, missingDetails, selectPlates } from './queue-plates.ts';
 import { foldersOf } from './selectors.ts';
@@ -44,7 +44,7 @@ export function EditFile({ file }: FileProps) {
 
 export function FolderField() {
   const { t } = useTranslator();
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   return (
     <SuggestField
       name="folder"

@@ -10,7 +10,7 @@ import { useIncrementalRender } from '../../components/use-incremental-render.ts
 import { idOf } from '../../components/virtual-list.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { FileCard } from './file-card.tsx';
@@ -26,7 +26,7 @@ import { PickFilesButton } from './uploads/file-picker.tsx';
 export function FilesScreen() {
   const { t } = useTranslator();
   const { item } = useRoute();
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   if (item !== null) return <FilePage key={item} file={files.get(item)} />;
   if (files.size > 0) return <Library files={files} />;
   return (

@@ -7,7 +7,7 @@ import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { openDialog, setNotice } from '../../store/ui-store.ts';
+import { openDialog, showMessage } from '../../store/ui-store.ts';
 import { updateSelection, useFileSelection } from './library-store.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
 
@@ -25,11 +25,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
     if (jobs.length > 0) runCommand(asOneCommand(jobs), 'page');
     updateSelection(() => withAll(EMPTY_SELECTION, rest.length > 1 ? rest : []));
     const [only] = rest;
-    if (rest.length > 1)
-      setNotice('page', {
-        text: t('files.bulk.incomplete', { number: number(rest.length) }),
-        unconfirmed: null,
-      });
+    if (rest.length > 1) showMessage('page', t('files.bulk.incomplete', { number: number(rest.length) }));
     else if (only !== undefined) openDialog({ form: 'file.queue', id: only });
   };
   return (

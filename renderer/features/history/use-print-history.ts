@@ -5,7 +5,7 @@ import type { Job, Print } from '#shared/domain/model.ts';
 import { printName } from '#shared/domain/prints/names.ts';
 import { openArchive } from '../../store/archive/archive-store.ts';
 import { useClients } from '../../store/clients.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { type EndedPrint, endedPrints, jobsById, mayHaveArchivedPrints } from './selectors.ts';
 
 /** @param job undefined if the print has none, or it is not loaded */
@@ -41,8 +41,8 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
     return () => stops.forEach((stop) => stop());
   }, [archives, archiveOpen]);
 
-  const prints = useReplica(({ tables }) => tables.prints);
-  const jobs = useReplica(({ tables }) => tables.jobs);
+  const prints = useTable('prints');
+  const jobs = useTable('jobs');
   const archived = useStore(archives.prints.store);
   const archivedJobs = jobsById(useStore(archives.jobs.store).loaded?.records ?? []);
   const jobOf = ({ job }: Print) => jobs.get(job ?? '') ?? archivedJobs.get(job ?? '');

@@ -1,6 +1,6 @@
 import { Download, Upload } from 'lucide-react';
 import type { ExportName, ExportTarget } from '#shared/contract/import-export.ts';
-import { clearMessage, openDialog, setNotice } from '../../store/ui-store.ts';
+import { clearMessage, openDialog, showMessage } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
@@ -15,8 +15,7 @@ export function useExport(): (target: ExportTarget) => void {
   return (target) => {
     clearMessage('page');
     void trackSlowTask('files', files.save(target)).then((failed) => {
-      if (failed !== null)
-        setNotice('page', { text: formatExportError(translator, failed), unconfirmed: null });
+      if (failed !== null) showMessage('page', formatExportError(translator, failed));
     });
   };
 }

@@ -7,7 +7,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { UnconfirmedCommand } from '../../store/ui-store.ts';
 import { saveDraftFile, loadDraftFile } from '../../store/drafts/draft-files.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected } from '../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import {
   afterLoad,
@@ -49,7 +49,7 @@ export function useImport(): ImportController {
   const lost = useRef(draft?.lost === true);
   const translator = useTranslator();
   const [step, setStep] = useState<ImportStep>(() => afterLoad(translator, draft));
-  const connected = useReplica(({ connection }) => connection === 'connected');
+  const connected = useIsConnected();
   /** Used to discard the results of superseded previews. */
   const latestPreviewId = useRef(0);
   /** Previews run one at a time, because arrow keys in a list request one for each option. */

@@ -2,7 +2,7 @@ import type { FunctionComponent } from 'react';
 import { z } from 'zod';
 import type { Job, Print } from '#shared/domain/model.ts';
 import { BY_ID, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { DeclineJob } from './approval.tsx';
 import { EditJob, NewJob } from './forms/job-forms.tsx';
 import { RejectParts } from './forms/parts-forms.tsx';
@@ -31,14 +31,14 @@ export const JOB_DIALOGS = {
 /** Declares a dialog about one of a job's prints. */
 function printDialog(Form: FunctionComponent<Readonly<{ job: Job; print: Print }>>) {
   function PrintDialog({ id, print: printId }: Readonly<{ id: string; print: string }>) {
-    const job = useReplica(({ tables }) => tables.jobs.get(id));
-    const print = useReplica(({ tables }) => tables.prints.get(printId));
+    const job = useRecord('jobs', id);
+    const print = useRecord('prints', printId);
     return job && print ? <Form job={job} print={print} /> : <NotFoundDialog kind="print" id={id} />;
   }
   return dialog(PrintDialog, { ...BY_ID, print: z.string() });
 }
 
 function RejectForm({ id, finished }: Readonly<{ id: string; finished?: z.output<typeof FinishedJob> }>) {
-  const job = useReplica(({ tables }) => tables.jobs.get(id)) ?? (finished && { id, ...finished });
+  const job = useRecord('jobs', id) ?? (finished && { id, ...finished });
   return job ? <RejectParts job={job} /> : <NotFoundDialog kind="job" id={id} />;
 }

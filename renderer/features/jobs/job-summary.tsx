@@ -5,7 +5,7 @@ import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
@@ -23,7 +23,7 @@ type JobSummaryProps = Readonly<{
 /** A job's file, materials and weight on one printer. An alternate file is shown under its own name. */
 export function JobSummary({ job, printer: printerId, print, spools = [] }: JobSummaryProps) {
   const translator = useTranslator();
-  const printer = useReplica(({ tables }) => tables.printers.get(printerId));
+  const printer = useRecord('printers', printerId);
   const variant = printer === undefined ? job : variantFor(job, printer);
   const { fileId, plateIndex } = print ?? variant;
   const alternate = useReplica(({ tables }) =>

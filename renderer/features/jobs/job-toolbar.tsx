@@ -1,14 +1,13 @@
 import { ChartGantt, ListFilter, Rows3, X } from 'lucide-react';
 import { useState } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { SearchBox } from '../../components/search-box.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { customersOf } from '../orders/customers.ts';
 import { isInSubset, JOB_SUBSETS, type ListContext, materialsOf, SORT_COLUMNS } from './list-selectors.ts';
@@ -93,7 +92,7 @@ function SubsetFilter({ jobs, context }: ToolbarProps) {
   const subset = useJobsView((state) => state.subset);
   const allows = useAllows();
   const hasPeople = useHasPeople();
-  const approvalRequired = useReplica(({ tables }) => settingsOf(tables).approvalRequired);
+  const approvalRequired = useShopSetting('approvalRequired');
   const options = JOB_SUBSETS.flatMap((option) => {
     const count = [...jobs.values()].filter((job) => isInSubset(job, option, context)).length;
     const applies =

@@ -3,7 +3,6 @@ import { useDeferredValue, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { PendingRecords } from '../../components/saving-indicator.tsx';
@@ -12,7 +11,7 @@ import { toTimeRange } from '../../lib/dates.ts';
 import { useRoute } from '../../shell/route.ts';
 import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSetting, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
@@ -32,8 +31,8 @@ import { useJobsView } from './view-store.ts';
 /** All jobs as a list or a timeline, or a single job's page. */
 export function JobsScreen() {
   const { t, number } = useTranslator();
-  const jobs = useReplica(({ tables }) => tables.jobs);
-  const isPaused = useReplica(({ tables }) => settingsOf(tables).dispatchPaused);
+  const jobs = useTable('jobs');
+  const isPaused = useShopSetting('dispatchPaused');
   const { item } = useRoute();
   const isTimeline = item === TIMELINE;
   if (item !== null && !isTimeline) return <JobPage key={item} id={item} />;

@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { codeOf } from './codes.ts';
 import { type LabelStock, paginate, STOCK, type StockId } from './stock.ts';
@@ -119,8 +119,8 @@ function LabelPage({ stock, ids }: Readonly<{ stock: LabelStock; ids: readonly (
 /** Shows only what stays true for the life of the spool. */
 const Label = memo(function Label({ id }: Readonly<{ id: string }>) {
   const { grams, millimetres } = useTranslator();
-  const spool = useReplica(({ tables }) => tables.spools.get(id));
-  const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
+  const spool = useRecord('spools', id);
+  const filament = useRecord('filaments', spool?.filament ?? '');
   if (!spool || !filament) return null;
   return (
     <>

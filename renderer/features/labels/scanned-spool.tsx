@@ -2,7 +2,7 @@ import { ArrowRightLeft, Scale } from 'lucide-react';
 import { Allowed } from '../../components/allowed.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog, openDialog } from '../../store/ui-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { findSpool } from './codes.ts';
@@ -10,10 +10,7 @@ import { findSpool } from './codes.ts';
 /** Shows the spool of a scanned code, and offers to load or weigh it. */
 export function ScannedSpool({ code }: Readonly<{ code: string }>) {
   const { t, roundedWeight, printerName } = useTranslator();
-  const spool = findSpool(
-    useReplica(({ tables }) => tables.spools),
-    code,
-  );
+  const spool = findSpool(useTable('spools'), code);
   const close = (
     <button type="button" className="button" onClick={closeDialog}>
       {t('forms.close')}

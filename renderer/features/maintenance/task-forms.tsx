@@ -9,7 +9,7 @@ import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { tasksOf } from './selectors.ts';
 
 /** Starting points for a typical FDM printer, as form values. */
@@ -28,8 +28,8 @@ const PRESETS = [
 export function AddTask({ ids }: Readonly<{ ids: readonly string[] }>) {
   const { t, number } = useTranslator();
   const { decimal } = useSchemas();
-  const printers = useReplica(({ tables }) => tables.printers);
-  const tasks = useReplica(({ tables }) => tables.tasks);
+  const printers = useTable('printers');
+  const tasks = useTable('tasks');
   const only = ids.length === 1 ? printers.get(ids[0] ?? '') : undefined;
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const scopes = {

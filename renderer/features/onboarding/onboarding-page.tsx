@@ -4,7 +4,7 @@ import type { UnjoinedState } from '#shared/contract/membership.ts';
 import { formatHealthWarning } from '#shared/contract/health-messages.ts';
 import { useHealthSummary } from '../../components/use-health-summary.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
 import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { FormerMember } from './former-member.tsx';
 import { OnboardingHeader } from './onboarding-header.tsx';
@@ -20,7 +20,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
   const translator = useTranslator();
   const { t } = translator;
   const warnings = useReplica(({ health }) => health?.warnings) ?? [];
-  const connected = useReplica(({ connection }) => connection === 'connected');
+  const connected = useIsConnected();
   const { message } = useHealthSummary();
   // The first-run wording would be wrong for a former member.
   const isNew = unjoined.former === null;

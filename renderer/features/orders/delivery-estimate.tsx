@@ -6,10 +6,9 @@ import { formatLateness, formatOrderObstacle } from '#shared/dispatch/messages.t
 import type { Delay, OrderEstimate } from '#shared/dispatch/order-estimate.ts';
 import type { OrderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';
 import { useEstimate } from './use-estimate.ts';
 
@@ -53,7 +52,7 @@ type EstimateProps = Readonly<{ estimate: OrderEstimate; now: number }>;
 function Figures({ estimate, now }: EstimateProps) {
   const translator = useTranslator();
   const { t, number, roundedWeight } = translator;
-  const { cost, money } = useReportFormats(useReplica(({ tables }) => settingsOf(tables).currency));
+  const { cost, money } = useReportFormats(useShopSetting('currency'));
   const { summary, toBuy, makesLate } = estimate;
   const { margin, fromStock } = summary;
   return (

@@ -2,13 +2,12 @@
 import { CircleCheck, CircleSlash, Clock, PackageCheck } from 'lucide-react';
 import type { OrderState } from '#shared/domain/orders/schema.ts';
 import type { Amount, PartCounts } from '#shared/domain/orders/summary.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';
 
 /** Returns a function that formats cents in the shop's currency. */
-export const useMoney = () => useReportFormats(useReplica(({ tables }) => settingsOf(tables).currency)).money;
+export const useMoney = () => useReportFormats(useShopSetting('currency')).money;
 
 type MoneyProps = Readonly<{
   amount: Amount;

@@ -4,14 +4,14 @@ import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { Timestamp } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
 
 /** The expected finish of an open order or what is in its way, or else the time at which it became ready. */
 export function OrderFinish({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
-  const jobs = useReplica(({ tables }) => tables.jobs);
+  const jobs = useTable('jobs');
   const outlook = orderOutlook({ jobs }, order, useForecast());
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;

@@ -5,7 +5,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { NewOrderButton } from './new-order-button.tsx';
@@ -17,7 +17,7 @@ import { countOrders, findOrders, ORDER_FILTERS } from './selectors.ts';
 /** All orders, or a single order's page. */
 export function OrdersScreen() {
   const { t, number } = useTranslator();
-  const orders = useReplica(({ tables }) => tables.orders);
+  const orders = useTable('orders');
   const { item } = useRoute();
   if (item !== null) return <OrderPage key={item} id={item} />;
   const open = number(countOrders(orders, 'open'));

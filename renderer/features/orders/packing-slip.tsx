@@ -8,7 +8,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { splitName } from '../../lib/split-name.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopName } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { customerReferenceOf } from './selectors.ts';
 import { useSummary } from './use-summary.ts';
@@ -52,7 +52,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
 function PackingSlip({ order }: OrderProps) {
   const { t, day } = useTranslator();
   const now = useNow();
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
   const facts = [
     [t('forms.fields.customer'), order.customer],
     [t('orderScreens.columns.order'), order.id],

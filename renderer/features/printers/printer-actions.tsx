@@ -19,13 +19,13 @@ import { useRecordActions } from '../../components/record-actions.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 
 /** A printer's action menu. */
 export function PrinterActions({ id }: Readonly<{ id: string }>) {
-  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  const printer = useRecord('printers', id);
   return printer && <Menu printer={printer} />;
 }
 

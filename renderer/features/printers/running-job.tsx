@@ -13,7 +13,7 @@ import { liveStateOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { endsByHand } from '../../store/replica/printer-selectors.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { JobSummary } from '../jobs/job-summary.tsx';
 import { SpoolLabel } from '../filament/spool-label.tsx';
@@ -27,8 +27,8 @@ import { StartReason } from '../dispatch/reasons.tsx';
 /** The current print with its progress, and the buttons that record its end. */
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useTranslator();
-  const print = useReplica(({ tables }) => tables.prints.get(id));
-  const job = useReplica(({ tables }) => tables.jobs.get(print?.job ?? ''));
+  const print = useRecord('prints', id);
+  const job = useRecord('jobs', print?.job ?? '');
   const byHand = useReplica(({ tables }) => print && endsByHand(tables, print));
   const isReported = useLivePrinter(print?.printer ?? '', (live) => reportedProgressOf(live) !== null);
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;

@@ -5,7 +5,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
@@ -135,8 +135,8 @@ function LoadedSpool({
   spool: id,
 }: Readonly<{ printer: Printer; slot: number; spool: string }>) {
   const { t, roundedWeight: roughly } = useTranslator();
-  const spool = useReplica(({ tables }) => tables.spools.get(id));
-  const filament = useReplica(({ tables }) => tables.filaments.get(spool?.filament ?? ''));
+  const spool = useRecord('spools', id);
+  const filament = useRecord('filaments', spool?.filament ?? '');
   const runCommand = useRunCommand();
   const isPrinting = useReplica(({ tables }) => {
     const print = tables.prints.get(printer.print ?? '');

@@ -3,7 +3,7 @@ import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/planner.ts';
 import { useLivePrinter, useLiveShop } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { useAttention, usePrinterAttention } from '../today/attention-store.ts';
 import { type Condition, conditionOf, formatCondition, type Ranked, rankPrinters } from './condition.ts';
@@ -30,7 +30,7 @@ export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
 /** The job that the planner gives the printer next, which is also the one that Today names. */
 export function useNextJob(printer: string) {
   const planned = useAgenda(({ next }) => next.get(printer) ?? null);
-  const job = useReplica(({ tables }) => tables.jobs.get(planned?.job ?? ''));
+  const job = useRecord('jobs', planned?.job ?? '');
   return planned && job ? { planned, job } : null;
 }
 

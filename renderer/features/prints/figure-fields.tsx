@@ -9,7 +9,7 @@ import { grams } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { SpoolPicker } from '../today/record-pickers.tsx';
 import { rankedIds } from '../today/spool-ranking.ts';
 import { gramsInput, parseRows, rowField } from './correction-form.ts';
@@ -22,7 +22,7 @@ export function FigureFields({ print, defaults }: Props) {
   const { decimal } = useSchemas();
   const { setValue, setFocus } = useFormContext<Values>();
   const values = useWatch<Values>();
-  const printer = useReplica(({ tables }) => tables.printers.get(print.printer));
+  const printer = useRecord('printers', print.printer);
   const rows = parseRows(values.rows);
   const added = useRef<string | null>(null);
   const addButton = useRef<HTMLButtonElement>(null);

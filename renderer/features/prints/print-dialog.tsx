@@ -16,7 +16,7 @@ import { Modal } from '../../components/modal.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { correctionSchema, correctionValues, OUTCOMES } from './correction-form.ts';
@@ -48,7 +48,7 @@ export function PrintDialog({ id }: Readonly<{ id: string }>) {
 /** Undefined while an archived print is being read, and null if there is no such print. */
 function usePrint(id: string): Print | 'failed' | null | undefined {
   const { reader } = useClients();
-  const live = useReplica(({ tables }) => tables.prints.get(id));
+  const live = useRecord('prints', id);
   const [archived, setArchived] = useState<Print | 'failed' | null>();
   const isLive = live !== undefined;
   useEffect(() => {
@@ -107,7 +107,7 @@ function CorrectPrint({ print: current }: PrintProps) {
   const { decimal } = useSchemas();
   // The rows refer to the figures that the person sees. The command is refused if those have changed.
   const [print] = useState(current);
-  const printer = useReplica(({ tables }) => tables.printers.get(print.printer));
+  const printer = useRecord('printers', print.printer);
   const isLive = useReplica(({ tables }) => tables.prints.has(print.id));
   const [defaults] = useState(() => correctionValues(print, printer, decimal));
   const questions = usageQuestions(print);
@@ -159,7 +159,7 @@ function DurationField({ print, initial }: PrintProps & Readonly<{ initial: stri
 /** Lists the jobs with a waiting copy. Those with the print's name come first, but a person has to choose. */
 function JobField({ print }: PrintProps) {
   const { t } = useTranslator();
-  const jobs = useReplica(({ tables }) => tables.jobs);
+  const jobs = useTable('jobs');
   const chosen = useWatch<Values>({ name: 'job' });
   const stem = (file: string) => file.replace(/^.*[/\\]|(?:\.gcode)?\.\w+$/gi, '').toLowerCase();
   const name = stem(print.outside?.file ?? '');

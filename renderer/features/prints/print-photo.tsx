@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { EnlargeablePicture } from '../printers/camera/enlargeable-picture.tsx';
 import { Thumbnail } from '../files/thumbnail.tsx';
 
@@ -39,7 +39,7 @@ export function PrintPhoto({ print }: Props) {
 
 /** The slicer's picture, from the library or else from the printer, which may have none. */
 function SlicerPicture({ print }: Props) {
-  const file = useReplica(({ tables }) => tables.files.get(print.fileId ?? ''));
+  const file = useRecord('files', print.fileId ?? '');
   const [hasFailed, setHasFailed] = useState(false);
   if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
   return (

@@ -11,7 +11,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useTable } from '../../store/replica/replica-store.ts';
 import { coloursOf } from '../filament/selectors.ts';
 import { FormUploads } from '../files/uploads/form-uploads.tsx';
 import { parseRows, platesOf, rowField, rowValues } from './part-rows.ts';
@@ -93,12 +93,12 @@ export function PartFields({ saved }: Readonly<{ saved: readonly Part[] }>) {
 function PartRow({ row, saved }: Readonly<{ row: number; saved: Part | undefined }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const filaments = useTable('filaments');
   const fileId = useRowValue(row, 'fileId');
   const plateIndex = Number(useRowValue(row, 'plateIndex'));
   const colour = useRowValue(row, 'colour').trim();
   const material = useRowValue(row, 'material').trim();
-  const file = useReplica(({ tables }) => tables.files.get(fileId));
+  const file = useRecord('files', fileId);
   const plate = file && findPlate(file, plateIndex);
   const perPlate = plate?.objectCount ?? 1;
   const losesStock = saved && saved.stock > 0 && (saved.fileId !== fileId || saved.plateIndex !== plateIndex);

@@ -6,7 +6,7 @@ import { SelectField, SuggestField, TextField } from '../../components/forms/fie
 import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { fileOption } from '../today/record-pickers.tsx';
 import { lackingFields, rowField } from './part-rows.ts';
 
@@ -18,7 +18,7 @@ export function PlateFields({ row }: Readonly<{ row: number }>) {
   const translator = useTranslator();
   const { t, number, duration } = translator;
   const { setValue } = useFormContext<Values>();
-  const table = useReplica(({ tables }) => tables.files);
+  const table = useTable('files');
   const newestFirst = useMemo(() => [...table.values()].sort((a, b) => b.createdAt - a.createdAt), [table]);
   const fileId = useRowValue(row, 'fileId');
   const plateIndex = useRowValue(row, 'plateIndex');

@@ -11,7 +11,7 @@ import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { useFormUploads } from '../files/uploads/form-uploads.tsx';
 import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
 import { PartFields } from './part-fields.tsx';
@@ -20,7 +20,7 @@ import { partsOf } from './selectors.ts';
 
 function useProductSchema() {
   const { decimal } = useSchemas();
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   return z.intersection(formSchema(productFields, decimal), partList(files, decimal));
 }
 
@@ -71,10 +71,7 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
   const { decimal } = useSchemas();
   const schema = useProductSchema();
   const isWaiting = useFormUploads().some(isUploading);
-  const parts = partsOf(
-    useReplica(({ tables }) => tables.parts),
-    product,
-  );
+  const parts = partsOf(useTable('parts'), product);
   const rows = partValues(parts, decimal);
   return (
     <CommandForm

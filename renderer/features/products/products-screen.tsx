@@ -5,7 +5,7 @@ import { CheckBox } from '../../components/check-box.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
@@ -15,9 +15,9 @@ import { findProducts } from './selectors.ts';
 
 export function ProductsScreen() {
   const { t } = useTranslator();
-  const products = useReplica(({ tables }) => tables.products);
-  const parts = useReplica(({ tables }) => tables.parts);
-  const jobs = useReplica(({ tables }) => tables.jobs);
+  const products = useTable('products');
+  const parts = useTable('parts');
+  const jobs = useTable('jobs');
   const typed = useFilters((filters) => filters.products);
   const filter = useDeferredValue(typed);
   const rows = useMemo(

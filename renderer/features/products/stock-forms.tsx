@@ -13,7 +13,7 @@ import { amount, WHOLE } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
 import { FormUploads } from '../files/uploads/form-uploads.tsx';
 import { partList, partValues, platesOf, rowValues } from './part-rows.ts';
@@ -25,10 +25,7 @@ type ProductProps = Readonly<{ product: Product }>;
 /** The product's parts when the form opened, with their current stock. */
 function useParts(product: Product) {
   const [opened] = useState(product);
-  return partsOf(
-    useReplica(({ tables }) => tables.parts),
-    opened,
-  );
+  return partsOf(useTable('parts'), opened);
 }
 
 const partLabel = (translator: Translator, { name, material, colour }: Part) =>
@@ -78,7 +75,7 @@ export function CountStock({ product }: ProductProps) {
 export function ReplaceFile({ product }: ProductProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   const parts = useParts(product);
   return (
     <CommandForm

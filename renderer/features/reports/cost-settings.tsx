@@ -1,7 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
 import { Price, Watts } from '#shared/domain/quantities.ts';
-import { settingsFields, settingsOf } from '#shared/domain/settings/schema.ts';
+import { settingsFields } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -11,7 +11,7 @@ import { amount, blankAsNull, MONEY, type Unit, WHOLE } from '../../components/f
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopSettings } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 
 const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
@@ -30,7 +30,7 @@ export function CostSettingsButton() {
 
 export function CostSettingsForm() {
   const { t, locale } = useTranslator();
-  const settings = useReplica(({ tables }) => settingsOf(tables));
+  const settings = useShopSettings();
   const decimal = decimalOf(locale);
   const names = new Intl.DisplayNames(locale, { type: 'currency' });
   const text = (value: number | null, { factor }: Unit) =>

@@ -12,7 +12,7 @@ import { useNow } from '../../components/time.tsx';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
-import { setNotice } from '../../store/ui-store.ts';
+import { showMessage } from '../../store/ui-store.ts';
 import { CostSettingsButton } from './cost-settings.tsx';
 import { Overview } from './overview.tsx';
 import { ReportTable } from './report-table.tsx';
@@ -99,7 +99,7 @@ function ExportButton(scope: ReportScope) {
     setBusy(true);
     const error = await files.saveReport(scope);
     setBusy(false);
-    if (error !== null) setNotice('page', { text: formatExportError(translator, error), unconfirmed: null });
+    if (error !== null) showMessage('page', formatExportError(translator, error));
   };
   return (
     <BusyButton busy={busy} icon={<Download aria-hidden size={15} />} onClick={() => void save()}>

@@ -1,10 +1,9 @@
 import { useEffect, useState } from 'react';
 import { create } from 'zustand';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { Preset } from '#shared/reports/period.ts';
 import { poll } from '../../lib/poll.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useShopSettings } from '../../store/replica/replica-store.ts';
 import { useClients } from '../../store/clients.ts';
 
 export type Days = Pick<Report, 'from' | 'to'>;
@@ -29,7 +28,7 @@ const DEBOUNCE_MS = 150;
  */
 export function useReport(query: ReportQuery | undefined) {
   const { reader } = useClients();
-  const settings = useReplica(({ tables }) => settingsOf(tables));
+  const settings = useShopSettings();
   const connection = useReplica((replica) => replica.connection);
   const [loaded, setLoaded] = useState<Readonly<{ query: ReportQuery; report: Report }>>();
   const [failed, setFailed] = useState(false);

@@ -5,8 +5,7 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { SettingsGroup, SettingsRow, Toggle } from './settings-controls.tsx';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopSetting } from '../../store/replica/replica-store.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { DispatchSettingsButton } from '../dispatch/dispatch-settings.tsx';
 import { CostSettingsButton } from '../reports/cost-settings.tsx';
@@ -82,7 +81,7 @@ type ShopToggleProps = Readonly<{
 /** A switch for a setting that all workstations share. */
 export function ShopToggle({ setting, ...text }: ShopToggleProps) {
   const run = useRunCommand();
-  const saved = useReplica(({ tables }) => settingsOf(tables)[setting]);
+  const saved = useShopSetting(setting);
   const pending = usePendingCommands(
     ({ byKey }) => [...byKey.values()].findLast((command) => command.type === 'settings.edit')?.[setting],
   );

@@ -10,7 +10,7 @@ import { useHealthSummary } from '../../components/use-health-summary.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useFreshness } from '../../store/replica/freshness-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { formatHealthDetail } from '../../store/replica/format-health.ts';
 import { Details } from './details.tsx';
@@ -27,7 +27,7 @@ const MAX_REASONS = 5;
 /** Shop health, workstations and replication status. */
 export function ShopScreen() {
   const health = useReplica((replica) => replica.health);
-  const connected = useReplica(({ connection }) => connection === 'connected');
+  const connected = useIsConnected();
   const translator = useTranslator();
   const { t, number } = translator;
   const lags = useLagHistory();

@@ -14,7 +14,7 @@ import { useClients } from '../../store/clients.ts';
 import { controlTargetOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { line } from '#shared/domain/text.ts';
 import { clearCommand, isReadyAfter, printOnPlate } from '../dispatch/selectors.ts';
 import { useStartsPrint } from '../dispatch/use-starts-print.ts';
@@ -27,8 +27,8 @@ const FAILURES = ['spaghetti', 'detached', 'clog', 'layerShift', 'warped', 'othe
 const CHANGES_OF_MIND = ['wrongFile', 'notNeeded'] as const;
 
 export function FailureDialog({ id }: Readonly<{ id: string }>) {
-  const print = useReplica(({ tables }) => tables.prints.get(id));
-  const printer = useReplica(({ tables }) => tables.printers.get(print?.printer ?? ''));
+  const print = useRecord('prints', id);
+  const printer = useRecord('printers', print?.printer ?? '');
   return print && printer ? (
     <Failure print={print} printer={printer} />
   ) : (

@@ -3,7 +3,7 @@ import type { Print } from '#shared/domain/model.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
@@ -11,14 +11,14 @@ import { nameOfPrint } from '#shared/domain/prints/names.ts';
 /** The picture of what an item asks a person to take off the plate. Renders nothing for other items. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const id = item.kind === 'plate' || item.kind === 'failed' ? item.print?.id : undefined;
-  const print = useReplica(({ tables }) => tables.prints.get(id ?? ''));
+  const print = useRecord('prints', id ?? '');
   return print && <PrintPhoto print={print} />;
 }
 
 /** What is on the plate, and for whom. */
 export function PrintSummary({ print }: Readonly<{ print: Print }>) {
   const { t } = useTranslator();
-  const job = useReplica(({ tables }) => tables.jobs.get(print.job ?? ''));
+  const job = useRecord('jobs', print.job ?? '');
   const name = useReplica(({ tables }) => nameOfPrint(tables, print)) || t('history.unnamed');
   return (
     <div className="task-print">

@@ -12,7 +12,7 @@ import { PickerField, PickerList, type PickerProps } from '../../components/form
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 
 type SpoolPickerProps = Omit<PickerProps, 'describe'> &
@@ -25,8 +25,8 @@ type SpoolPickerProps = Omit<PickerProps, 'describe'> &
 
 export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerProps) {
   const { t, roundedWeight, printerName } = useTranslator();
-  const spools = useReplica(({ tables }) => tables.spools);
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const spools = useTable('spools');
+  const filaments = useTable('filaments');
   const describe = useCallback(
     (value: string): PickerOption => {
       const spool = spools.get(value);

@@ -15,7 +15,7 @@ import { pendingFor, usePendingCommands } from '../../store/commands/pending-sto
 import { type ControlTarget, controlTargetOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
 import { setFilter } from '../filters-store.ts';
@@ -406,7 +406,7 @@ function SpoolChange({ item: { subject, loads, unknownSlots } }: Readonly<{ item
 }
 
 function Approval({ id }: Readonly<{ id: string }>) {
-  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  const job = useRecord('jobs', id);
   const busy = usePendingCommands((all) => pendingFor(all, 'job', id)?.type === 'job.approve');
   return <Allowed needs="job.approve">{job && <ApprovalButtons job={job} busy={busy} />}</Allowed>;
 }

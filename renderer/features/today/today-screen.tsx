@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { SEVERITIES } from '#shared/attention/item.ts';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { useAttention, useIsAttentionComplete } from './attention-store.ts';
@@ -21,7 +21,7 @@ export function TodayScreen() {
   const [shown, setShown] = useState(PAGE);
   // Neither an unfinished plan nor an unreachable workstation shows that all is well.
   const isPlanned = useIsAttentionComplete();
-  const isConnected = useReplica(({ connection }) => connection === 'connected');
+  const isConnected = useIsConnected();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
   const summary = SEVERITIES.flatMap((severity) => {
     const count = items.filter((item) => item.severity === severity).length;

@@ -11,7 +11,7 @@ import { CheckboxField } from '../../components/forms/fields.tsx';
 import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { addAlias, hasOnly, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
 
@@ -63,14 +63,14 @@ type SkuProps = Readonly<{ sku: string }>;
 
 /** The orders that waited when the dialog opened, so that one that arrives later is not changed unseen. */
 function useWaitingOrders(sku: string) {
-  const table = useReplica(({ tables }) => tables.orders);
+  const table = useTable('orders');
   const [ids] = useState(() => ordersWaitingFor(table, sku).map(({ id }) => id));
   return ids.flatMap((id) => table.get(id) ?? []);
 }
 
 export function ChooseProduct({ sku }: SkuProps) {
   const { t } = useTranslator();
-  const products = useReplica(({ tables }) => tables.products);
+  const products = useTable('products');
   const orders = useWaitingOrders(sku);
   const values = useCallback(
     () =>

@@ -2,7 +2,7 @@ import { formatMembershipMessage } from '#shared/contract/membership-messages.ts
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { newKey } from './command-client.ts';
 import { runCommand } from './run-command.ts';
-import { clearMessage, createShopNotifier, openDialog, setNotice, useUiStore } from '../ui-store.ts';
+import { clearMessage, createShopNotifier, openDialog, showMessage, useUiStore } from '../ui-store.ts';
 import { removeUndoable, type MemberChange, undoKey, useUndoStore } from '../undo/undo-store.ts';
 import { useTranslator } from '../preferences/language-store.ts';
 import { formatUndoFailure } from '../undo/format-undo.ts';
@@ -40,8 +40,7 @@ function useUndoMemberChange(): (change: MemberChange) => void {
     }
     clearMessage('page');
     void trackSlowTask('members', membershipClient.undo(change)).then((answer) => {
-      if (!answer.ok)
-        setNotice('page', { text: formatMembershipMessage(translator, answer), unconfirmed: null });
+      if (!answer.ok) showMessage('page', formatMembershipMessage(translator, answer));
     });
   };
 }

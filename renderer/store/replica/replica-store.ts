@@ -1,7 +1,8 @@
 /** This page's copy of the shop's state, and its connection status. */
 import { create } from 'zustand';
 import type { Health } from '#shared/contract/health.ts';
-import type { Shop } from '#shared/domain/model.ts';
+import type { Entities, Shop, TableName } from '#shared/domain/model.ts';
+import { type Settings, settingsOf } from '#shared/domain/settings/schema.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 
 export type Connection = 'connecting' | 'connected' | 'lost' | 'outdated';
@@ -29,3 +30,22 @@ export const useReplica = create<Replica>()(() => ({
 export const selectHasRecords = ({ index, health }: Replica): boolean =>
   // Index 0 is the empty state from before joining, which may still be shown just after the join.
   (index ?? 0) > 0 && health?.awaitingRecords !== true;
+
+/** Re-renders when any record in the table changes. */
+export const useTable = <T extends TableName>(table: T): Shop[T] => useReplica(({ tables }) => tables[table]);
+
+/** Re-renders only when this record changes. Undefined if it does not exist or is archived. */
+export const useRecord = <T extends TableName>(table: T, id: string): Entities[T] | undefined =>
+  useReplica(({ tables }) => tables[table].get(id));
+
+export const useShopSettings = (): Settings => useReplica(({ tables }) => settingsOf(tables));
+
+/** Re-renders only when this setting changes. */
+export const useShopSetting = <K extends keyof Settings>(name: K): Settings[K] =>
+  useReplica(({ tables }) => settingsOf(tables)[name]);
+
+/** Empty until the workstation has reported it. */
+export const useShopName = (): string => useReplica(({ health }) => health?.shop ?? '');
+
+/** Whether this page is connected to its workstation. */
+export const useIsConnected = (): boolean => useReplica(({ connection }) => connection === 'connected');

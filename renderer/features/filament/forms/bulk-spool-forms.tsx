@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { Commands } from '#shared/domain/commands.ts';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useTable } from '../../../store/replica/replica-store.ts';
 import { commonText, batchFor, formatSpoolIds } from '../spool-batch.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -25,7 +25,7 @@ const editSchema = z.object({
 
 /** The value of a field that all the spools shared when the dialog opened. */
 function useCommonValue(ids: readonly string[], field: (spool: Spool) => string): string {
-  const spools = useReplica(({ tables }) => tables.spools);
+  const spools = useTable('spools');
   const [common] = useState(() =>
     commonText(
       ids.flatMap((id) => {

@@ -3,7 +3,7 @@ import { useWatch } from 'react-hook-form';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useTable } from '../../../store/replica/replica-store.ts';
 import { SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { SlotOptions } from '../../jobs/forms/record-options.tsx';
 import { spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
@@ -12,7 +12,7 @@ import { spoolMove } from '../../../components/forms/schemas/entity-schemas.ts';
 export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
   const { t } = useTranslator();
   const { id, printer, slot, location } = spool;
-  const printers = useReplica(({ tables }) => tables.printers);
+  const printers = useTable('printers');
   const [printersAtOpen] = useState(printers);
   return (
     <CommandForm

@@ -3,7 +3,7 @@ import { useWatch } from 'react-hook-form';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { filamentsInOrder } from '../selectors.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -75,7 +75,7 @@ export function AddSpool({ filament }: Readonly<{ filament?: string | undefined 
 
 function FilamentFields() {
   const { t } = useTranslator();
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const filaments = useTable('filaments');
   const of = useWatch<Record<string, string>>({ name: 'of' });
   const chosen = useWatch<Record<string, string>>({ name: 'filament' });
   return (

@@ -2,7 +2,7 @@ import { useId } from 'react';
 import type { ReactNode } from 'react';
 import { CheckBox } from '../../../components/check-box.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { setListFilter, setOrder, useSpoolList } from '../spool-list-store.ts';
 import { materialsOf } from '../selectors.ts';
 import { COLUMNS, PLACES } from '../spool-list-selectors.ts';
@@ -11,7 +11,7 @@ import { COLUMNS, PLACES } from '../spool-list-selectors.ts';
 export function ListFilters({ shown }: Readonly<{ shown: number }>) {
   const { t, number } = useTranslator();
   const all = useReplica(({ tables }) => tables.spools.size);
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const filaments = useTable('filaments');
   const { material, place, lowStock } = useSpoolList((list) => list.filter);
   const order = useSpoolList((list) => list.order);
   const materials = materialsOf(filaments);

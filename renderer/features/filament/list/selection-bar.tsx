@@ -10,7 +10,7 @@ import { formatOutcome } from '../../../store/commands/format-outcome.ts';
 import { useClients } from '../../../store/clients.ts';
 import { createShopNotifier, openDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useTable } from '../../../store/replica/replica-store.ts';
 import { batchFor } from '../spool-batch.ts';
 import { updateSelection, useSpoolList } from '../spool-list-store.ts';
 import { EMPTY_SELECTION, withAll } from '../../../lib/selection.ts';
@@ -24,7 +24,7 @@ import { Allowed } from '../../../components/allowed.tsx';
 export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) {
   const { t, number } = useTranslator();
   const ids = useSpoolList(({ selection }) => selection.ids);
-  const spools = useReplica(({ tables }) => tables.spools);
+  const spools = useTable('spools');
   const { all, usable, retired, hidden } = useMemo(
     () => selectedIds(ids, spools, shown),
     [ids, spools, shown],

@@ -3,12 +3,11 @@ import { memo, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Tone } from '#shared/contract/health-messages.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { ToneIcon } from '../../../components/tone-icon.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useShopSetting } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
@@ -45,7 +44,7 @@ const SUCCESS_MS = 6_000;
 /** Whether the jobs that this page creates must wait for approval. */
 function useNeedsApproval(): boolean {
   const allows = useAllows();
-  return useReplica(({ tables }) => settingsOf(tables).approvalRequired) && !allows('jobs.approve');
+  return useShopSetting('approvalRequired') && !allows('jobs.approve');
 }
 
 /** The progress and outcome of this window's uploads. */

@@ -2,7 +2,7 @@ import { FileUp, PackagePlus } from 'lucide-react';
 import { useWindowDrop } from '../../../components/use-window-drop.ts';
 import { useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { openDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles } from './upload-context.ts';
@@ -53,7 +53,7 @@ export function WindowDrop() {
   // The import dialog takes its own drops.
   const over = useWindowDrop(form !== 'import', (files, zone) => {
     if (!canUpload) {
-      setNotice('page', { text: t('files.errors.forbidden'), unconfirmed: null });
+      showMessage('page', t('files.errors.forbidden'));
       return;
     }
     const sliced = files.filter((file) => !isImportable(file));
@@ -65,7 +65,7 @@ export function WindowDrop() {
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');
-    setNotice('page', { text: t('files.drop.notImported', { names }), unconfirmed: null });
+    showMessage('page', t('files.drop.notImported', { names }));
   });
   if (over === undefined || !canUpload) return null;
   const target = targetIn(over.zone);

@@ -15,7 +15,7 @@ import { ALTERNATE_FIELDS, plateValues } from '../../../components/forms/schemas
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { fileOption } from '../../today/record-pickers.tsx';
 
 const NO_FILE: Values = { plateIndex: '', printerModel: '' };
@@ -31,7 +31,7 @@ export function FileFields({ anyColour }: Readonly<{ anyColour: boolean }>) {
   const { decimal } = useSchemas();
   const { setValue, getValues, clearErrors, formState } = useFormContext<Values>();
   const [fileId = '', plateIndex] = useWatch<Values>({ name: ['fileId', 'plateIndex'] });
-  const table = useReplica(({ tables }) => tables.files);
+  const table = useTable('files');
   // The newest upload is the likeliest to be queued.
   const files = useMemo(() => [...table.values()].sort((a, b) => b.createdAt - a.createdAt), [table]);
   const file = table.get(fileId);

@@ -3,7 +3,6 @@ import type { Job } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { isOpen } from '../selectors.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { jobDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
@@ -15,7 +14,7 @@ import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { findPlate } from '#shared/domain/jobs/files.ts';
 import { ALTERNATE_FIELDS, PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord, useShopSetting } from '../../../store/replica/replica-store.ts';
 import { FileFields } from './file-fields.tsx';
 import { PartsFields } from './parts-forms.tsx';
 
@@ -29,8 +28,8 @@ const withoutDerivedCopies = <B extends Pick<Job, 'copies' | 'parts'>>(body: B) 
 export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps) {
   const { t } = useTranslator();
   const { jobCreate, decimal } = useSchemas();
-  const file = useReplica(({ tables }) => tables.files.get(fileId));
-  const anyColour = useReplica(({ tables }) => settingsOf(tables).anyColour);
+  const file = useRecord('files', fileId);
+  const anyColour = useShopSetting('anyColour');
   const plate = file && findPlate(file, plateIndex);
   return (
     <CommandForm

@@ -11,7 +11,7 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { materialValues, parseTools, toolField } from '../../../components/forms/schemas/material-list.ts';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { coloursOf, freeMg, fullMaterialsOf, isStocked } from '../../filament/selectors.ts';
 import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
@@ -88,7 +88,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
   const translator = useTranslator();
   const { t } = translator;
   const name = (field: string) => toolField(tool, field);
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const filaments = useTable('filaments');
   const spool = useValue(name('spool'));
   const material = useValue(name('material')).trim();
   const colour = useValue(name('colour')).trim();
@@ -140,7 +140,7 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
 /** Live remaining weight of the selected spool. */
 function SelectedSpool({ id }: Readonly<{ id: string }>) {
   const { t, grams } = useTranslator();
-  const spool = useReplica(({ tables }) => tables.spools.get(id));
+  const spool = useRecord('spools', id);
   if (!spool) return null;
   return (
     <div className="chosen-spool" role="status">

@@ -8,7 +8,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg, reportedFraction } from '../../printers/progress-selectors.ts';
 import { formatSpools, runningPrints } from '../queue-selectors.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -97,8 +97,8 @@ function useEndingUsage(job: Job, isDone: boolean) {
 
 /** Returns a function that gives a spool's id with its filament's name. */
 function useSpoolName() {
-  const spools = useReplica(({ tables }) => tables.spools);
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const spools = useTable('spools');
+  const filaments = useTable('filaments');
   return (id: string) => {
     const filament = filaments.get(spools.get(id)?.filament ?? '');
     return filament ? `${id} — ${productName(filament)}` : id;

@@ -11,7 +11,7 @@ import { severityOf } from '#shared/domain/preflight/blockers.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { useQueueShop } from '../queue-store.ts';
 import type { QueueShop } from '../start-plan.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { waitingJobCounts } from '../selectors.ts';
 import { printersInOrder, slotsOf, getPrinterState } from '../../../store/replica/printer-selectors.ts';
 
@@ -64,7 +64,7 @@ export function PrinterOptions({ none }: Readonly<{ none: string }>) {
 /** Options for the `to` field: the shelf or a slot. A slot's value is `PRINTER/SLOT`. */
 export function SlotOptions({ spool }: Readonly<{ spool: string }>) {
   const { t } = useTranslator();
-  const printers = useReplica(({ tables }) => tables.printers);
+  const printers = useTable('printers');
   const chosen = useWatch<Record<string, string>>({ name: 'to' });
   return (
     <>

@@ -2,11 +2,10 @@ import { useMemo } from 'react';
 import type { Cost, ReportQuery } from '#shared/contract/reports.ts';
 import { estimateCost } from '#shared/domain/prints/job-cost.ts';
 import type { Job } from '#shared/domain/model.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { dayOf } from '#shared/i18n/zoned-time.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useShopSettings, useTable } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { useOutlook } from '../../dispatch/plan-store.ts';
 import { useReportFormats } from '../../reports/formats.ts';
@@ -25,9 +24,9 @@ const add = (a: Cost, b: Cost): Cost => {
 /** What the job's prints have cost, as in Reports, and what the whole job is expected to cost. */
 export function JobCost({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
-  const { currency, timeZone } = useReplica(({ tables }) => settingsOf(tables));
+  const { currency, timeZone } = useShopSettings();
   const { cost } = useReportFormats(currency);
-  const prints = useReplica(({ tables }) => tables.prints);
+  const prints = useTable('prints');
   const ended = useDeepSelector(() =>
     [...prints.values()].filter((print) => print.job === job.id && print.endedAt !== null),
   );

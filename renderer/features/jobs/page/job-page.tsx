@@ -18,7 +18,7 @@ import { formatJobProgress, formatJobWeight, formatPriority, formatRunOut } from
 import { routeHref } from '../../../shell/route.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
 import { PastPrint } from '../../history/past-print.tsx';
@@ -44,7 +44,7 @@ type JobProps = Readonly<{ job: Job }>;
 /** Everything about one job, which may be archived. */
 export function JobPage({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
-  const current = useReplica(({ tables }) => tables.jobs.get(id));
+  const current = useRecord('jobs', id);
   const archived = useArchivedJob(id, current === undefined);
   const job = current ?? archived;
   return (
@@ -220,7 +220,7 @@ function Waits({ job }: JobProps) {
 function Details({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime, millimetres, number, printerName, roundedWeight } = translator;
-  const file = useReplica(({ tables }) => tables.files.get(job.fileId ?? ''));
+  const file = useRecord('files', job.fileId ?? '');
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { estimateSeconds, nozzleUm, printer } = job;
   const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
@@ -263,10 +263,7 @@ function Details({ job }: JobProps) {
 
 function Prints({ job, isArchived }: JobProps & Readonly<{ isArchived: boolean }>) {
   const { t, printerName } = useTranslator();
-  const prints = endedPrints(
-    (print) => print.job === job.id,
-    useReplica(({ tables }) => tables.prints).values(),
-  );
+  const prints = endedPrints((print) => print.job === job.id, useTable('prints').values());
   if (job.print === null && prints.length === 0 && job.running === 0) return null;
   return (
     <section className="card page-part" aria-labelledby="job-prints">

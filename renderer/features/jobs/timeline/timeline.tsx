@@ -2,13 +2,12 @@ import { RefreshCcw, TriangleAlert } from 'lucide-react';
 import { memo, useMemo, useState } from 'react';
 import type { Forecast, TimelineEntry } from '#shared/dispatch/forecast.ts';
 import { type Period, periodsOf } from '#shared/dispatch/hours.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { type RowPosition, VirtualList } from '../../../components/virtual-list.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../../store/replica/printer-selectors.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord, useShopSettings } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { DispatchSettingsButton } from '../../dispatch/dispatch-settings.tsx';
 import { PauseDispatch } from '../../dispatch/pause-dispatch.tsx';
@@ -31,7 +30,7 @@ export function Timeline() {
 function Chart({ timelines, now }: Pick<Forecast, 'timelines'> & Readonly<{ now: number }>) {
   const { t, locale, timeOfDay } = useTranslator();
   const [days, setDays] = useState(1);
-  const { staffedHours, quietHours, timeZone } = useReplica(({ tables }) => settingsOf(tables));
+  const { staffedHours, quietHours, timeZone } = useShopSettings();
   const printers = useDeepSelector(({ tables }) =>
     printersInOrder(tables.printers).flatMap(({ id, retired }) => (retired ? [] : [id])),
   );
@@ -126,7 +125,7 @@ const Row = memo(function Row({ printer, entries = [], scale, ...position }: Row
 /** Opens its job. A short bar has no room for text, so its name and tooltip say everything. */
 function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
   const { t, upcoming } = useTranslator();
-  const job = useReplica(({ tables }) => tables.jobs.get(entry.job ?? ''));
+  const job = useRecord('jobs', entry.job ?? '');
   const name = job?.file ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);

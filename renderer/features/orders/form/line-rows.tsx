@@ -12,7 +12,7 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { MiddleCut } from '../../../components/middle-cut.tsx';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { MaterialField } from '../../filament/forms/product-fields.tsx';
 import { coloursOf } from '../../filament/selectors.ts';
 import { Thumbnail } from '../../files/thumbnail.tsx';
@@ -49,7 +49,7 @@ function useSubject(line: string, order: Order | undefined) {
   const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
   const sku = 'sku' in source ? source.sku : null;
   const fileId = 'sku' in source ? null : source.fileId;
-  const files = useReplica(({ tables }) => tables.files);
+  const files = useTable('files');
   const product = useReplica(({ tables }) =>
     stored || sku === null
       ? undefined
@@ -119,7 +119,7 @@ function PlateFacts({ line, plate }: PlateProps) {
 
 function ColourField({ line, plate }: PlateProps) {
   const translator = useTranslator();
-  const filaments = useReplica(({ tables }) => tables.filaments);
+  const filaments = useTable('filaments');
   const [filament] = plate.filaments;
   const material = useValue(lineField(line, 'material')).trim() || filament?.material;
   const colour = useValue(lineField(line, 'colour')).trim() || filament?.colourHex;

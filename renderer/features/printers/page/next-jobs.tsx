@@ -11,7 +11,7 @@ import { pendingFor, usePendingCommands } from '../../../store/commands/pending-
 import { liveStateOf } from '../../../store/live/live-state.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord } from '../../../store/replica/replica-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { usePlannedPrinters } from '../../dispatch/plan-store.ts';
 import { JobSummary } from '../../jobs/job-summary.tsx';
@@ -35,7 +35,7 @@ export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
     () => nextOn(translator, shop, printer, planned),
     [translator, shop, printer, planned],
   );
-  const job = useReplica(({ tables }) => tables.jobs.get(start?.job ?? ''));
+  const job = useRecord('jobs', start?.job ?? '');
   const others = jobsFor(shop, printer).filter((id) => id !== start?.job);
   const delay = useDelay(printer);
   const isNext = start === null || start.job === planned?.job;
@@ -134,7 +134,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
 
 function Waiting({ id, printer }: Readonly<{ id: string; printer: string }>) {
   const { t } = useTranslator();
-  const job = useReplica(({ tables }) => tables.jobs.get(id));
+  const job = useRecord('jobs', id);
   if (!job) return null;
   return (
     <li>

@@ -14,7 +14,7 @@ import { runStatusOf } from '../../../store/live/live-state.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { freeSince, getPrinterState } from '../../../store/replica/printer-selectors.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../../store/replica/replica-store.ts';
 import { EjectionStatus } from '../../ejection/ejection-status.tsx';
 import { PrintHistory } from '../../history/print-history.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
@@ -44,7 +44,7 @@ const HISTORY_STEP = 5;
 /** Everything about one printer: beside the others, or as a page in a narrow window. */
 export function PrinterPanel({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
-  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  const printer = useRecord('printers', id);
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       if (event.key === 'Escape' && isForScreen(event)) location.assign(routeHref('printers'));

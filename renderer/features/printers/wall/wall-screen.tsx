@@ -12,7 +12,7 @@ import { routeHref, wallHref } from '../../../shell/route.ts';
 import { isForScreen } from '../../../shell/use-shortcuts.ts';
 import { LoadingScreen } from '../../../shell/loading-screen.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { selectHasRecords, useReplica } from '../../../store/replica/replica-store.ts';
+import { selectHasRecords, useReplica, useShopName } from '../../../store/replica/replica-store.ts';
 import { useRankedPrinters } from '../use-condition.ts';
 import { wallLayout, wallPages } from '../wall-selectors.ts';
 import { useFullScreen } from './use-full-screen.ts';
@@ -40,7 +40,7 @@ export function WallScreen({ group, banner }: WallScreenProps) {
   const pages = wallPages(ids, layout);
   const rotation = usePageRotation(pages.length);
   const fullScreen = useFullScreen();
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
 
   useEffect(() => {
     document.title = [t('printers.wall.title'), shop, 'PrintRaft'].filter((part) => part !== '').join(' · ');

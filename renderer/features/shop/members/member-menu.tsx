@@ -3,7 +3,7 @@ import type { Member } from '#shared/contract/health.ts';
 import { ActionMenu, type MenuAction } from '../../../components/action-menu.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useMembershipAction } from '../../../store/membership/membership-context.ts';
-import { openDialog, setNotice } from '../../../store/ui-store.ts';
+import { openDialog, showMessage } from '../../../store/ui-store.ts';
 import { trackSlowTask } from '../../../store/slow-tasks-store.ts';
 import { replacementCandidates } from './member-dialogs.tsx';
 
@@ -18,7 +18,7 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
   const isAlone = replacementCandidates(member, members).length === 0;
   const pin = async () => {
     const result = await trackSlowTask('members', manage({ action: 'pin', id, pinned: !pinned }));
-    if (!result.ok) setNotice('page', { text: result.message, unconfirmed: null });
+    if (!result.ok) showMessage('page', result.message);
   };
   const actions: readonly MenuAction[] = [
     {
