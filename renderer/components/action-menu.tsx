@@ -47,7 +47,7 @@ export function ActionMenu({ label, actions, trigger: triggerContent }: ActionMe
           aria-label={label}
           title={t('components.more')}
         >
-          <Ellipsis aria-hidden size={16} />
+          <Ellipsis size={16} />
         </DropdownMenu.Trigger>
       ) : (
         <DropdownMenu.Trigger ref={trigger} className="button" title={label}>
@@ -84,7 +84,7 @@ function Entries({ actions, choose }: Pick<ActionMenuProps, 'actions'> & Readonl
         <DropdownMenu.SubTrigger className="menu-item">
           {entry.icon}
           {entry.label}
-          <ChevronRight aria-hidden size={14} className="menu-more" />
+          <ChevronRight size={14} className="menu-more" />
         </DropdownMenu.SubTrigger>
         <DropdownMenu.Portal>
           <DropdownMenu.SubContent className="menu" sideOffset={6} collisionPadding={8}>

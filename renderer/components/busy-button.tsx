@@ -23,7 +23,7 @@ export function BusyButton({ busy, icon, kind = 'plain', onClick, children, ...r
         else onClick?.(event);
       }}
     >
-      {busy ? <LoaderCircle aria-hidden size={14} className="spin" /> : icon}
+      {busy ? <LoaderCircle size={14} className="spin" /> : icon}
       {children}
     </button>
   );

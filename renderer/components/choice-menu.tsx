@@ -34,7 +34,7 @@ export function ChoiceMenu<T extends string>(props: ChoiceMenuProps<T>) {
                 {option.icon}
                 {option.label}
                 <DropdownMenu.ItemIndicator className="menu-check">
-                  <Check aria-hidden size={14} />
+                  <Check size={14} />
                 </DropdownMenu.ItemIndicator>
               </DropdownMenu.RadioItem>
             ))}

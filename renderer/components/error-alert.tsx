@@ -7,7 +7,7 @@ export function ErrorAlert({ message }: Readonly<{ message: string | null }>) {
     <div role="alert">
       {message !== null && (
         <p className="onboarding-message">
-          <CircleAlert aria-hidden size={16} />
+          <CircleAlert size={16} />
           {message}
         </p>
       )}

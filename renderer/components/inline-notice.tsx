@@ -25,13 +25,13 @@ export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
     <div role="status" className="notice-region">
       {notice && (
         <div className="notice">
-          <CircleAlert aria-hidden size={14} />
+          <CircleAlert size={14} />
           <span className="notice-text">
             <TextWithIds>{notice.text}</TextWithIds>
           </span>
           {onRetry !== null && (
             <button type="button" className="button small" onClick={onRetry}>
-              <RefreshCw aria-hidden size={13} />
+              <RefreshCw size={13} />
               {t('components.checkAgain')}
             </button>
           )}
@@ -41,7 +41,7 @@ export function InlineNotice({ scope }: Readonly<{ scope: string }>) {
             aria-label={t('components.dismiss')}
             onClick={() => dismissNotice(scope)}
           >
-            <X aria-hidden size={13} />
+            <X size={13} />
           </button>
         </div>
       )}

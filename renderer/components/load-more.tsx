@@ -16,7 +16,7 @@ export function LoadMore({ hasMore, loading, failed, onLoad }: LoadMoreProps) {
   return (
     <div className="load-more">
       {hasMore && (
-        <BusyButton busy={loading} icon={<ArrowDown aria-hidden size={15} />} onClick={onLoad}>
+        <BusyButton busy={loading} icon={<ArrowDown size={15} />} onClick={onLoad}>
           {t('components.older')}
         </BusyButton>
       )}

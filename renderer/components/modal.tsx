@@ -70,7 +70,7 @@ export function Modal({ title, description, wide = false, onClose, children }: M
               <TextWithIds>{title}</TextWithIds>
             </Dialog.Title>
             <Dialog.Close className="button icon quiet" aria-label={t('components.close')}>
-              <X aria-hidden size={16} />
+              <X size={16} />
             </Dialog.Close>
           </header>
           {description !== undefined && (

@@ -26,14 +26,14 @@ function recordActions(
 ): readonly MenuAction[] {
   const edit: MenuAction = {
     label: t('components.edit'),
-    icon: <Pencil aria-hidden size={15} />,
+    icon: <Pencil size={15} />,
     needs: `${kind}.edit`,
     run: () => openDialog({ form: `${kind}.edit`, id }),
   };
   if (retired) {
     const restore: MenuAction = {
       label: t('components.restore'),
-      icon: <ArchiveRestore aria-hidden size={15} />,
+      icon: <ArchiveRestore size={15} />,
       needs: `${kind}.restore`,
       run: () => runCommand({ type: `${kind}.restore`, id }, `${kind}:${id}`),
     };
@@ -41,7 +41,7 @@ function recordActions(
   }
   const retire: MenuAction = {
     label: t('components.retire'),
-    icon: <Archive aria-hidden size={15} />,
+    icon: <Archive size={15} />,
     danger: true,
     needs: `${kind}.retire`,
     run: () => openDialog({ form: `${kind}.retire`, id }),
@@ -49,7 +49,7 @@ function recordActions(
   if (kind === 'filament') return [edit, retire];
   const newJob: MenuAction = {
     label: t('components.newJob'),
-    icon: <Plus aria-hidden size={15} />,
+    icon: <Plus size={15} />,
     needs: 'job.create',
     run: () => openDialog({ form: 'job.create', ...(kind === 'printer' ? { printer: id } : { spool: id }) }),
   };

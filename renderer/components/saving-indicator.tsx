@@ -17,7 +17,7 @@ function SavingLabel() {
   const { t } = useTranslator();
   return (
     <span className="saving">
-      <LoaderCircle aria-hidden size={13} className="spin" />
+      <LoaderCircle size={13} className="spin" />
       {t('components.saving')}
     </span>
   );

@@ -5,7 +5,7 @@ type SearchBoxProps = Readonly<{ label: string; value: string; onChange: (value:
 export function SearchBox({ label, value, onChange }: SearchBoxProps) {
   return (
     <span className="search">
-      <Search aria-hidden size={14} />
+      <Search size={14} />
       <input
         type="search"
         aria-label={label}

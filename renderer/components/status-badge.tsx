@@ -60,7 +60,7 @@ export function StatusBadge({ state, children }: StatusBadgeProps) {
   const Icon = ICONS[state];
   return (
     <span className="state" data-state={state.toLowerCase()}>
-      <Icon aria-hidden size={14} />
+      <Icon size={14} />
       {children ?? t(`components.states.${state}`)}
     </span>
   );

@@ -6,5 +6,5 @@ const ICONS = { good: CircleCheck, warn: TriangleAlert, bad: OctagonAlert, idle:
 /** A decorative severity icon. Always pair it with text. */
 export function ToneIcon({ tone, size = 16 }: Readonly<{ tone: Tone; size?: number }>) {
   const Icon = ICONS[tone];
-  return <Icon aria-hidden size={size} className="tone" data-tone={tone} />;
+  return <Icon size={size} className="tone" data-tone={tone} />;
 }

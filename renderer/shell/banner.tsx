@@ -80,7 +80,7 @@ function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>)
       {hasAction('reload') && <ReloadButton />}
       {(hasAction('shop') || hasAction('recover')) && screen !== 'shop' && (
         <a href="#/shop" className="button small">
-          <MonitorCheck aria-hidden size={13} />
+          <MonitorCheck size={13} />
           {t('shell.banner.shop')}
         </a>
       )}

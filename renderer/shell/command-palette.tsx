@@ -79,7 +79,7 @@ export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps)
           </Dialog.Title>
           <Command shouldFilter={false} loop label={t('actions.search.label')}>
             <div className="palette-search">
-              {weigh ? <Weight aria-hidden size={16} /> : <Search aria-hidden size={16} />}
+              {weigh ? <Weight size={16} /> : <Search size={16} />}
               <Command.Input
                 value={text}
                 onValueChange={setText}
@@ -136,7 +136,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
     <Command.Group heading={t(`actions.search.found.${section.of}`)}>
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
-          <Icon aria-hidden size={14} />
+          <Icon size={14} />
           {found.kind === 'job' ? (
             <JobResult job={jobs.get(found.id)} />
           ) : (
@@ -184,7 +184,7 @@ function OlderJobs({ text, onRecord }: Pick<ResultGroupProps, 'onRecord'> & Read
           value={`older:${job.id}`}
           onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: job.file })}
         >
-          <ListChecks aria-hidden size={14} />
+          <ListChecks size={14} />
           <JobResult job={job} />
         </Command.Item>
       ))}

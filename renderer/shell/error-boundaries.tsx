@@ -22,7 +22,7 @@ export function PageBoundary({ address, children }: PageBoundaryProps) {
         <div role="alert">
           <EmptyState
             level={1}
-            icon={<TriangleAlert aria-hidden size={28} />}
+            icon={<TriangleAlert size={28} />}
             title={t('shell.crashed.title')}
             action={
               <>

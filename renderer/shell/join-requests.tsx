@@ -33,7 +33,7 @@ function Request({ request }: Readonly<{ request: JoinRequest }>) {
   const approve = async () => setApproved((await manage({ action: 'approve', id })).ok);
   return (
     <section className="join-request" aria-label={t('shell.join.label', { name })}>
-      <MonitorUp aria-hidden size={22} />
+      <MonitorUp size={22} />
       <div className="join-request-text">
         <p>
           <Trans
@@ -55,16 +55,12 @@ function Request({ request }: Readonly<{ request: JoinRequest }>) {
         <BusyButton
           kind="primary"
           busy={busy || approved}
-          icon={<Check aria-hidden size={15} />}
+          icon={<Check size={15} />}
           onClick={() => void approve()}
         >
           {t('shell.join.approve')}
         </BusyButton>
-        <BusyButton
-          busy={busy}
-          icon={<X aria-hidden size={15} />}
-          onClick={() => void manage({ action: 'decline', id })}
-        >
+        <BusyButton busy={busy} icon={<X size={15} />} onClick={() => void manage({ action: 'decline', id })}>
           {t('shell.join.decline')}
         </BusyButton>
       </div>

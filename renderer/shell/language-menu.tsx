@@ -13,7 +13,7 @@ export function LanguageMenu({ request }: Readonly<{ request: DesktopRequestFn }
     <ChoiceMenu
       label={t('settings.appearance.language')}
       title={t('settings.appearance.language')}
-      icon={<Languages aria-hidden size={16} />}
+      icon={<Languages size={16} />}
       options={languageOptions(translator)}
       value={choice}
       choose={(language) => changeLanguage(request, language)}

@@ -51,7 +51,7 @@ export function Navigation({ screen }: Readonly<{ screen: Screen }>) {
             data-secondary={isSecondary(target)}
             aria-current={target === section ? 'page' : undefined}
           >
-            <Icon aria-hidden size={17} />
+            <Icon size={17} />
             {t(`shell.screens.${target}`)}
             {target === 'today' && <AttentionCount />}
             {target === 'jobs' && <QueueCount />}
@@ -79,7 +79,7 @@ function MoreMenu({ section, targets }: Readonly<{ section: Section; targets: re
         className="nav-more"
         aria-current={isSecondary(section) || undefined}
       >
-        <Ellipsis aria-hidden size={17} />
+        <Ellipsis size={17} />
         {t('shell.moreScreens')}
       </DropdownMenu.Trigger>
       <MenuContent trigger={trigger} align="end" onClosed={navigate}>
@@ -92,7 +92,7 @@ function MoreMenu({ section, targets }: Readonly<{ section: Section; targets: re
               aria-current={target === section ? 'page' : undefined}
               onSelect={() => (chosen.current = target)}
             >
-              <Icon aria-hidden size={17} />
+              <Icon size={17} />
               {t(`shell.screens.${target}`)}
             </DropdownMenu.Item>
           );

@@ -23,7 +23,7 @@ export function OperatorMenu() {
         aria-label={picked === '' ? undefined : t('shell.operator.label', { name: picked })}
         title={t('shell.operator.title')}
       >
-        <UserRound aria-hidden size={16} />
+        <UserRound size={16} />
         <span className="truncate">{picked === '' ? t('shell.operator.ask') : picked}</span>
       </DropdownMenu.Trigger>
       <MenuContent
@@ -36,17 +36,13 @@ export function OperatorMenu() {
       >
         <DropdownMenu.RadioGroup value={picked}>
           {known.map((name) => (
-            <OperatorItem key={name} name={name} icon={<UserRound aria-hidden size={15} />} label={name} />
+            <OperatorItem key={name} name={name} icon={<UserRound size={15} />} label={name} />
           ))}
-          <OperatorItem
-            name=""
-            icon={<UserRoundX aria-hidden size={15} />}
-            label={t('shell.operator.nobody')}
-          />
+          <OperatorItem name="" icon={<UserRoundX size={15} />} label={t('shell.operator.nobody')} />
         </DropdownMenu.RadioGroup>
         <DropdownMenu.Separator className="menu-line" />
         <DropdownMenu.Item className="menu-item" onSelect={() => (wantsName.current = true)}>
-          <UserPlus aria-hidden size={15} />
+          <UserPlus size={15} />
           {t('shell.operator.another')}
         </DropdownMenu.Item>
         <SignOutItem />
@@ -63,7 +59,7 @@ function OperatorItem({ name, label, icon }: OperatorItemProps) {
       {icon}
       <span className="truncate">{label}</span>
       <DropdownMenu.ItemIndicator className="menu-check">
-        <Check aria-hidden size={14} />
+        <Check size={14} />
       </DropdownMenu.ItemIndicator>
     </DropdownMenu.RadioItem>
   );

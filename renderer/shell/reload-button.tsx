@@ -6,7 +6,7 @@ export function ReloadButton() {
   const { t } = useTranslator();
   return (
     <button type="button" className="button small" onClick={() => location.reload()}>
-      <RefreshCw aria-hidden size={13} />
+      <RefreshCw size={13} />
       {t('shell.banner.reload')}
     </button>
   );

@@ -37,7 +37,7 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
           title={t('actions.names.palette')}
           onClick={() => openOverlay('palette')}
         >
-          <Search aria-hidden size={16} />
+          <Search size={16} />
         </button>
       </div>
       <Navigation screen={screen} />
@@ -80,7 +80,7 @@ function PendingIndicator() {
     <div role="status" className="pending-note">
       {commands.length > 0 && (
         <p>
-          <LoaderCircle aria-hidden size={14} className="spin" />
+          <LoaderCircle size={14} className="spin" />
           <span>
             {message} <span className="muted">{subject}</span>
           </span>
@@ -88,13 +88,13 @@ function PendingIndicator() {
       )}
       {members > 0 && (
         <p>
-          <LoaderCircle aria-hidden size={14} className="spin" />
+          <LoaderCircle size={14} className="spin" />
           {translator.t('shell.pending.saving', { count: members })}
         </p>
       )}
       {files > 0 && (
         <p>
-          <LoaderCircle aria-hidden size={14} className="spin" />
+          <LoaderCircle size={14} className="spin" />
           {translator.t('shell.pending.file')}
         </p>
       )}

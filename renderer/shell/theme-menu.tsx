@@ -14,10 +14,10 @@ export function ThemeMenu() {
     <ChoiceMenu
       label={t('shell.theme.label')}
       title={t('shell.theme.title', { name: t(`shell.theme.${theme}`) })}
-      icon={<CurrentIcon aria-hidden size={16} />}
+      icon={<CurrentIcon size={16} />}
       options={THEMES.map((value) => {
         const Icon = ICONS[value];
-        return { value, label: t(`shell.theme.${value}`), icon: <Icon aria-hidden size={15} /> };
+        return { value, label: t(`shell.theme.${value}`), icon: <Icon size={15} /> };
       })}
       value={theme}
       choose={setTheme}

@@ -99,9 +99,9 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
   return (
     <div className="toast">
       {'nothing' in subject ? (
-        <Undo2 aria-hidden size={15} className="muted" />
+        <Undo2 size={15} className="muted" />
       ) : (
-        <CircleCheck aria-hidden size={15} className="tone" data-tone="good" />
+        <CircleCheck size={15} className="tone" data-tone="good" />
       )}
       <div>
         <p>
@@ -127,7 +127,7 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
               close();
             }}
           >
-            <Undo2 aria-hidden size={13} />
+            <Undo2 size={13} />
             {t('shell.toasts.undo')}
           </button>
         )}
@@ -138,7 +138,7 @@ function ChangeToast({ done }: Readonly<{ done: CompletedAction }>) {
           title={undoable ? t('shell.toasts.keep') : t('shell.toasts.close')}
           onClick={close}
         >
-          <X aria-hidden size={13} />
+          <X size={13} />
         </button>
       </div>
     </div>

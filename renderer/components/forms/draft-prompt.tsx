@@ -11,7 +11,7 @@ export function DraftPrompt() {
     <div role="status" className="unfinished">
       {recoverable && (
         <p>
-          <History aria-hidden size={15} />
+          <History size={15} />
           <span>{t('forms.draft.notice', { when: dateAndTime(recoverable.at) })}</span>
           <button type="button" className="button small" onClick={recoverable.restore}>
             {t('forms.draft.restore')}

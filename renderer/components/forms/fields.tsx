@@ -266,7 +266,7 @@ export function DeadlineField(field: FieldProps) {
             title={action}
             onClick={toggleTime}
           >
-            <Clock aria-hidden size={15} />
+            <Clock size={15} />
           </button>
         </span>
       )}

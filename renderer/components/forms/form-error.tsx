@@ -19,7 +19,7 @@ export function FormError({ id, message }: FormErrorProps) {
     <div ref={container} id={id} role="alert" className="form-message">
       {message !== null && (
         <p>
-          <CircleAlert aria-hidden size={14} />
+          <CircleAlert size={14} />
           <span>
             <TextWithIds>{message}</TextWithIds>
           </span>

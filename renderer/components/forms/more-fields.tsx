@@ -33,7 +33,7 @@ export function MoreFields({ names, label, children }: MoreFieldsProps) {
       }}
     >
       <summary>
-        <ChevronRight aria-hidden size={15} />
+        <ChevronRight size={15} />
         {label ?? t('forms.more')}
       </summary>
       <div className="fields">{children}</div>

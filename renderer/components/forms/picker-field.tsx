@@ -59,7 +59,7 @@ export function PickerField(props: PickerProps) {
             value={chosen}
           >
             <Option option={describe(chosen)} />
-            <ChevronDown aria-hidden size={15} />
+            <ChevronDown size={15} />
           </Popover.Trigger>
           <Popover.Portal>
             <Popover.Content
@@ -142,7 +142,7 @@ function List({ label, values, describe, chosen, highlighted, onHighlight, onSel
       }}
     >
       <div className="search">
-        <Search aria-hidden size={15} />
+        <Search size={15} />
         <Command.Input
           ref={inline?.register}
           value={search}
@@ -156,7 +156,7 @@ function List({ label, values, describe, chosen, highlighted, onHighlight, onSel
         {rows.map(({ key, option, count }) => (
           <Command.Item key={key} value={toItem(option.value)} onSelect={() => onSelect?.(option.value)}>
             <Option option={option} count={count} />
-            <Check aria-hidden size={15} className="picker-check" data-chosen={option.value === chosen} />
+            <Check size={15} className="picker-check" data-chosen={option.value === chosen} />
           </Command.Item>
         ))}
       </Command.List>

@@ -126,7 +126,7 @@ function ValuesToPaste({ scope, origin, token, onClose }: ConnectProps & Readonl
         aria-label={t(`integrations.${name}.copy`)}
         onClick={() => setStatus(t(copyText(value) ? `integrations.${name}.copied` : 'shop.add.notCopied'))}
       >
-        <Copy aria-hidden size={15} />
+        <Copy size={15} />
         {t('account.tokens.copy')}
       </button>
     </div>

@@ -10,7 +10,7 @@ export function NoAuthNotice() {
   if (!useAuth(({ session }) => session?.noAuth === true)) return null;
   return (
     <aside className="no-auth" aria-label={t('account.noAuth.label')}>
-      <LockOpen aria-hidden size={14} />
+      <LockOpen size={14} />
       <p>
         {shop !== '' && <strong>{shop} · </strong>}
         {t('account.noAuth.text')}

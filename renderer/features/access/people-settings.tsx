@@ -27,7 +27,7 @@ export function PeopleSettings() {
         description={t(`account.people.${state}.description`)}
       >
         <button type="button" className="button" onClick={() => setOpen({ action: 'add' })}>
-          <UserPlus aria-hidden size={15} />
+          <UserPlus size={15} />
           {t(`account.people.${state}.action`)}
         </button>
       </SettingsRow>
@@ -62,10 +62,10 @@ function PersonRow({
     hasPassword && t('account.password.label'),
     hasPin && t('account.pin.label'),
   ];
-  const key = <KeyRound aria-hidden size={15} />;
+  const key = <KeyRound size={15} />;
   return (
     <li className="settings-row">
-      <UserRound aria-hidden size={16} />
+      <UserRound size={16} />
       <p className="settings-text">
         <span className="settings-name">{isSelf ? t('account.people.self', { name }) : name}</span>
         <span className="muted">{joinFacts(...facts)}</span>
@@ -75,14 +75,14 @@ function PersonRow({
         actions={[
           {
             label: t('components.edit'),
-            icon: <Pencil aria-hidden size={15} />,
+            icon: <Pencil size={15} />,
             run: () => onAction('edit'),
           },
           { label: t('account.password.change'), icon: key, run: () => onAction('password') },
           { label: t('account.pin.change'), icon: key, run: () => onAction('pin') },
           {
             label: t('account.removeUser.submit'),
-            icon: <UserRoundX aria-hidden size={15} />,
+            icon: <UserRoundX size={15} />,
             danger: true,
             run: () => onAction('remove'),
           },

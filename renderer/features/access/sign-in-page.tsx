@@ -97,7 +97,7 @@ function LockScreen({ people }: Readonly<{ people: People }>) {
         {sorted.map(({ id, name }, index) => (
           <li key={id}>
             <button type="button" className="button" autoFocus={index === 0} onClick={() => setChosen(id)}>
-              <UserRound aria-hidden size={18} />
+              <UserRound size={18} />
               <span className="truncate" title={name}>
                 {name}
               </span>

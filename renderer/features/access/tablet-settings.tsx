@@ -23,7 +23,7 @@ export function TabletSettings() {
         <>
           <SettingsRow name={t('account.tablets.address')} description={endpoint.origins.join(', ')}>
             <button type="button" className="button" onClick={() => setPairing(true)}>
-              <QrCode aria-hidden size={15} />
+              <QrCode size={15} />
               {t('account.tablets.create')}
             </button>
           </SettingsRow>

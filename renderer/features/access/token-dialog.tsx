@@ -98,7 +98,7 @@ function ShowToken({ token, endpoint, onClose }: CreateTokenProps & Readonly<{ t
           autoFocus
           onClick={() => setStatus(t(copyText(text) ? 'shop.add.copied' : 'shop.add.notCopied'))}
         >
-          <Copy aria-hidden size={15} />
+          <Copy size={15} />
           {t('account.tokens.copy')}
         </button>
         <button type="button" className="button primary" onClick={onClose}>

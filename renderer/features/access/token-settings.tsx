@@ -19,14 +19,14 @@ export function TokenSettings() {
     <SettingsGroup title={t('account.tokens.title')} description={t('settings.shop.description')}>
       <SettingsRow name={t('account.tokens.name')} description={t('account.tokens.description')}>
         <button type="button" className="button" onClick={() => setCreating(true)}>
-          <Plus aria-hidden size={15} />
+          <Plus size={15} />
           {t('account.tokens.create')}
         </button>
       </SettingsRow>
       <ul className="access-list" aria-label={t('account.tokens.name')}>
         {[...tokens.values()].map((token) => (
           <li key={token.id} className="settings-row">
-            <KeyRound aria-hidden size={16} />
+            <KeyRound size={16} />
             <p className="settings-text">
               <span className="settings-name">{token.name}</span>
               <span className="muted">

@@ -30,7 +30,7 @@ export function UserMenu() {
           className="operator"
           aria-label={t('account.signedInAs', { name })}
         >
-          <UserRound aria-hidden size={16} />
+          <UserRound size={16} />
           <span className="truncate">{name}</span>
         </DropdownMenu.Trigger>
         <MenuContent
@@ -48,7 +48,7 @@ export function UserMenu() {
           {person !== undefined &&
             CREDENTIALS.map((kind) => (
               <DropdownMenu.Item key={kind} className="menu-item" onSelect={() => (chosen.current = kind)}>
-                <KeyRound aria-hidden size={15} />
+                <KeyRound size={15} />
                 {t(`account.${kind}.change`)}
               </DropdownMenu.Item>
             ))}
@@ -80,7 +80,7 @@ export function SignOutItem() {
     <>
       <DropdownMenu.Separator className="menu-line" />
       <DropdownMenu.Item className="menu-item" onSelect={() => void signOut()}>
-        <Icon aria-hidden size={15} />
+        <Icon size={15} />
         {t(inApp ? 'account.lock' : 'account.signOut')}
       </DropdownMenu.Item>
     </>

@@ -52,7 +52,7 @@ export function ActivityBatchRow({ activities, undoneIds }: ActivityBatchRowProp
               />
               {operator !== '' && workstation !== '' && <span className="muted"> · {workstation}</span>}
             </span>
-            <ChevronRight aria-hidden size={16} className="activity-open" />
+            <ChevronRight size={16} className="activity-open" />
           </summary>
         </details>
         <Allowed needs="activity.undo">
@@ -78,7 +78,7 @@ function UndoAll({ activities, undoneIds, scope }: ActivityBatchRowProps & Reado
     <BusyButton
       busy={busy}
       kind="quiet"
-      icon={<Undo2 aria-hidden size={14} />}
+      icon={<Undo2 size={14} />}
       title={t('activity.undoEntries', { first: ids.at(-1) ?? '', last: ids[0] ?? '' })}
       onClick={() => runUndo(ids, scope)}
     >

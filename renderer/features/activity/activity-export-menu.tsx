@@ -58,7 +58,7 @@ export function ActivityExportMenu({ filter }: Readonly<{ filter: ActivityFilter
       actions={[
         {
           label: translator.t('activity.exportCsv'),
-          icon: <Download aria-hidden size={15} />,
+          icon: <Download size={15} />,
           needs: 'data.export',
           run: () => void trackSlowTask('files', save()),
         },

@@ -55,7 +55,7 @@ export const ActivityRow = memo(function ActivityRow({
           <BusyButton
             busy={busy}
             kind="quiet"
-            icon={<Undo2 aria-hidden size={14} />}
+            icon={<Undo2 size={14} />}
             title={t('activity.undoEntry', { id })}
             onClick={() => runUndo([id], scope)}
           >

@@ -99,13 +99,13 @@ function NoResults({ none, all }: Readonly<{ none: boolean; all: boolean }>) {
   const { t } = useTranslator();
   if (none) {
     return (
-      <EmptyState icon={<History aria-hidden size={32} />} title={t('activity.none')}>
+      <EmptyState icon={<History size={32} />} title={t('activity.none')}>
         {t('activity.noneHint')}
       </EmptyState>
     );
   }
   return (
-    <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('activity.notFound')}>
+    <EmptyState icon={<SearchX size={32} />} title={t('activity.notFound')}>
       {t(all ? 'activity.noMatches' : 'activity.noMatchesSoFar')}
     </EmptyState>
   );

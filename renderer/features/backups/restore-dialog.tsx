@@ -75,7 +75,7 @@ function ChooseBackup({ onChoose, onClose }: ChooseBackupProps) {
     <>
       <div className="modal-text">
         <div className="button-row">
-          <BusyButton data-first busy={busy} icon={<FolderOpen aria-hidden size={15} />} onClick={browse}>
+          <BusyButton data-first busy={busy} icon={<FolderOpen size={15} />} onClick={browse}>
             {t('backups.restore.choose')}
           </BusyButton>
           {last && (

@@ -82,7 +82,7 @@ function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenS
   };
   return (
     <>
-      <Circle aria-hidden size={20} />
+      <Circle size={20} />
       <button type="button" className={isNext ? 'button primary' : 'button'} onClick={actions[step]}>
         {t(`checklist.steps.${step}`)}
       </button>

@@ -25,7 +25,7 @@ export function DispatchSettingsButton() {
   return (
     <Allowed needs="settings.edit">
       <button type="button" className="button" onClick={() => openDialog({ form: 'dispatch.settings' })}>
-        <SlidersHorizontal aria-hidden size={15} />
+        <SlidersHorizontal size={15} />
         {t('schedule.settings.title')}
       </button>
     </Allowed>

@@ -79,7 +79,7 @@ export function HoursField({ name, newPeriod }: HoursFieldProps) {
                 save(periods.toSpliced(index, 1));
               }}
             >
-              <X aria-hidden size={15} />
+              <X size={15} />
             </button>
           </div>
         );
@@ -98,7 +98,7 @@ export function HoursField({ name, newPeriod }: HoursFieldProps) {
           if (!isFull) save([...periods, newPeriod]);
         }}
       >
-        <Plus aria-hidden size={15} />
+        <Plus size={15} />
         {t('schedule.settings.add')}
       </button>
     </fieldset>

@@ -23,7 +23,7 @@ export function PauseDispatch() {
       <BusyButton
         busy={busy}
         kind={paused ? 'primary' : 'plain'}
-        icon={<Icon aria-hidden size={15} />}
+        icon={<Icon size={15} />}
         onClick={() => run({ type: 'dispatch.pause', paused: !paused }, 'page')}
       >
         {t(paused ? 'schedule.resume' : 'schedule.pause')}

@@ -21,7 +21,7 @@ function Reason({ text, urgent = false }: Readonly<{ text: string; urgent?: bool
   const Icon = urgent ? TriangleAlert : Zap;
   return (
     <p className="dispatch-reason" data-urgent={urgent}>
-      <Icon aria-hidden size={13} />
+      <Icon size={13} />
       {text}
     </p>
   );

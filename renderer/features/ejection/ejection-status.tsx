@@ -37,7 +37,7 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
             className="button"
             onClick={() => openDialog({ form: 'printer.ejection', id })}
           >
-            <Pencil aria-hidden size={15} />
+            <Pencil size={15} />
             {t('components.edit')}
           </button>
         </Allowed>

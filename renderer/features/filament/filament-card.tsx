@@ -109,7 +109,7 @@ const FilamentHeader = memo(function FilamentHeader({
             title={t('filament.addSpoolOf', { colour })}
             onClick={() => openDialog({ form: 'spool.create', filament: id })}
           >
-            <Plus aria-hidden size={16} />
+            <Plus size={16} />
           </button>
         </Allowed>
       )}

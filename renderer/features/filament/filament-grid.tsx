@@ -41,13 +41,13 @@ function NoResults({ search }: Readonly<{ search: string }>) {
   const { t } = useTranslator();
   if (search === '')
     return (
-      <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('filament.noResults.title')}>
+      <EmptyState icon={<SearchX size={32} />} title={t('filament.noResults.title')}>
         {t('filament.noResults.allRetired')}
       </EmptyState>
     );
   return (
     <EmptyState
-      icon={<SearchX aria-hidden size={32} />}
+      icon={<SearchX size={32} />}
       title={t('filament.noResults.title')}
       action={
         <button type="button" className="button" onClick={() => setFilter('filament', { search: '' })}>

@@ -41,7 +41,7 @@ function Inventory() {
         {saving}
         <ReorderList />
         <EmptyState
-          icon={<Layers aria-hidden size={32} />}
+          icon={<Layers size={32} />}
           title={t('filament.empty.title')}
           action={
             <div className="empty-actions">
@@ -122,7 +122,7 @@ function AddFilament() {
   return (
     <Allowed needs="filament.create">
       <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
-        <Plus aria-hidden size={16} />
+        <Plus size={16} />
         {t('filament.addFilament')}
       </button>
     </Allowed>
@@ -134,7 +134,7 @@ function AddSpool() {
   return (
     <Allowed needs="spool.create">
       <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
-        <Plus aria-hidden size={16} />
+        <Plus size={16} />
         {t('filament.addSpool')}
       </button>
     </Allowed>
@@ -152,7 +152,7 @@ function ViewSwitch({ view }: Readonly<{ view: View }>) {
         const Icon = ICONS[option];
         return (
           <button key={option} type="button" aria-pressed={option === view} onClick={() => setView(option)}>
-            <Icon aria-hidden size={15} />
+            <Icon size={15} />
             {t(`filament.views.${option}`)}
           </button>
         );

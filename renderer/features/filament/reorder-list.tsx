@@ -24,7 +24,7 @@ export function ReorderList() {
   return (
     <section className="reorder" aria-label={t('filament.reorder.title')}>
       <h2 className="section-title">
-        <ShoppingCart aria-hidden size={15} />
+        <ShoppingCart size={15} />
         {t('filament.reorder.title')} <span className="muted">{number(count)}</span>
       </h2>
       <ul>

@@ -16,19 +16,19 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
     const common = getRecordActions();
     const history: MenuAction = {
       label: t('printers.page.history'),
-      icon: <ClipboardList aria-hidden size={15} />,
+      icon: <ClipboardList size={15} />,
       run: () => location.assign(routeHref('filament', id)),
     };
     if (retired) return [...common, history];
     const move: MenuAction = {
       label: t('filament.spool.move'),
-      icon: <ArrowRightLeft aria-hidden size={15} />,
+      icon: <ArrowRightLeft size={15} />,
       needs: 'spool.move',
       run: () => openDialog({ form: 'spool.move', id }),
     };
     const label: MenuAction = {
       label: t('labels.one'),
-      icon: <QrCode aria-hidden size={15} />,
+      icon: <QrCode size={15} />,
       needs: 'filament.manage',
       run: () => openDialog({ form: 'spools.label', ids: [id] }),
     };
@@ -45,7 +45,7 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
             title={t('filament.spool.weighIt', { id })}
             onClick={() => openDialog({ form: 'spool.weigh', id })}
           >
-            <Scale aria-hidden size={15} />
+            <Scale size={15} />
           </button>
         </Allowed>
       )}

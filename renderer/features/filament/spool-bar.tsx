@@ -32,7 +32,7 @@ export function SpoolBar({ spool }: Readonly<{ spool: Spool }>) {
       )}
       {mark !== null && (
         <span className="mark" data-mark={mark}>
-          <Icon aria-hidden size={13} />
+          <Icon size={13} />
           {t(`filament.spool.${mark}`, { amount: roughly(-freeMg(spool)) })}
         </span>
       )}

@@ -17,7 +17,7 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
   return (
     <>
       <a className="back" href={routeHref('filament')}>
-        <ArrowLeft aria-hidden size={15} />
+        <ArrowLeft size={15} />
         {t('history.spool.back')}
       </a>
       {spool && filament ? (
@@ -34,7 +34,7 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
           <PrintHistory spool={id} />
         </>
       ) : (
-        <EmptyState level={1} icon={<SearchX aria-hidden size={32} />} title={title}>
+        <EmptyState level={1} icon={<SearchX size={32} />} title={title}>
           {t('history.spool.missing')}
         </EmptyState>
       )}

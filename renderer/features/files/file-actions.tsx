@@ -43,7 +43,7 @@ export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
       <BusyButton
         busy={busy}
         kind={kind}
-        icon={<ListPlus aria-hidden size={15} />}
+        icon={<ListPlus size={15} />}
         onClick={queue}
         {...(kind === 'quiet' && { title: label, 'aria-label': label })}
       >
@@ -66,32 +66,32 @@ export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
   const actions = (): readonly MenuAction[] => [
     {
       label: t('components.newJob'),
-      icon: <Plus aria-hidden size={15} />,
+      icon: <Plus size={15} />,
       needs: 'job.create',
       run: () => openDialog({ form: 'job.create', fileId: id }),
     },
     {
       label: t('products.fromFiles'),
-      icon: <Boxes aria-hidden size={15} />,
+      icon: <Boxes size={15} />,
       needs: 'product.create',
       run: () => openDialog({ form: 'product.create', files: [id] }),
     },
     {
       label: t('files.edit.action'),
-      icon: <Pencil aria-hidden size={15} />,
+      icon: <Pencil size={15} />,
       needs: 'file.edit',
       run: () => openDialog({ form: 'file.edit', id }),
     },
     {
       label: t('files.move.action'),
-      icon: <FolderInput aria-hidden size={15} />,
+      icon: <FolderInput size={15} />,
       needs: 'file.edit',
       run: () => openDialog({ form: 'files.move', ids: [id] }),
     },
-    { label: t('files.download'), icon: <Download aria-hidden size={15} />, run: () => void download() },
+    { label: t('files.download'), icon: <Download size={15} />, run: () => void download() },
     {
       label: t('files.delete.action'),
-      icon: <Trash2 aria-hidden size={15} />,
+      icon: <Trash2 size={15} />,
       danger: true,
       needs: 'file.delete',
       run: () => openDialog({ form: 'file.delete', id }),

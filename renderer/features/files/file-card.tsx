@@ -65,7 +65,7 @@ export function Holders({ file, named = false }: Readonly<{ file: LibraryFile; n
   const Icon = isRedundant ? HardDrive : TriangleAlert;
   return (
     <p className="file-holders" data-redundant={isRedundant}>
-      <Icon aria-hidden size={13} />
+      <Icon size={13} />
       {named && isRedundant ? `${text}: ${names}` : text}
     </p>
   );

@@ -33,7 +33,7 @@ export function FilesScreen() {
     <>
       <ScreenHeader title={t('shell.screens.files')} summary={t('files.none')} />
       <EmptyState
-        icon={<FileBox aria-hidden size={32} />}
+        icon={<FileBox size={32} />}
         title={t('files.empty.title')}
         action={<PickFilesButton target="library" />}
       >
@@ -84,7 +84,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
                 aria-pressed={choice === view}
                 onClick={() => useFileView.setState({ view: choice })}
               >
-                <Icon aria-hidden size={15} />
+                <Icon size={15} />
                 {t(`files.views.${choice}`)}
               </button>
             );
@@ -117,7 +117,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
                 })
               }
             >
-              <Pencil aria-hidden size={15} />
+              <Pencil size={15} />
               {t('files.folders.rename')}
             </button>
           </Allowed>
@@ -128,7 +128,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
         <div className="file-results">
           {found.length === 0 ? (
             <EmptyState
-              icon={<SearchX aria-hidden size={32} />}
+              icon={<SearchX size={32} />}
               title={t('files.notFound.title')}
               action={
                 (folder !== null || tag !== null) && (

@@ -22,7 +22,7 @@ export function FolderList({ files, open }: Readonly<{ files: Shop['files']; ope
       aria-pressed={folder === open}
       onClick={() => setFilter('files', { folder })}
     >
-      {label === folder && <Folder aria-hidden size={15} />}
+      {label === folder && <Folder size={15} />}
       <span className="truncate">{label}</span> <span className="segment-count">{number(count)}</span>
     </button>
   );

@@ -43,7 +43,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
             title={t('filament.bulk.clear')}
             onClick={() => updateSelection(() => EMPTY_SELECTION)}
           >
-            <X aria-hidden size={16} />
+            <X size={16} />
           </button>
           {ids.length > MAX_BATCH ? (
             <p className="selected-most">{t('files.bulk.tooMany', { most: number(MAX_BATCH) })}</p>
@@ -51,7 +51,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
             <div className="selected-actions">
               <Allowed needs="job.create">
                 <button type="button" className="button primary" onClick={queue}>
-                  <ListPlus aria-hidden size={15} />
+                  <ListPlus size={15} />
                   {t('files.queue')}
                 </button>
               </Allowed>
@@ -61,7 +61,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   className="button"
                   onClick={() => openDialog({ form: 'order.create', files: ids })}
                 >
-                  <PackagePlus aria-hidden size={15} />
+                  <PackagePlus size={15} />
                   {t('orderScreens.new')}
                 </button>
               </Allowed>
@@ -72,7 +72,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                     className="button"
                     onClick={() => openDialog({ form: 'product.create', files: ids })}
                   >
-                    <Boxes aria-hidden size={15} />
+                    <Boxes size={15} />
                     {t('products.fromFiles')}
                   </button>
                 </Allowed>
@@ -83,7 +83,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   className="button"
                   onClick={() => openDialog({ form: 'files.move', ids })}
                 >
-                  <FolderInput aria-hidden size={15} />
+                  <FolderInput size={15} />
                   {t('files.move.action')}
                 </button>
                 <button
@@ -91,7 +91,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   className="button"
                   onClick={() => openDialog({ form: 'files.tag', ids })}
                 >
-                  <Tag aria-hidden size={15} />
+                  <Tag size={15} />
                   {t('files.bulk.tag')}
                 </button>
                 <button
@@ -99,7 +99,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   className="button"
                   onClick={() => openDialog({ form: 'files.delete', ids })}
                 >
-                  <Trash2 aria-hidden size={15} />
+                  <Trash2 size={15} />
                   {t('files.bulk.delete')}
                 </button>
               </Allowed>

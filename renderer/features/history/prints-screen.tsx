@@ -52,7 +52,7 @@ export function PrintsScreen() {
         <SearchBox label={t('history.search')} value={search} onChange={setSearch} />
         <Allowed needs="data.export">
           <button type="button" className="button" onClick={() => save('prints')}>
-            <Download aria-hidden size={15} />
+            <Download size={15} />
             {t('history.export')}
           </button>
         </Allowed>

@@ -21,7 +21,7 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
   });
   return (
     <div className="file-drop" data-over={over !== undefined} data-chosen={chosen !== null}>
-      <FileUp aria-hidden size={chosen === null ? 26 : 18} />
+      <FileUp size={chosen === null ? 26 : 18} />
       {chosen === null ? (
         <p>
           <Trans t={t} i18nKey="imports.drop" components={{ name: <span className="nowrap" /> }} />

@@ -53,13 +53,13 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
       <div role="status" className="import-status">
         {step.step === 'looking' && (
           <p className={step.planned && 'sr-only'}>
-            <LoaderCircle aria-hidden size={15} className="spin" />
+            <LoaderCircle size={15} className="spin" />
             {t('imports.checking')}
           </p>
         )}
         {step.step === 'done' && (
           <p className="import-done">
-            <CircleCheck aria-hidden size={18} />
+            <CircleCheck size={18} />
             {step.message}
           </p>
         )}

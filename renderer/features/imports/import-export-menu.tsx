@@ -31,13 +31,13 @@ export function ImportExportMenu({ exports }: ImportExportMenuProps) {
   const { t } = useTranslator();
   const exportActions = Object.entries(exports).map(([name, label]) => ({
     label,
-    icon: <Download aria-hidden size={15} />,
+    icon: <Download size={15} />,
     // `Object.entries` widens the key type.
     run: () => save(name as ExportName),
   }));
   const importAction = {
     label: t('components.import'),
-    icon: <Upload aria-hidden size={15} />,
+    icon: <Upload size={15} />,
     run: () => openDialog({ form: 'import' }),
   };
   return (
@@ -53,7 +53,7 @@ export function ImportButton() {
   return (
     <Allowed needs="data.import">
       <button type="button" className="button" onClick={() => openDialog({ form: 'import' })}>
-        <Upload aria-hidden size={16} />
+        <Upload size={16} />
         {t('components.import')}
       </button>
     </Allowed>

@@ -37,7 +37,7 @@ export function PlanView(props: PlanViewProps) {
       <NotationField name="dateOrder" {...mapping} />
       <NotationField name="decimal" {...mapping} />
       <p className="plan-summary" role="status" data-invalid={counts.errors > 0}>
-        {counts.errors > 0 && <CircleAlert aria-hidden size={16} />}
+        {counts.errors > 0 && <CircleAlert size={16} />}
         {formatImportPlan(translator, planned)}
       </p>
       {ignored.length > 0 && (
@@ -108,7 +108,7 @@ function Notes({ title, notes, more, isError = false }: NotesProps) {
   return (
     <section aria-labelledby={id}>
       <h3 id={id} className="plan-title">
-        {!isError && <TriangleAlert aria-hidden size={14} />}
+        {!isError && <TriangleAlert size={14} />}
         {title}
       </h3>
       <ul className="plan-list" tabIndex={0} aria-labelledby={id}>

@@ -42,7 +42,7 @@ export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boole
     <>
       <BusyButton
         busy={busy}
-        icon={<Check aria-hidden size={14} />}
+        icon={<Check size={14} />}
         onClick={() =>
           runCommand({ type: 'job.approve', id, reviewed: ReviewedJob.parse(reviewed) }, `job:${id}`)
         }
@@ -56,7 +56,7 @@ export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boole
         title={t('account.approval.decline')}
         onClick={() => openDialog({ form: 'job.decline', id })}
       >
-        <Ban aria-hidden size={15} />
+        <Ban size={15} />
       </button>
     </>
   );

@@ -16,7 +16,7 @@ export function FinishJob({ job, busy }: Readonly<{ job: Job; busy: boolean }>) 
   const runCommand = useRunCommand();
   const finish = (print?: string) =>
     runCommand({ type: 'job.finish', id, ...(print !== undefined && { print }) }, `job:${id}`);
-  const icon = <Check aria-hidden size={14} />;
+  const icon = <Check size={14} />;
   const prints = useDeepSelector(({ tables }) =>
     runningPrints(tables, job).map((print) => ({
       id: print.id,

@@ -55,20 +55,20 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
     const scope = `job:${id}`;
     const edit: MenuAction = {
       label: t('jobs.edit'),
-      icon: <Pencil aria-hidden size={ICON_SIZE} />,
+      icon: <Pencil size={ICON_SIZE} />,
       needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
       run: () => openDialog({ form: 'job.edit', id }),
     };
     const repeat: MenuAction = {
       label: t('jobs.again'),
-      icon: <CopyPlus aria-hidden size={ICON_SIZE} />,
+      icon: <CopyPlus size={ICON_SIZE} />,
       needs: 'job.repeat',
       run: () => openDialog({ form: 'job.repeat', id, file: job.file, copies: job.copies }),
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {
       label: held ? t('jobs.resume') : t('jobs.hold'),
-      icon: held ? <Play aria-hidden size={ICON_SIZE} /> : <Pause aria-hidden size={ICON_SIZE} />,
+      icon: held ? <Play size={ICON_SIZE} /> : <Pause size={ICON_SIZE} />,
       needs: 'job.hold',
       run: () => runCommand({ type: 'job.hold', id, held: !held }, scope),
     };
@@ -83,7 +83,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
       repeat,
       {
         label: t('jobs.cancel'),
-        icon: <X aria-hidden size={ICON_SIZE} />,
+        icon: <X size={ICON_SIZE} />,
         danger: true,
         needs: job.running > 0 ? 'prints.control' : 'job.cancel',
         run: () => openDialog({ form: 'job.cancel', id }),
@@ -108,7 +108,7 @@ function startActions(
     const { blocked, isFree } = start;
     return {
       label: formatPrinterLabel(translator, start),
-      icon: <Play aria-hidden size={ICON_SIZE} />,
+      icon: <Play size={ICON_SIZE} />,
       hint: blocked === '' ? spoolHint(translator, start) : obstacles(translator, start),
       // On a free printer, the blockers can be overridden after confirmation.
       disabled: blocked !== '' && !isFree,
@@ -117,7 +117,7 @@ function startActions(
   });
   const custom: MenuAction = {
     label: t('jobs.startOptions'),
-    icon: <SlidersHorizontal aria-hidden size={ICON_SIZE} />,
+    icon: <SlidersHorizontal size={ICON_SIZE} />,
     needs: 'job.start',
     run: () => openStartForm(best),
   };
@@ -125,7 +125,7 @@ function startActions(
   return [
     {
       label: t('jobs.startPlaces'),
-      icon: <Play aria-hidden size={ICON_SIZE} />,
+      icon: <Play size={ICON_SIZE} />,
       needs: 'job.start',
       actions,
     },
@@ -160,7 +160,7 @@ function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly M
   return [
     {
       label: t(anyColour ? 'materials.allowAnyColour' : 'materials.requireColour'),
-      icon: <Palette aria-hidden size={ICON_SIZE} />,
+      icon: <Palette size={ICON_SIZE} />,
       needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
       run: () => runCommand({ type: 'job.edit', id: job.id, anyColour }, `job:${job.id}`),
     },
@@ -173,7 +173,7 @@ function rejectActions({ t }: Translator, { id, goodParts, status }: Job): reado
   return [
     {
       label: t('parts.reject.action'),
-      icon: <PackageX aria-hidden size={ICON_SIZE} />,
+      icon: <PackageX size={ICON_SIZE} />,
       needs: 'job.reject',
       run: () => openDialog({ form: 'job.reject', id }),
     },
@@ -198,10 +198,10 @@ function moveActions({ t }: Translator, { id }: Job, runCommand: Act): readonly 
           },
         ];
   return [
-    ...move(t('jobs.moveTop'), <ArrowUpToLine aria-hidden size={ICON_SIZE} />, top),
-    ...move(t('jobs.moveUp'), <ArrowUp aria-hidden size={ICON_SIZE} />, up),
-    ...move(t('jobs.moveDown'), <ArrowDown aria-hidden size={ICON_SIZE} />, down),
-    ...move(t('jobs.moveBottom'), <ArrowDownToLine aria-hidden size={ICON_SIZE} />, bottom),
+    ...move(t('jobs.moveTop'), <ArrowUpToLine size={ICON_SIZE} />, top),
+    ...move(t('jobs.moveUp'), <ArrowUp size={ICON_SIZE} />, up),
+    ...move(t('jobs.moveDown'), <ArrowDown size={ICON_SIZE} />, down),
+    ...move(t('jobs.moveBottom'), <ArrowDownToLine size={ICON_SIZE} />, bottom),
   ];
 }
 
@@ -215,13 +215,13 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
     const endings: MenuAction[] = [
       {
         label: several ? t('jobs.finishDetailsOn', { printer }) : t('jobs.finishDetails'),
-        icon: <Check aria-hidden size={ICON_SIZE} />,
+        icon: <Check size={ICON_SIZE} />,
         needs: 'job.finish',
         run: () => openDialog({ form: 'job.finish', id: job.id, print }),
       },
       {
         label: several ? t('jobs.failOn', { printer }) : t('jobs.fail'),
-        icon: <TriangleAlert aria-hidden size={ICON_SIZE} />,
+        icon: <TriangleAlert size={ICON_SIZE} />,
         needs: 'job.fail',
         run: () => openDialog({ form: 'job.fail', id: job.id, print }),
       },
@@ -230,7 +230,7 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
       ...(endsByHand(tables, { attempt, outside }) ? endings : []),
       {
         label: several ? t('jobs.changeSpoolOn', { printer }) : t('jobs.changeSpool'),
-        icon: <RefreshCcw aria-hidden size={ICON_SIZE} />,
+        icon: <RefreshCcw size={ICON_SIZE} />,
         needs: 'printer.changeSpool',
         run: () => openDialog({ form: 'printer.changeSpool', id: printer }),
       },

@@ -22,11 +22,11 @@ export function ViewSwitch({ isTimeline }: Readonly<{ isTimeline: boolean }>) {
   return (
     <nav aria-label={t('jobs.view.name')} className="segments job-views">
       <a href={routeHref('jobs')} aria-current={!isTimeline}>
-        <Rows3 aria-hidden size={14} />
+        <Rows3 size={14} />
         <span>{t('jobs.view.list')}</span>
       </a>
       <a href={routeHref('jobs', TIMELINE)} aria-current={isTimeline}>
-        <ChartGantt aria-hidden size={14} />
+        <ChartGantt size={14} />
         <span>{t('jobs.timeline.title')}</span>
       </a>
     </nav>
@@ -69,7 +69,7 @@ export function JobToolbar(props: ToolbarProps) {
         onChange={(typed) => setFilter('jobs', { search: typed })}
       />
       <button type="button" className="button" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-        <ListFilter aria-hidden size={15} />
+        <ListFilter size={15} />
         {t('jobs.filter.title')}
         {active > 0 && ` (${number(active)})`}
       </button>
@@ -180,7 +180,7 @@ function MoreFilters({ jobs, context, isActive }: ToolbarProps & Readonly<{ isAc
         ))}
       {isActive && (
         <button type="button" className="button quiet" onClick={clearJobFilters}>
-          <X aria-hidden size={14} />
+          <X size={14} />
           {t('jobs.filter.clear')}
         </button>
       )}

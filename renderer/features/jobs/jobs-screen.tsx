@@ -106,7 +106,7 @@ function JobList({ jobs, context }: Readonly<{ jobs: Shop['jobs']; context: List
         <p className="muted not-recent">{t('jobs.empty.notRecent')}</p>
       )}
       {sections.length === 0 && !searchesArchive && (
-        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('jobs.empty.found')}>
+        <EmptyState icon={<SearchX size={32} />} title={t('jobs.empty.found')}>
           {emptyText()}
         </EmptyState>
       )}
@@ -120,7 +120,7 @@ function NewJob() {
   return (
     <Allowed needs="job.create">
       <button type="button" className="button primary" onClick={() => openDialog({ form: 'job.create' })}>
-        <Plus aria-hidden size={16} />
+        <Plus size={16} />
         {t('jobs.newJob')}
       </button>
     </Allowed>
@@ -135,7 +135,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
   const ready = printers > 0 && spools > 0;
   return (
     <EmptyState
-      icon={<ListChecks aria-hidden size={32} />}
+      icon={<ListChecks size={32} />}
       title={t('jobs.empty.first')}
       action={
         ready ? (
@@ -154,7 +154,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
                   className="button"
                   onClick={() => openDialog({ form: 'printer.create' })}
                 >
-                  <Plus aria-hidden size={16} />
+                  <Plus size={16} />
                   {t('jobs.empty.addPrinter')}
                 </button>
               </Allowed>
@@ -162,7 +162,7 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
             {spools === 0 && (
               <Allowed needs="spool.create">
                 <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
-                  <Plus aria-hidden size={16} />
+                  <Plus size={16} />
                   {t('jobs.empty.addSpool')}
                 </button>
               </Allowed>

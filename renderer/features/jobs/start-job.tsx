@@ -23,7 +23,7 @@ export function StartJob({ start, busy, isNext }: StartJobProps) {
   return (
     <BusyButton
       busy={busy}
-      icon={<Play aria-hidden size={14} />}
+      icon={<Play size={14} />}
       kind={blocked === '' && isNext ? 'plain' : 'quiet'}
       title={title}
       onClick={() =>

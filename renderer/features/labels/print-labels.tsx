@@ -75,7 +75,7 @@ export function PrintLabels({ ids }: Readonly<{ ids: readonly string[] }>) {
           {t('forms.close')}
         </button>
         <button type="button" className="button primary" onClick={() => window.print()}>
-          <Printer aria-hidden size={15} />
+          <Printer size={15} />
           {t('labels.print', { count: pages.length })}
         </button>
       </footer>

@@ -51,7 +51,7 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
         {!retired && (
           <Allowed needs="filament.manage">
             <button type="button" className="button" onClick={() => openDialog({ form: 'spool.weigh', id })}>
-              <Scale aria-hidden size={15} />
+              <Scale size={15} />
               {t('filament.spool.weigh')}
             </button>
             <button
@@ -59,7 +59,7 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
               className="button primary"
               onClick={() => openDialog({ form: 'spool.move', id })}
             >
-              <ArrowRightLeft aria-hidden size={15} />
+              <ArrowRightLeft size={15} />
               {t('labels.scan.load')}
             </button>
           </Allowed>

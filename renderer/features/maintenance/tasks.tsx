@@ -35,7 +35,7 @@ export function PrinterMaintenance({ printer }: Readonly<{ printer: Printer }>) 
               className="button"
               onClick={() => openDialog({ form: 'task.create', ids: [printer.id] })}
             >
-              <Plus aria-hidden size={15} />
+              <Plus size={15} />
               {t('maintenance.add')}
             </button>
           </Allowed>
@@ -75,13 +75,13 @@ function TaskRow({ task, printer }: Readonly<{ task: Task; printer: Printer }>) 
         actions={[
           {
             label: t('maintenance.edit'),
-            icon: <Pencil aria-hidden size={15} />,
+            icon: <Pencil size={15} />,
             needs: 'task.edit',
             run: () => openDialog({ form: 'task.edit', id }),
           },
           {
             label: t('maintenance.remove'),
-            icon: <Trash2 aria-hidden size={15} />,
+            icon: <Trash2 size={15} />,
             needs: 'task.retire',
             danger: true,
             run: () => run({ type: 'task.retire', id }, `tasks:${printer.id}`),
@@ -113,7 +113,7 @@ export function CompleteButton({ task: { id, name } }: Readonly<{ task: Pick<Tas
         aria-label={t('maintenance.completeNamed', { name })}
         onClick={() => openDialog({ form: 'task.complete', id })}
       >
-        <Check aria-hidden size={15} />
+        <Check size={15} />
         {t('maintenance.complete')}
       </button>
     </Allowed>

@@ -20,14 +20,14 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
       <div aria-live="polite">
         {shops.length === 0 && (
           <p className="onboarding-searching">
-            <Radar aria-hidden size={18} />
+            <Radar size={18} />
             <span>{t('onboarding.discovered.searching')}</span>
           </p>
         )}
         <ul className="onboarding-shops">
           {shops.map((shop) => (
             <li key={shop.clusterId} className="card onboarding-shop">
-              <Store aria-hidden size={22} />
+              <Store size={22} />
               <div className="card-title">
                 <h3 className="truncate" title={shop.shop}>
                   {shop.shop}
@@ -38,7 +38,7 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
               <BusyButton
                 kind="primary"
                 busy={busy}
-                icon={<LogIn aria-hidden size={15} />}
+                icon={<LogIn size={15} />}
                 aria-label={t('onboarding.discovered.joinShop', { shop: shop.shop })}
                 onClick={() => join(shop)}
               >

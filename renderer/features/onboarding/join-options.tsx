@@ -78,7 +78,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
       </div>
       {errorMessage !== null && (
         <p className="onboarding-message" role="alert">
-          <CircleAlert aria-hidden size={16} />
+          <CircleAlert size={16} />
           {errorMessage}
         </p>
       )}
@@ -94,7 +94,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           hint={t('onboarding.create.hint')}
           placeholder={t('onboarding.create.placeholder')}
           submit={t('onboarding.create.submit')}
-          icon={<Plus aria-hidden size={15} />}
+          icon={<Plus size={15} />}
           kind={unjoined.shops.length === 0 ? 'primary' : 'plain'}
           busy={busy}
           text={values.shop}
@@ -108,7 +108,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
         <div role="status">
           {linkResult !== null && (
             <p className="onboarding-link-notice">
-              <KeyRound aria-hidden size={16} />
+              <KeyRound size={16} />
               {t(
                 linkResult === 'invitation'
                   ? 'onboarding.invitation.received'
@@ -123,7 +123,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           placeholder="PR1-…"
           multiline
           submit={t('onboarding.invitation.submit')}
-          icon={<KeyRound aria-hidden size={15} />}
+          icon={<KeyRound size={15} />}
           busy={busy}
           text={values.invitation}
           onText={(invitation) => onChange({ invitation })}
@@ -135,7 +135,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
           hint={t('onboarding.address.hint')}
           placeholder={t('forms.example', { example: '192.168.1.7' })}
           submit={t('onboarding.address.submit')}
-          icon={<LogIn aria-hidden size={15} />}
+          icon={<LogIn size={15} />}
           busy={busy}
           text={values.address}
           onText={(address) => onChange({ address })}
@@ -146,7 +146,7 @@ export function JoinOptions({ unjoined, membershipAction, values, onChange }: Jo
       <section aria-label={t('backups.restore.section')}>
         <h2 className="section-title">{t('backups.restore.section')}</h2>
         <button type="button" className="button" onClick={() => openRestore(null)}>
-          <ArchiveRestore aria-hidden size={15} />
+          <ArchiveRestore size={15} />
           {t('backups.restore.open')}
         </button>
       </section>

@@ -27,7 +27,7 @@ export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
           <BusyButton
             kind="primary"
             busy={busy}
-            icon={<Check aria-hidden size={15} />}
+            icon={<Check size={15} />}
             onClick={() => void manage({ action: 'confirm' })}
           >
             {t('onboarding.joining.same')}
@@ -47,14 +47,14 @@ function JoinStatus({ joining }: Pick<JoinProgressProps, 'joining'>) {
     case 'connecting':
       return (
         <>
-          <LoaderCircle aria-hidden size={22} className="spin" />
+          <LoaderCircle size={22} className="spin" />
           <p>{formatMembershipMessage(translator, joining)}</p>
         </>
       );
     case 'failed':
       return (
         <>
-          <CircleAlert aria-hidden size={22} className="tone" data-tone="bad" />
+          <CircleAlert size={22} className="tone" data-tone="bad" />
           <p>{formatMembershipMessage(translator, joining)}</p>
         </>
       );
@@ -76,8 +76,7 @@ function CompareCodes({ shop, member, digits, confirmed }: Extract<JoinState, { 
       </p>
       {confirmed ? (
         <p>
-          <LoaderCircle aria-hidden size={16} className="spin" />{' '}
-          {t('onboarding.joining.waiting', { member })}
+          <LoaderCircle size={16} className="spin" /> {t('onboarding.joining.waiting', { member })}
         </p>
       ) : (
         <p>{t('onboarding.joining.compare', { member })}</p>

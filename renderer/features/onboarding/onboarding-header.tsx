@@ -51,7 +51,7 @@ export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
               title={t('settings.about.title')}
               onClick={actions.about}
             >
-              <Info aria-hidden size={16} />
+              <Info size={16} />
             </button>
           )}
         </div>

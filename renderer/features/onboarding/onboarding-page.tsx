@@ -33,7 +33,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
       <OnboardingHeader title={title} isNew={isNew} />
       {!connected && (
         <p className="onboarding-message" role="alert">
-          <CircleAlert aria-hidden size={16} />
+          <CircleAlert size={16} />
           {message}
         </p>
       )}
@@ -41,7 +41,7 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
         .map((warning) => formatHealthWarning(translator, warning))
         .map(({ message, help }) => (
           <p key={message} className="onboarding-warning">
-            <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
+            <TriangleAlert size={15} className="tone" data-tone="warn" />
             {`${message} ${help}`}
           </p>
         ))}

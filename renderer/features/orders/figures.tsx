@@ -38,7 +38,7 @@ export function OrderBadge({ state }: Readonly<{ state: OrderState }>) {
   const Icon = ICONS[state];
   return (
     <span className="state" data-state={state}>
-      <Icon aria-hidden size={14} />
+      <Icon size={14} />
       {t(`orderScreens.states.${state}`)}
     </span>
   );

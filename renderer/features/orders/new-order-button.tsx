@@ -12,7 +12,7 @@ export function NewOrderButton({ primary = false }: Readonly<{ primary?: boolean
         className={primary ? 'button primary' : 'button'}
         onClick={() => openDialog({ form: 'order.create' })}
       >
-        <PackagePlus aria-hidden size={16} />
+        <PackagePlus size={16} />
         {t('orderScreens.new')}
       </button>
     </Allowed>

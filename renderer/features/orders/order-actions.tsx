@@ -22,34 +22,34 @@ function useOrderActions({ order, summary }: ActionsProps): Record<'next' | 'usu
   });
   const deliver = {
     label: t('orderScreens.deliver'),
-    icon: <Truck aria-hidden size={15} />,
+    icon: <Truck size={15} />,
     ...send('order.deliver'),
   };
   const requeue = {
     label: t('orderScreens.requeue'),
-    icon: <ListPlus aria-hidden size={15} />,
+    icon: <ListPlus size={15} />,
     ...send('order.requeue'),
   };
   const edit: MenuAction = {
     label: t('components.edit'),
-    icon: <Pencil aria-hidden size={15} />,
+    icon: <Pencil size={15} />,
     needs: 'order.edit',
     run: () => openDialog({ form: 'order.edit', id }),
   };
   const slip: MenuAction = {
     label: t('orderScreens.slip.title'),
-    icon: <Printer aria-hidden size={15} />,
+    icon: <Printer size={15} />,
     run: () => openDialog({ form: 'order.slip', id }),
   };
   const csv: MenuAction = {
     label: t('jobs.export'),
-    icon: <Download aria-hidden size={15} />,
+    icon: <Download size={15} />,
     needs: 'data.export',
     run: () => save({ order: id }),
   };
   const cancel: MenuAction = {
     label: t('orderScreens.cancel.action'),
-    icon: <CircleSlash aria-hidden size={15} />,
+    icon: <CircleSlash size={15} />,
     danger: true,
     needs: 'order.cancel',
     run: () => openDialog({ form: 'order.cancel', id }),

@@ -31,7 +31,7 @@ export function OrdersScreen() {
       {orders.size > 0 ? (
         <Orders orders={orders} />
       ) : (
-        <EmptyState icon={<Package aria-hidden size={32} />} title={t('orderScreens.empty.title')}>
+        <EmptyState icon={<Package size={32} />} title={t('orderScreens.empty.title')}>
           {t('orderScreens.empty.text')}
         </EmptyState>
       )}
@@ -71,7 +71,7 @@ function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
       {shown.length > 0 ? (
         <OrderTable orders={shown} />
       ) : (
-        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('orderScreens.empty.found')}>
+        <EmptyState icon={<SearchX size={32} />} title={t('orderScreens.empty.found')}>
           {t('orderScreens.empty.filtered')}
         </EmptyState>
       )}

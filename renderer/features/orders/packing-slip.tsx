@@ -33,7 +33,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
           {t('forms.close')}
         </button>
         <button type="button" className="button primary" onClick={() => window.print()}>
-          <Printer aria-hidden size={15} />
+          <Printer size={15} />
           {t('orderScreens.slip.print')}
         </button>
       </footer>

@@ -18,7 +18,7 @@ export function PrintProgress({ print, job }: PrintProgressProps) {
     <div className="progress" data-over={progress.overMs !== null}>
       <ProgressBar progress={progress} job={job.id} valueText={valueText} />
       <p className="progress-text" title={translator.fullTimestamp(progress.doneAt)}>
-        {progress.overMs !== null && <TriangleAlert aria-hidden size={13} />}
+        {progress.overMs !== null && <TriangleAlert size={13} />}
         {valueText}
       </p>
     </div>

@@ -44,25 +44,25 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
     const inMaintenance = state === 'maintenance';
     const connect: MenuAction = {
       label: t(printer.connection ? 'connect.menuEdit' : 'connect.menuConnect'),
-      icon: <Plug aria-hidden size={15} />,
+      icon: <Plug size={15} />,
       needs: 'printers.manage',
       run: () => openDialog({ form: 'printer.connect', id }),
     };
     const plug: MenuAction = {
       label: t('power.menu'),
-      icon: <Power aria-hidden size={15} />,
+      icon: <Power size={15} />,
       needs: 'printers.manage',
       run: () => openDialog({ form: 'printer.plug', id }),
     };
     const record: MenuAction = {
       label: t('connect.record.menu'),
-      icon: <CircleDot aria-hidden size={15} />,
+      icon: <CircleDot size={15} />,
       needs: 'settings.manage',
       run: () => openDialog({ form: 'printer.record', id }),
     };
     const importHistory: MenuAction = {
       label: t('history.import.menu'),
-      icon: <History aria-hidden size={15} />,
+      icon: <History size={15} />,
       needs: 'printer.importHistory',
       run: () => openDialog({ form: 'printer.importHistory', id }),
     };
@@ -71,13 +71,13 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
     );
     const maintain: MenuAction = {
       label: t(inMaintenance ? 'printers.actions.endMaintenance' : 'printers.actions.startMaintenance'),
-      icon: <Wrench aria-hidden size={15} />,
+      icon: <Wrench size={15} />,
       needs: 'printer.maintain',
       run: () => runCommand({ type: 'printer.maintain', id, on: !inMaintenance }, `printer:${id}`),
     };
     const dispatch: MenuAction = {
       label: t(autoDispatch ? 'live.actions.dispatchOff' : 'live.actions.dispatchOn'),
-      icon: autoDispatch ? <ZapOff aria-hidden size={15} /> : <Zap aria-hidden size={15} />,
+      icon: autoDispatch ? <ZapOff size={15} /> : <Zap size={15} />,
       needs: 'printer.edit',
       ...(!autoDispatch &&
         needsTrialPrint(printer) && { disabled: true, hint: t('live.actions.afterTrial') }),
@@ -85,7 +85,7 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
     };
     const ejection: MenuAction = {
       label: t('ejection.title'),
-      icon: <BrushCleaning aria-hidden size={15} />,
+      icon: <BrushCleaning size={15} />,
       needs: 'printer.edit',
       run: () => openDialog({ form: 'printer.ejection', id }),
     };
@@ -95,14 +95,14 @@ function Menu({ printer }: Readonly<{ printer: Printer }>) {
         : [
             {
               label: t('jobs.finishDetails'),
-              icon: <Check aria-hidden size={15} />,
+              icon: <Check size={15} />,
               needs: 'job.finish',
               disabled: !byHand,
               run: () => openDialog({ form: 'job.finish', id: job, print }),
             },
             {
               label: t('printers.actions.changeSpool'),
-              icon: <RefreshCcw aria-hidden size={15} />,
+              icon: <RefreshCcw size={15} />,
               needs: 'printer.changeSpool',
               run: () => openDialog({ form: 'printer.changeSpool', id }),
             },

@@ -74,7 +74,7 @@ const Header = memo(function Header() {
     <ScreenHeader title={t('printers.title')} summary="">
       <ViewSwitch />
       <a className="button open-wall" href={wallHref(wall)} title={t('printers.wall.openTitle')}>
-        <Tv aria-hidden size={16} />
+        <Tv size={16} />
         {t('printers.wall.open')}
       </a>
       <PauseDispatch />
@@ -100,7 +100,7 @@ function ViewSwitch() {
             aria-pressed={view === current}
             onClick={() => usePrinterView.setState({ view })}
           >
-            <Icon aria-hidden size={15} />
+            <Icon size={15} />
           </button>
         );
       })}
@@ -112,7 +112,7 @@ function NoResults() {
   const { t } = useTranslator();
   return (
     <EmptyState
-      icon={<SearchX aria-hidden size={32} />}
+      icon={<SearchX size={32} />}
       title={t('printers.filter.nothing')}
       action={
         <button
@@ -144,7 +144,7 @@ function NoPrinters() {
   const { t } = useTranslator();
   return (
     <EmptyState
-      icon={<Printer aria-hidden size={32} />}
+      icon={<Printer size={32} />}
       title={t('printers.firstTitle')}
       action={
         <>
@@ -170,7 +170,7 @@ function AddPrinter() {
         className="button plain add-printer"
         onClick={() => openDialog({ form: 'printer.create' })}
       >
-        <Plus aria-hidden size={16} />
+        <Plus size={16} />
         {t('printers.add')}
       </button>
     </Allowed>

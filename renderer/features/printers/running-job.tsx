@@ -125,7 +125,7 @@ export function EndButtons({ print, brief = false }: Readonly<{ print: Print; br
       <div className="card-actions">
         <BusyButton
           busy={pending === 'job.finish'}
-          icon={<Check aria-hidden size={15} />}
+          icon={<Check size={15} />}
           onClick={() => end('job.finish')}
         >
           {t(attempt === null ? 'printers.actions.finish' : 'live.outcome.done')}

@@ -76,7 +76,7 @@ function LinkButton({ printer, slot }: Readonly<{ printer: string; slot: number 
         className="button small"
         onClick={() => openDialog({ form: 'printer.linkSpool', id: printer, slot })}
       >
-        <Link aria-hidden size={13} />
+        <Link size={13} />
         {useTranslator().t('tasks.actions.link')}
       </button>
     </Allowed>
@@ -88,7 +88,7 @@ function SlotAlert({ printer, question }: Readonly<{ printer: string; question: 
   return (
     <div className="slot-question" role="group" aria-label={text}>
       <p className="printer-alert">
-        <TriangleAlert aria-hidden size={14} />
+        <TriangleAlert size={14} />
         {text}
       </p>
       <LinkButton printer={printer} slot={question.slot} />
@@ -121,7 +121,7 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
           title={t('printers.slots.loadInto', { slot })}
           onClick={() => openDialog({ form: 'printer.changeSpool', id: printer, slot })}
         >
-          <Plus aria-hidden size={13} />
+          <Plus size={13} />
           {t('printers.slots.load')}
         </button>
       </Allowed>
@@ -159,7 +159,7 @@ function LoadedSpool({
           title={t('printers.actions.changeSpool')}
           onClick={() => openDialog({ form: 'printer.changeSpool', id: printer.id, slot })}
         >
-          <RefreshCcw aria-hidden size={13} />
+          <RefreshCcw size={13} />
         </button>
       </Allowed>
       {isPrinting ? (
@@ -173,7 +173,7 @@ function LoadedSpool({
             title={t('printers.slots.unload', { spool: id })}
             onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
           >
-            <ArrowUpFromLine aria-hidden size={13} />
+            <ArrowUpFromLine size={13} />
           </button>
         </Allowed>
       )}

@@ -99,7 +99,7 @@ export function FigureFields({ print, defaults }: Props) {
                 title={t('usage.split')}
                 onClick={() => split(row)}
               >
-                <Split aria-hidden size={15} />
+                <Split size={15} />
               </button>
               <button
                 type="button"
@@ -108,7 +108,7 @@ export function FigureFields({ print, defaults }: Props) {
                 title={t('usage.remove')}
                 onClick={() => remove(row)}
               >
-                <X aria-hidden size={15} />
+                <X size={15} />
               </button>
             </div>
           </div>
@@ -121,7 +121,7 @@ export function FigureFields({ print, defaults }: Props) {
           className="button small"
           onClick={() => addAfter(rows.length - 1, '')}
         >
-          <Plus aria-hidden size={14} />
+          <Plus size={14} />
           {t('usage.add')}
         </button>
       </div>

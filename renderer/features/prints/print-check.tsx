@@ -16,7 +16,7 @@ export function SkippedParts({ job }: Readonly<{ job: Job }>) {
   if (count === undefined) return null;
   return (
     <p className="printer-alert">
-      <TriangleAlert aria-hidden size={14} />
+      <TriangleAlert size={14} />
       {t('usage.owed', { count })}
     </p>
   );

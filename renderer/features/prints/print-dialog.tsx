@@ -123,7 +123,7 @@ function CorrectPrint({ print: current }: PrintProps) {
       <PrintFacts print={current} />
       {questions.length > 0 && (
         <p className="printer-alert print-wide">
-          <CircleHelp aria-hidden size={14} />
+          <CircleHelp size={14} />
           {questions.map((question) => t(`history.questions.${question}`)).join(' ')}
         </p>
       )}

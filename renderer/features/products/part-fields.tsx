@@ -70,7 +70,7 @@ export function PartFields({ saved }: Readonly<{ saved: readonly Part[] }>) {
                   title={t('products.removePart', params)}
                   onClick={() => remove(row)}
                 >
-                  <X aria-hidden size={14} />
+                  <X size={14} />
                 </button>
               )}
             </p>
@@ -81,7 +81,7 @@ export function PartFields({ saved }: Readonly<{ saved: readonly Part[] }>) {
       <FormUploads onFile={addFile}>
         {rows.length < MAX_PRODUCT_PARTS && (
           <button ref={addButton} type="button" className="button" onClick={add}>
-            <Plus aria-hidden size={16} />
+            <Plus size={16} />
             {t('products.addPart')}
           </button>
         )}

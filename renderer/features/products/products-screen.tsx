@@ -31,7 +31,7 @@ export function ProductsScreen() {
           <ImportExportMenu exports={{}} />
         </OrdersHeader>
         <EmptyState
-          icon={<Boxes aria-hidden size={32} />}
+          icon={<Boxes size={32} />}
           title={t('products.empty.title')}
           action={<NewProductButton />}
         >
@@ -60,7 +60,7 @@ export function ProductsScreen() {
       {rows.length > 0 ? (
         <ProductTable rows={rows} order={filter.order} />
       ) : (
-        <EmptyState icon={<SearchX aria-hidden size={32} />} title={t('products.notFound')}>
+        <EmptyState icon={<SearchX size={32} />} title={t('products.notFound')}>
           {null}
         </EmptyState>
       )}
@@ -73,7 +73,7 @@ function NewProductButton() {
   return (
     <Allowed needs="product.create">
       <button type="button" className="button primary" onClick={() => openDialog({ form: 'product.create' })}>
-        <Plus aria-hidden size={16} />
+        <Plus size={16} />
         {t('products.new')}
       </button>
     </Allowed>

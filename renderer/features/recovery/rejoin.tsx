@@ -72,7 +72,7 @@ export function KeptRecordsNotice() {
   if (folder === null) return null;
   return (
     <section className="join-request" aria-label={t('recovery.rejoin.keptTitle')}>
-      <Archive aria-hidden size={20} />
+      <Archive size={20} />
       <p className="join-request-text">
         {t('recovery.rejoin.kept')}{' '}
         <code className="settings-path" translate="no">

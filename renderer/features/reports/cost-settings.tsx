@@ -21,7 +21,7 @@ export function CostSettingsButton() {
   return (
     <Allowed needs="settings.edit">
       <button type="button" className="button" onClick={() => openDialog({ form: 'cost.settings' })}>
-        <SlidersHorizontal aria-hidden size={15} />
+        <SlidersHorizontal size={15} />
         {t('reports.settings.title')}
       </button>
     </Allowed>

@@ -44,7 +44,7 @@ export function ReportsScreen() {
       {query && report && (
         <div className="report" aria-busy={loading}>
           {report.total.prints === 0 ? (
-            <EmptyState icon={<ChartColumn aria-hidden size={36} />} title={t('reports.empty')}>
+            <EmptyState icon={<ChartColumn size={36} />} title={t('reports.empty')}>
               {t('reports.emptyHint')}
             </EmptyState>
           ) : (
@@ -102,7 +102,7 @@ function ExportButton(scope: ReportScope) {
     if (error !== null) showMessage('page', formatExportError(translator, error));
   };
   return (
-    <BusyButton busy={busy} icon={<Download aria-hidden size={15} />} onClick={() => void save()}>
+    <BusyButton busy={busy} icon={<Download size={15} />} onClick={() => void save()}>
       {translator.t('reports.export')}
     </BusyButton>
   );

@@ -38,7 +38,7 @@ function AddSamples() {
     <>
       <BusyButton
         busy={busy}
-        icon={<FlaskConical aria-hidden size={16} />}
+        icon={<FlaskConical size={16} />}
         onClick={() => void send(addSamplesCommand(translator, Date.now()))}
       >
         {t('shop.samples.add')}
@@ -55,7 +55,7 @@ function RemoveSamples() {
   return (
     <>
       <button type="button" className="button" onClick={() => setConfirming(true)}>
-        <Trash2 aria-hidden size={16} />
+        <Trash2 size={16} />
         {t('shop.samples.remove')}
       </button>
       <p className="muted">{t('shop.samples.removeText')}</p>

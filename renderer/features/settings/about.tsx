@@ -58,13 +58,13 @@ export function AboutRows({ about, request }: AboutProps) {
         >
           <div className="settings-action">
             <button type="button" className="button" onClick={() => void copy()}>
-              <ClipboardCopy aria-hidden size={15} />
+              <ClipboardCopy size={15} />
               {t('settings.about.copy')}
             </button>
             <p role="status" className="muted">
               {copied && (
                 <>
-                  <Check aria-hidden size={14} />
+                  <Check size={14} />
                   {t('settings.about.copied')}
                 </>
               )}
@@ -74,7 +74,7 @@ export function AboutRows({ about, request }: AboutProps) {
         <SettingsRow name={t('settings.about.logs')} description={t('settings.about.logsDescription')}>
           <div className="settings-action">
             <button type="button" className="button" onClick={() => void request({ type: 'openLogs' })}>
-              <FolderOpen aria-hidden size={15} />
+              <FolderOpen size={15} />
               {t('settings.about.open')}
             </button>
           </div>

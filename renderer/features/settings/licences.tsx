@@ -25,7 +25,7 @@ export function LicencesRow() {
     <SettingsRow name={title} description={t('settings.about.licencesDescription')}>
       <div className="settings-action">
         <button type="button" className="button" onClick={show}>
-          <ScrollText aria-hidden size={15} />
+          <ScrollText size={15} />
           {t('settings.about.showLicences')}
         </button>
         {failed && <ErrorAlert message={t('settings.about.licencesFailed')} />}

@@ -22,7 +22,7 @@ export function OperatorSettings() {
       <ul ref={list} tabIndex={-1} className="settings-people" aria-label={t('settings.people.title')}>
         {known.map((name) => (
           <li key={name} className="settings-row">
-            <UserRound aria-hidden size={16} />
+            <UserRound size={16} />
             <p className="settings-text">
               <span className="settings-name">{name}</span>
               {name === picked && <span className="muted">{t('settings.people.picked')}</span>}
@@ -34,7 +34,7 @@ export function OperatorSettings() {
               title={t('settings.people.remove', { name })}
               onClick={() => forget(name)}
             >
-              <X aria-hidden size={14} />
+              <X size={14} />
             </button>
           </li>
         ))}

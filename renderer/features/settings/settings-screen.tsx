@@ -53,7 +53,7 @@ export function SettingsScreen() {
   return (
     <div className="settings" data-chosen={chosen !== undefined}>
       <a className="back" href={routeHref('settings')}>
-        <ArrowLeft aria-hidden size={15} />
+        <ArrowLeft size={15} />
         {t('settings.all')}
       </a>
       <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
@@ -67,7 +67,7 @@ export function SettingsScreen() {
               aria-current={section === open ? 'page' : undefined}
             >
               {t(`settings.sections.${section}`)}
-              <ChevronRight aria-hidden size={16} />
+              <ChevronRight size={16} />
             </a>
           ))}
         </nav>
@@ -156,7 +156,7 @@ function DataSettings() {
     <SettingsGroup title={t('settings.sections.data')} description={t('settings.data.description')}>
       <div className="settings-row">
         <button type="button" className="button" onClick={() => save('everything')}>
-          <Download aria-hidden size={16} />
+          <Download size={16} />
           {t('settings.data.everything')}
         </button>
         <ImportButton />

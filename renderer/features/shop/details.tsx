@@ -15,7 +15,7 @@ export function Details({ health }: Readonly<{ health: Health }>) {
   return (
     <details className="details" role="group" aria-label={t('shop.details.title')}>
       <summary>
-        <ChevronRight aria-hidden size={15} />
+        <ChevronRight size={15} />
         {t('shop.details.title')}
       </summary>
       <div className="details-body">

@@ -53,7 +53,7 @@ export function ShopScreen() {
               className="button primary"
               onClick={() => openDialog({ form: 'shop.invite' })}
             >
-              <MonitorUp aria-hidden size={15} />
+              <MonitorUp size={15} />
               {t('shop.add.open')}
             </button>
           </Allowed>
@@ -69,7 +69,7 @@ export function ShopScreen() {
               const { message, help } = formatHealthWarning(translator, warning);
               return (
                 <li key={message}>
-                  <TriangleAlert aria-hidden size={15} className="tone" data-tone="warn" />
+                  <TriangleAlert size={15} className="tone" data-tone="warn" />
                   {message} {help}
                   {warning.code === 'diverged' && <ClearWarning id={warning.id} name={warning.name} />}
                 </li>

@@ -41,7 +41,7 @@ export function WorkstationCard({
       data-state={state}
       aria-label={t('shop.workstation.label', { name })}
     >
-      <Icon aria-hidden size={22} />
+      <Icon size={22} />
       <div className="card-title">
         <h3>
           <span className="truncate">{name}</span>
@@ -61,7 +61,7 @@ export function WorkstationCard({
             ) : (
               <a href={address.href} target="_blank" rel="noreferrer">
                 {address.text}
-                <ExternalLink aria-hidden size={12} />
+                <ExternalLink size={12} />
               </a>
             )}
           </p>

@@ -58,7 +58,7 @@ export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
     <Allowed needs="printer.clear">
       <BusyButton
         busy={busy}
-        icon={<BrushCleaning aria-hidden size={15} />}
+        icon={<BrushCleaning size={15} />}
         // By the second click of a double click, another printer's button may have moved here.
         onClick={({ detail }) => detail > 1 || runCommand(command, `printer:${printer}`)}
       >
@@ -158,7 +158,7 @@ function PartsFields({ parts }: Readonly<{ parts: number }>) {
         setValue('badParts', String(clamp(bad + by, 0, parts)), { shouldDirty: true, shouldValidate: true })
       }
     >
-      <Icon aria-hidden size={16} />
+      <Icon size={16} />
     </button>
   );
   return (

@@ -219,7 +219,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
       <div role="status" className="task-done">
         {mismatch && (
           <p className="mark" data-mark="low">
-            <TriangleAlert aria-hidden size={13} />
+            <TriangleAlert size={13} />
             {t('jobs.substitution', {
               has: formatMaterial(translator, { [mismatch.kind]: mismatch.has }),
               wants: formatMaterial(translator, { [mismatch.kind]: mismatch.wants }),

@@ -52,7 +52,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
         {name}
       </a>
       <p id={`${id}-state`} className="today-state">
-        <Icon aria-hidden size={15} />
+        <Icon size={15} />
         <span className="truncate" title={title}>
           {done ? t('today.done') : title}
         </span>

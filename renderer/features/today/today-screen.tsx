@@ -34,7 +34,7 @@ export function TodayScreen() {
       <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
       {isPlanned && isConnected && !isEmpty && rows.every(({ item }) => item.severity === 'notice') && (
         <p className="card today-calm">
-          <CircleCheck aria-hidden size={26} className="tone" data-tone="good" />
+          <CircleCheck size={26} className="tone" data-tone="good" />
           {t(rows.length === 0 ? 'today.calm' : 'today.nothingUrgent')}
         </p>
       )}

@@ -56,7 +56,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
             title={t('filament.bulk.clear')}
             onClick={() => updateSelection(() => EMPTY_SELECTION)}
           >
-            <X aria-hidden size={16} />
+            <X size={16} />
           </button>
           {all.length - hidden < shown.length && (
             <button
@@ -74,26 +74,26 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
               <div className="selected-actions">
                 {usable.length > 0 && (
                   <button type="button" className="button" onClick={() => open('spools.move', usable)}>
-                    <ArrowRightLeft aria-hidden size={15} />
+                    <ArrowRightLeft size={15} />
                     {t('filament.bulk.move')}
                   </button>
                 )}
                 <button type="button" className="button" onClick={() => open('spools.edit', all)}>
-                  <Pencil aria-hidden size={15} />
+                  <Pencil size={15} />
                   {t('filament.bulk.edit')}
                 </button>
                 {usable.length > 0 && (
                   <>
                     <button type="button" className="button" onClick={() => open('spools.weigh', usable)}>
-                      <Scale aria-hidden size={15} />
+                      <Scale size={15} />
                       {t('filament.bulk.weigh')}
                     </button>
                     <button type="button" className="button" onClick={() => open('spools.label', usable)}>
-                      <QrCode aria-hidden size={15} />
+                      <QrCode size={15} />
                       {t('labels.many')}
                     </button>
                     <button type="button" className="button" onClick={() => open('spools.retire', usable)}>
-                      <Archive aria-hidden size={15} />
+                      <Archive size={15} />
                       {t('filament.bulk.retire')}
                     </button>
                   </>
@@ -101,7 +101,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly string[] }>) 
                 {retired.length > 0 && (
                   <BusyButton
                     busy={restoring}
-                    icon={<ArchiveRestore aria-hidden size={15} />}
+                    icon={<ArchiveRestore size={15} />}
                     onClick={() => restore(retired)}
                   >
                     {t('filament.bulk.restore')}

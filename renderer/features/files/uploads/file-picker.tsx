@@ -41,7 +41,7 @@ export function PickFilesButton({ target }: Readonly<{ target: Extract<UploadTar
         className={target === 'library' ? 'button primary' : 'button'}
         onClick={() => pickFiles(target)}
       >
-        <FileUp aria-hidden size={16} />
+        <FileUp size={16} />
         {t(`files.pick.${target}`)}
       </button>
     </Allowed>

@@ -49,7 +49,7 @@ export function FormUploads({ onFile, children }: FormUploadsProps) {
         {children}
         <Allowed needs="files.upload">
           <button type="button" className="button" onClick={() => pickFiles({ draft })}>
-            <FileUp aria-hidden size={16} />
+            <FileUp size={16} />
             {t('orderScreens.form.upload')}
           </button>
         </Allowed>

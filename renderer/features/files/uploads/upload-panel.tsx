@@ -154,7 +154,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
         aria-label={t(isActive(upload) ? 'files.uploads.cancel' : 'files.uploads.dismiss', { name })}
         onClick={() => uploader.remove(key)}
       >
-        <X aria-hidden size={14} />
+        <X size={14} />
       </button>
     </li>
   );

@@ -27,7 +27,7 @@ export function ArchiveSearchResults({ query }: Readonly<{ query: HistoryQuery }
       {!searching && !isComplete && (
         <div className="load-more">
           <button type="button" className="button" onClick={loadMore}>
-            {failed ? <RefreshCw aria-hidden size={15} /> : <ArrowDown aria-hidden size={15} />}
+            {failed ? <RefreshCw size={15} /> : <ArrowDown size={15} />}
             {failed ? t('jobs.history.tryAgain') : t('jobs.history.more')}
           </button>
         </div>

@@ -34,7 +34,7 @@ export function ArchivedJobs({ endedCount, filter, search, dateRange }: Archived
   return (
     <div className="load-more">
       <button type="button" className="button" onClick={() => setExpanded(true)}>
-        <ArrowDown aria-hidden size={15} />
+        <ArrowDown size={15} />
         {t('jobs.showOlder')}
       </button>
     </div>

@@ -66,7 +66,7 @@ export function MaterialFields() {
                   title={t('materials.remove', params)}
                   onClick={() => remove(tool)}
                 >
-                  <X aria-hidden size={14} />
+                  <X size={14} />
                 </button>
               </p>
             )}
@@ -76,7 +76,7 @@ export function MaterialFields() {
       })}
       {tools.length < MAX_TOOLS && (
         <button ref={addButton} type="button" className="button quiet small" onClick={add}>
-          <Plus aria-hidden size={14} />
+          <Plus size={14} />
           {t('materials.add')}
         </button>
       )}

@@ -172,7 +172,7 @@ function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
   return (
     <section className="overruled" data-final={blocking} aria-label={title}>
       <p>
-        <Icon aria-hidden size={15} />
+        <Icon size={15} />
         {t('forms.job.start.list', { title })}
       </p>
       <ul>

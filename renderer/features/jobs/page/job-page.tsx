@@ -50,11 +50,11 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
   return (
     <div className="job-page">
       <a className="back" href={routeHref('jobs')}>
-        <ArrowLeft aria-hidden size={15} />
+        <ArrowLeft size={15} />
         {t('jobs.page.back')}
       </a>
       {job === null && (
-        <EmptyState level={1} icon={<SearchX aria-hidden size={32} />} title={t('jobs.row', { job: id })}>
+        <EmptyState level={1} icon={<SearchX size={32} />} title={t('jobs.row', { job: id })}>
           {t('jobs.page.missing')}
         </EmptyState>
       )}

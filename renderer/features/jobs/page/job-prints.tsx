@@ -46,7 +46,7 @@ export function JobFailures({ job }: Readonly<{ job: Job }>) {
   );
   const failures = printers.map((printer) => (
     <p key={printer.id} className="printer-alert">
-      <TriangleAlert aria-hidden size={14} />
+      <TriangleAlert size={14} />
       <span>
         <a href={routeHref('printers', printer.id)}>{printer.name}</a>:{' '}
         {formatFailure(translator, { printer })}

@@ -150,8 +150,8 @@ function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: Timeli
       aria-label={lines.join(', ')}
     >
       <span className="truncate">
-        {entry.late && <TriangleAlert aria-hidden size={12} />}
-        {changesSpool && <RefreshCcw aria-hidden size={12} />}
+        {entry.late && <TriangleAlert size={12} />}
+        {changesSpool && <RefreshCcw size={12} />}
         {name}
       </span>
     </a>

@@ -93,7 +93,7 @@ function LineRow({ line, order, isLocked }: LineRowsProps & Readonly<{ line: str
             title={t('orderScreens.form.remove', { name })}
             onClick={remove}
           >
-            <X aria-hidden size={15} />
+            <X size={15} />
           </button>
           {missing.length > 0 && <MissingDetails line={line} missing={missing} />}
           {order && <StartsAgain line={line} order={order} />}

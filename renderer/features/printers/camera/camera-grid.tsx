@@ -22,7 +22,7 @@ export function CameraGrid({ ids, filter }: CameraGridProps) {
   const kinds = distinct(obstacles.flatMap((obstacle) => obstacle ?? [])).sort();
   if (shown.length + kinds.length === 0)
     return (
-      <EmptyState icon={<VideoOff aria-hidden size={32} />} title={t('cameras.noneTitle')}>
+      <EmptyState icon={<VideoOff size={32} />} title={t('cameras.noneTitle')}>
         {t('cameras.none')}
       </EmptyState>
     );
@@ -35,7 +35,7 @@ export function CameraGrid({ ids, filter }: CameraGridProps) {
       </div>
       {kinds.map((kind) => (
         <p key={kind} className="hint camera-off">
-          <VideoOff aria-hidden size={15} />
+          <VideoOff size={15} />
           {ids
             .filter((_, index) => obstacles[index] === kind)
             .map((id) => printerName(id))

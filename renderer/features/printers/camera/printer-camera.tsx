@@ -25,7 +25,7 @@ export function PrinterCamera(props: CameraProps) {
   if (!obstacle || !PLACES[props.place].hasText) return null;
   return (
     <p className="hint camera-off">
-      <VideoOff aria-hidden size={15} />
+      <VideoOff size={15} />
       {t(`cameras.${obstacle}`)}
     </p>
   );

@@ -13,7 +13,7 @@ export function RecordButton({ id }: Readonly<{ id: string }>) {
   return (
     <Allowed needs="settings.manage">
       <button type="button" className="button" onClick={() => openDialog({ form: 'printer.record', id })}>
-        <CircleDot aria-hidden size={15} />
+        <CircleDot size={15} />
         {t('connect.record.menu')}
       </button>
     </Allowed>

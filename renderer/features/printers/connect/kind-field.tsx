@@ -56,7 +56,7 @@ export function KindNotes({ kind, printer }: Readonly<{ kind: DriverKind; printe
     <div className="connection-notes" aria-live="polite">
       {!fields.secret && (
         <p>
-          <LockOpen aria-hidden size={15} />
+          <LockOpen size={15} />
           <span>
             <strong>{t('connect.open.label')}</strong> {t('connect.open.help')}
           </span>
@@ -64,13 +64,13 @@ export function KindNotes({ kind, printer }: Readonly<{ kind: DriverKind; printe
       )}
       {LIMITS.filter((limit) => lacks(MANIFESTS[kind], limit)).map((limit) => (
         <p key={limit}>
-          <Info aria-hidden size={15} />
+          <Info size={15} />
           <span>{t(`connect.lacks.${limit}`)}</span>
         </p>
       ))}
       {traits.experimental && (
         <p>
-          <FlaskConical aria-hidden size={15} />
+          <FlaskConical size={15} />
           <span>
             <strong>{t('connect.experimental.label')}.</strong> {t('connect.experimental.help')}{' '}
             {printer?.connection?.kind !== kind && t('connect.experimental.record')}

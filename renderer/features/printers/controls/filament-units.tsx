@@ -31,7 +31,7 @@ export function FilamentUnits({
       <ul className="control-units">
         {units.map((unit) => (
           <li key={unit.id}>
-            <Droplets aria-hidden size={14} />
+            <Droplets size={14} />
             <div>
               <strong>{unit.label}</strong> <span className="muted">{formatHumidity(translator, unit)}</span>
               {unit.dryingSeconds ? (

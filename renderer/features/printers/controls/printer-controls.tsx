@@ -46,7 +46,7 @@ function Controls({ printer }: Props) {
         // An emergency stop can be sent again while the first is still on its way.
         busy={action !== 'emergency-stop' && isSending(action)}
         data-control={action}
-        icon={<Icon aria-hidden size={15} />}
+        icon={<Icon size={15} />}
         onClick={() => setDialog(action)}
       >
         {label}
@@ -61,7 +61,7 @@ function Controls({ printer }: Props) {
           {offered.includes('cool-down') && (
             <BusyButton
               busy={isSending('cool-down')}
-              icon={<Snowflake aria-hidden size={15} />}
+              icon={<Snowflake size={15} />}
               onClick={() => send('cool-down')}
             >
               {t('controls.coolDown')}
@@ -72,7 +72,7 @@ function Controls({ printer }: Props) {
             <BusyButton
               busy={isSending('set-light')}
               aria-pressed={light === true}
-              icon={<Lightbulb aria-hidden size={15} />}
+              icon={<Lightbulb size={15} />}
               onClick={() => send('set-light', { on: !light })}
             >
               {t('controls.light')}
@@ -91,7 +91,7 @@ function Controls({ printer }: Props) {
       <InlineNotice scope={sender.scope} />
       {webUrl !== null && (
         <a className="control-link" href={webUrl} target="_blank" rel="noreferrer">
-          <ExternalLink aria-hidden size={14} />
+          <ExternalLink size={14} />
           {t('controls.webPage')}
         </a>
       )}

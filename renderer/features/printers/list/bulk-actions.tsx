@@ -73,7 +73,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
         title={t('filament.bulk.clear')}
         onClick={onDeselect}
       >
-        <X aria-hidden size={16} />
+        <X size={16} />
       </button>
       <div className="selected-actions">
         {plans.map((plan) => {
@@ -84,11 +84,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
               key={action}
               needs={action === 'clear' || isControl(action) ? 'prints.control' : 'printers.manage'}
             >
-              <BusyButton
-                busy={running === action}
-                icon={<Icon aria-hidden size={15} />}
-                onClick={() => choose(plan)}
-              >
+              <BusyButton busy={running === action} icon={<Icon size={15} />} onClick={() => choose(plan)}>
                 {t(`live.actions.${action}`)} ({number(targets.length)})
               </BusyButton>
             </Allowed>
@@ -96,7 +92,7 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
         })}
         <Allowed needs="task.create">
           <button type="button" className="button" onClick={() => openDialog({ form: 'task.create', ids })}>
-            <Plus aria-hidden size={15} />
+            <Plus size={15} />
             {t('maintenance.addMany')}
           </button>
         </Allowed>

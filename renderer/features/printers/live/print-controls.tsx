@@ -56,7 +56,7 @@ export function PrintControls({
             key={action === 'resume' ? 'pause' : action}
             busy={sending === action}
             kind={iconsOnly ? 'quiet' : action === 'resume' ? 'primary' : 'plain'}
-            icon={<Icon aria-hidden size={15} />}
+            icon={<Icon size={15} />}
             {...(iconsOnly && { title: label, 'aria-label': label })}
             onClick={() => {
               const dialog = taskBehind(action, printer);

@@ -17,7 +17,7 @@ export function PrinterAlerts({ printer, items }: PrinterAlertsProps) {
       {task && <p className="muted printer-task">{task}</p>}
       {alerts?.map((text) => (
         <p key={text} className="printer-alert">
-          <TriangleAlert aria-hidden size={14} />
+          <TriangleAlert size={14} />
           {text}
         </p>
       ))}

@@ -39,7 +39,7 @@ export function Temperatures({ printer, compact = false }: Props & Readonly<{ co
         return (
           <div key={name} title={name} data-heating={Boolean(target) && !stale}>
             <dt>
-              <Icon aria-hidden size={13} />
+              <Icon size={13} />
               <span className={compact ? 'sr-only' : undefined}>{name}</span>
             </dt>
             <dd>{compact ? `${Math.round(actual)}°` : formatTemperature(translator, actual, target)}</dd>
@@ -72,7 +72,7 @@ export function Trays({ printer }: Props) {
           >
             <span className="muted">
               {material !== null && <Swatch hex={colourHex} />} <span className="truncate">{label}</span>
-              {feeding && <ArrowDownToDot aria-hidden size={12} />}
+              {feeding && <ArrowDownToDot size={12} />}
             </span>
             <span className="truncate">{formatTrayContent(translator, tray)}</span>
             {details !== '' && <span className="sr-only">{details}</span>}
@@ -110,7 +110,7 @@ export function StaleMark({ printer }: Props) {
   if (at === null) return null;
   return (
     <span className="mark" data-mark="low">
-      <History aria-hidden size={13} />
+      <History size={13} />
       {t('live.stale', { moment: timestamp(at, now) })}
     </span>
   );

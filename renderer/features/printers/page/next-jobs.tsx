@@ -49,14 +49,14 @@ export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
             className="button"
             onClick={() => openDialog({ form: 'job.create', printer })}
           >
-            <Plus aria-hidden size={15} />
+            <Plus size={15} />
             {t('printers.actions.newJob')}
           </button>
         </Allowed>
       </header>
       {(autoDispatch || needsTrialPrint(record)) && (
         <p className="dispatch-reason">
-          <Zap aria-hidden size={13} />
+          <Zap size={13} />
           {needsTrialPrint(record) ? t('dispatch.waits.onTrial') : delay || t('printers.next.automatic')}
         </p>
       )}
@@ -101,13 +101,13 @@ function First({ printer, start, job, isNext }: FirstProps) {
       <JobByline job={job} />
       {isReady && start.blocked !== '' && (
         <p className="mark card-reason" data-mark="low">
-          <CircleAlert aria-hidden size={13} />
+          <CircleAlert size={13} />
           {start.blocked}
         </p>
       )}
       {start.substitution !== '' && (
         <p className="mark card-reason" data-mark="low">
-          <Palette aria-hidden size={13} />
+          <Palette size={13} />
           {start.substitution}
         </p>
       )}
@@ -120,7 +120,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
           <div className="card-actions">
             <BusyButton
               busy={starting}
-              icon={<Play aria-hidden size={15} />}
+              icon={<Play size={15} />}
               onClick={() => startOrReview(runCommand, start, `printer:${printer}`)}
             >
               {startLabel(translator, start)}

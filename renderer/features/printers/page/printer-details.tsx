@@ -26,7 +26,7 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
               className="button"
               onClick={() => openDialog({ form: 'printer.edit', id: printer.id })}
             >
-              <Pencil aria-hidden size={15} />
+              <Pencil size={15} />
               {t('components.edit')}
             </button>
           </Allowed>

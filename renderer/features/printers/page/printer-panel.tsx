@@ -76,8 +76,8 @@ export function PrinterPanel({ id }: Readonly<{ id: string }>) {
           aria-label={t('printers.page.back')}
           title={t('printers.page.back')}
         >
-          <ArrowLeft aria-hidden size={18} />
-          <X aria-hidden size={18} />
+          <ArrowLeft size={18} />
+          <X size={18} />
         </a>
       </header>
       {printer ? (

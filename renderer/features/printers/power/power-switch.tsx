@@ -39,7 +39,7 @@ export function PowerSwitch({ printer }: Readonly<{ printer: string }>) {
           <Allowed needs="prints.control">
             <BusyButton
               busy={isSwitching || isSending('set-power')}
-              icon={<Icon aria-hidden size={15} />}
+              icon={<Icon size={15} />}
               onClick={() => send('set-power', { on: !on })}
             >
               {t(on ? 'power.switchOff' : 'power.switchOn')}

@@ -27,7 +27,7 @@ function StateWord({ condition: { tone, state, item, title } }: ConditionProps) 
   const Icon = tone === 'trouble' ? TriangleAlert : CircleAlert;
   return (
     <span className="state">
-      <Icon aria-hidden size={14} />
+      <Icon size={14} />
       {title}
     </span>
   );

@@ -29,7 +29,7 @@ export function WallHeader({ group, ranked, pages, rotation, fullScreen }: WallH
         {pages > 1 && <Pagination pages={pages} rotation={rotation} />}
         {fullScreen.supported ? (
           <button type="button" className="button" onClick={fullScreen.toggle}>
-            {fullScreen.on ? <Minimize aria-hidden size={16} /> : <Maximize aria-hidden size={16} />}
+            {fullScreen.on ? <Minimize size={16} /> : <Maximize size={16} />}
             {t(fullScreen.on ? 'printers.wall.windowed' : 'printers.wall.fullScreen')}
           </button>
         ) : (
@@ -41,7 +41,7 @@ export function WallHeader({ group, ranked, pages, rotation, fullScreen }: WallH
           aria-label={t('printers.wall.close')}
           title={t('printers.wall.close')}
         >
-          <X aria-hidden size={18} />
+          <X size={18} />
         </a>
       </div>
     </header>
@@ -62,7 +62,7 @@ function Pagination({
         title={t('printers.wall.previous')}
         onClick={() => turn(-1)}
       >
-        <ChevronLeft aria-hidden size={18} />
+        <ChevronLeft size={18} />
       </button>
       <span className="wall-page">{t('printers.wall.page', { page: page + 1, pages })}</span>
       <button
@@ -72,10 +72,10 @@ function Pagination({
         title={t('printers.wall.next')}
         onClick={() => turn(1)}
       >
-        <ChevronRight aria-hidden size={18} />
+        <ChevronRight size={18} />
       </button>
       <button type="button" className="button" onClick={() => pause(!paused)}>
-        {paused ? <Play aria-hidden size={16} /> : <Pause aria-hidden size={16} />}
+        {paused ? <Play size={16} /> : <Pause size={16} />}
         {t(paused ? 'printers.wall.resume' : 'printers.wall.pause')}
       </button>
     </>

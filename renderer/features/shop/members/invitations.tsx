@@ -30,7 +30,7 @@ function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>)
   const Icon = kind === 'keyFile' ? KeyRound : Ticket;
   return (
     <li className="open-invitation">
-      <Icon aria-hidden size={16} />
+      <Icon size={16} />
       <p className="truncate">
         {name} <span className="muted">{formatInvitation(translator, invitation)}</span>
       </p>

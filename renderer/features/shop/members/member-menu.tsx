@@ -23,12 +23,12 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
   const actions: readonly MenuAction[] = [
     {
       label: t('shop.workstation.rename'),
-      icon: <Pencil aria-hidden size={15} />,
+      icon: <Pencil size={15} />,
       run: () => openDialog({ form: 'member.rename', id }),
     },
     {
       label: t(pinned ? 'shop.workstation.unpin' : 'shop.workstation.pin'),
-      icon: pinned ? <PinOff aria-hidden size={15} /> : <Pin aria-hidden size={15} />,
+      icon: pinned ? <PinOff size={15} /> : <Pin size={15} />,
       run: () => void pin(),
     },
     ...(reachable
@@ -36,7 +36,7 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
       : [
           {
             label: t('shop.workstation.find'),
-            icon: <Search aria-hidden size={15} />,
+            icon: <Search size={15} />,
             run: () => openDialog({ form: 'member.find', id }),
           },
         ]),
@@ -45,12 +45,12 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
       : [
           {
             label: t('shop.workstation.replace'),
-            icon: <Swap aria-hidden size={15} />,
+            icon: <Swap size={15} />,
             run: () => openDialog({ form: 'member.replace', id }),
           },
           {
             label: t('shop.workstation.remove'),
-            icon: <MonitorX aria-hidden size={15} />,
+            icon: <MonitorX size={15} />,
             danger: true,
             run: () => openDialog({ form: 'member.remove', id }),
           },
@@ -59,7 +59,7 @@ export function MemberMenu({ member, members }: MemberMenuProps) {
       ? [
           {
             label: t('shop.workstation.leave'),
-            icon: <LogOut aria-hidden size={15} />,
+            icon: <LogOut size={15} />,
             danger: true,
             run: () => openDialog({ form: 'shop.leave' }),
           },

@@ -30,21 +30,17 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
         />
       )}
       <ShareOption name={t('shop.add.text')} text={text}>
-        <BusyButton ref={first} busy={false} icon={<Copy aria-hidden size={15} />} onClick={() => copy(text)}>
+        <BusyButton ref={first} busy={false} icon={<Copy size={15} />} onClick={() => copy(text)}>
           {t('shop.add.copy')}
         </BusyButton>
       </ShareOption>
       <ShareOption name={t('shop.add.command')} hint={t('shop.add.commandHint')} text={JOIN_COMMAND}>
-        <BusyButton busy={false} icon={<Terminal aria-hidden size={15} />} onClick={() => copy(JOIN_COMMAND)}>
+        <BusyButton busy={false} icon={<Terminal size={15} />} onClick={() => copy(JOIN_COMMAND)}>
           {t('shop.add.copyCommand')}
         </BusyButton>
       </ShareOption>
       <ShareOption name={t('shop.add.link')} hint={t('shop.add.linkHint')} text={invitationLink(text)}>
-        <BusyButton
-          busy={false}
-          icon={<Link aria-hidden size={15} />}
-          onClick={() => copy(invitationLink(text))}
-        >
+        <BusyButton busy={false} icon={<Link size={15} />} onClick={() => copy(invitationLink(text))}>
           {t('shop.add.copyLink')}
         </BusyButton>
       </ShareOption>
