@@ -1,6 +1,5 @@
 /** Sends one HTTP request. Errors distinguish "not sent" from "possibly received", which matters for writes. */
-import { request } from 'node:http';
-import type { Agent, ClientRequest, IncomingMessage } from 'node:http';
+import { type Agent, type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { Readable } from 'node:stream';
 import { formatAddress } from '#shared/contract/address.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';

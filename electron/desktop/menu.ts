@@ -1,7 +1,12 @@
 /** The application menu template: standard items plus the page actions that specify a menu. */
 import type { MenuItemConstructorOptions } from 'electron';
-import { isShopless, PAGE_ACTIONS } from '#shared/contract/actions.ts';
-import type { MenuName, PageAction, PageActionId } from '#shared/contract/actions.ts';
+import {
+  isShopless,
+  type MenuName,
+  PAGE_ACTIONS,
+  type PageAction,
+  type PageActionId,
+} from '#shared/contract/actions.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Allows } from '#shared/contract/requirements.ts';
 

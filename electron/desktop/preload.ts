@@ -1,7 +1,6 @@
 /** The sandboxed preload script: the only code with access to both Electron's IPC and the page. */
 import { contextBridge, ipcRenderer } from 'electron';
-import { BRIDGE, CHANNELS, ACK_INTERVAL_CHARS } from '#shared/contract/bridge.ts';
-import type { Bridge } from '#shared/contract/bridge.ts';
+import { ACK_INTERVAL_CHARS, type Bridge, BRIDGE, CHANNELS } from '#shared/contract/bridge.ts';
 import { MAX_MESSAGE_LENGTH, UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
 import type { UploadReply } from '#shared/contract/uploads.ts';
 

@@ -2,8 +2,7 @@
  * Registers the `app://` scheme, which must happen before Electron is ready. Also built separately for
  * `electron --require`, because some versions of Electron's default app load the entry point too late.
  */
-import { app, protocol } from 'electron';
-import type { CustomScheme } from 'electron';
+import { app, type CustomScheme, protocol } from 'electron';
 import { SCHEME } from './origin.ts';
 
 /** `standard` gives pages an origin; `secure` makes them secure contexts. */

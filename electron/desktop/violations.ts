@@ -1,7 +1,7 @@
 /** Logs the renderer's policy violations, rate-limited so that it cannot fill the disk. */
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { ViolationReporter } from './security-policy.ts';
-import { MINUTE_MS } from '#shared/lib/time.ts';
 
 /** Further violations are only counted. */
 const MAX_LOGGED_PER_MINUTE = 20;

@@ -5,10 +5,8 @@ import type { Logger } from '../platform/logging/logger.ts';
 import { promptForOpenPath, promptForSavePath } from './save-dialog.ts';
 import { createCrashLimiter } from './crash-limiter.ts';
 import { UI_URL } from './origin.ts';
-import { secureContents } from './security-policy.ts';
-import type { ViolationReporter } from './security-policy.ts';
-import { ERROR_PAGE_URL, parseRecoveryAction } from './error-page.ts';
-import type { RecoveryAction } from './error-page.ts';
+import { secureContents, type ViolationReporter } from './security-policy.ts';
+import { ERROR_PAGE_URL, parseRecoveryAction, type RecoveryAction } from './error-page.ts';
 import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
 
 export type WindowOptions = Readonly<{

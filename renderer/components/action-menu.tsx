@@ -1,7 +1,6 @@
 import { ChevronRight, Ellipsis } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
-import { useRef } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { MenuContent } from './menu-content.tsx';
 import type { Requirement } from '#shared/contract/requirements.ts';

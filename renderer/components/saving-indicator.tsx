@@ -2,8 +2,7 @@ import { LoaderCircle } from 'lucide-react';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { pendingFor, usePendingCommands } from '../store/commands/pending-store.ts';
-import type { RecordType } from '../store/commands/pending-store.ts';
+import { pendingFor, type RecordType, usePendingCommands } from '../store/commands/pending-store.ts';
 
 /** Shows an indicator while a command for this record is pending. */
 export function SavingIndicator({ subject, id }: Readonly<{ subject: RecordType; id: string }>) {

@@ -1,6 +1,5 @@
 /** Safe access to browser storage and Web Locks. */
-import { createWindowLocks } from './window-locks.ts';
-import type { WindowLocks } from './window-locks.ts';
+import { createWindowLocks, type WindowLocks } from './window-locks.ts';
 
 /** Returns `localStorage`, or null if it is unavailable. */
 export function browserStorage(): Storage | null {

@@ -1,6 +1,5 @@
 /** A channel over the preload bridge, which connects the desktop window to the main process. */
-import { BRIDGE } from '#shared/contract/bridge.ts';
-import type { Bridge } from '#shared/contract/bridge.ts';
+import { type Bridge, BRIDGE } from '#shared/contract/bridge.ts';
 import type { Channel, ChannelListener } from './channel.ts';
 
 /** Returns the preload bridge, or null in a browser. */

@@ -1,7 +1,12 @@
 /** Signs a browser in and out. The session is a cookie that scripts cannot read. */
 import { z } from 'zod';
-import { isAuthErrorCode, Session, SESSION_PATH } from '#shared/contract/access.ts';
-import type { AuthFailure, BrowserSignIn } from '#shared/contract/access.ts';
+import {
+  type AuthFailure,
+  type BrowserSignIn,
+  isAuthErrorCode,
+  Session,
+  SESSION_PATH,
+} from '#shared/contract/access.ts';
 import type { Channel, OpenChannel } from './channel.ts';
 
 /** Null if the workstation gave no usable answer. */

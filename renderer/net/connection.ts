@@ -1,9 +1,7 @@
 /** The transport: JSON messages over a channel that reconnects automatically. */
 import { splitIntoChunks } from '#shared/contract/chunking.ts';
-import { PROTOCOL_VERSION } from '#shared/contract/protocol.ts';
-import type { Push, Results } from '#shared/contract/protocol.ts';
-import { createPendingRequests } from './pending-requests.ts';
-import type { OutgoingRequest } from './pending-requests.ts';
+import { PROTOCOL_VERSION, type Push, type Results } from '#shared/contract/protocol.ts';
+import { createPendingRequests, type OutgoingRequest } from './pending-requests.ts';
 import type { Channel, OpenChannel } from './channel.ts';
 import { parseFrame } from './messages.ts';
 import type { Transport, TransportListener } from './transport.ts';

@@ -8,8 +8,7 @@ import { HashRoute } from '#shared/contract/desktop.ts';
 import { Health } from '#shared/contract/health.ts';
 import { PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Failure, Push } from '#shared/contract/protocol.ts';
-import { PUBLIC_TABLES } from '#shared/domain/model.ts';
-import type { Change } from '#shared/domain/model.ts';
+import { type Change, PUBLIC_TABLES } from '#shared/domain/model.ts';
 import { Identity } from '#shared/contract/access.ts';
 import { Permission } from '#shared/domain/access/permissions.ts';
 

@@ -1,7 +1,6 @@
 import { Languages } from 'lucide-react';
 import { ChoiceMenu } from '../components/choice-menu.tsx';
-import { changeLanguage } from '../store/desktop/use-desktop-request.ts';
-import type { DesktopRequestFn } from '../store/desktop/use-desktop-request.ts';
+import { changeLanguage, type DesktopRequestFn } from '../store/desktop/use-desktop-request.ts';
 import { useLanguage, useTranslator } from '../store/preferences/language-store.ts';
 import { languageOptions } from '../lib/language-options.ts';
 

@@ -1,6 +1,5 @@
 /** Maps key presses to actions. The caller keeps the state of a partial sequence. */
-import { PAGE_ACTIONS } from '#shared/contract/actions.ts';
-import type { Chord, PageAction, PageActionId } from '#shared/contract/actions.ts';
+import { type Chord, PAGE_ACTIONS, type PageAction, type PageActionId } from '#shared/contract/actions.ts';
 
 /** The relevant fields of a keyboard event. */
 export type KeyPress = Readonly<{

@@ -1,10 +1,8 @@
 /** Selects the command palette's results for a query. */
-import { ACTION_GROUPS, PAGE_ACTIONS } from '#shared/contract/actions.ts';
-import type { ActionGroup, PageAction } from '#shared/contract/actions.ts';
+import { ACTION_GROUPS, type ActionGroup, PAGE_ACTIONS, type PageAction } from '#shared/contract/actions.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
-import type { RecordMatch, RecordKind } from './record-search.ts';
+import { findRecords, type RecordKind, type RecordMatch, WEAK_MATCH_RANK } from './record-search.ts';
 
 export type PaletteSection =
   | Readonly<{ kind: 'actions'; group: ActionGroup | null; actions: readonly PageAction[] }>

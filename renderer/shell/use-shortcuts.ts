@@ -4,8 +4,7 @@ import { getBridge } from '../net/bridge.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { useSingleKeys } from './single-keys-store.ts';
 import { listenForScans } from '../features/labels/scanner.ts';
-import { matchShortcut } from './match-shortcut.ts';
-import type { ShortcutContext, PendingSequence } from './match-shortcut.ts';
+import { matchShortcut, type PendingSequence, type ShortcutContext } from './match-shortcut.ts';
 import { OVERLAY_SELECTOR, useMenuActionHandler } from './use-menu-action-handler.ts';
 import { useAllows } from '../store/access/auth-store.ts';
 

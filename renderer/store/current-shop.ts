@@ -2,8 +2,7 @@
 import type { StoreApi } from 'zustand';
 import { closeDialog, useUiStore } from './ui-store.ts';
 import { resetUndoStore } from './undo/undo-store.ts';
-import { useReplica } from './replica/replica-store.ts';
-import type { Replica } from './replica/replica-store.ts';
+import { type Replica, useReplica } from './replica/replica-store.ts';
 import { useAuth } from './access/auth-store.ts';
 
 function selectShopId({ health }: Replica): string | null {

@@ -4,8 +4,7 @@
  */
 import type { z } from 'zod';
 import type { Refusal } from '../domain/results.ts';
-import { ENGLISH } from '../i18n/translator.ts';
-import type { Translator } from '../i18n/translator.ts';
+import { ENGLISH, type Translator } from '../i18n/translator.ts';
 import { type SchemaIssue, toSchemaIssue, formatSchemaIssue } from './schema-issues.ts';
 import { formatRefusal } from './refusal-messages.ts';
 

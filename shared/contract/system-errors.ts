@@ -4,8 +4,7 @@
  */
 import { z } from 'zod';
 import { en } from '../i18n/en/index.ts';
-import { ENGLISH } from '../i18n/translator.ts';
-import type { Translator } from '../i18n/translator.ts';
+import { ENGLISH, type Translator } from '../i18n/translator.ts';
 import { placeholderNames, type MessageCode } from './message-code.ts';
 import { errorMessage } from './error-message.ts';
 

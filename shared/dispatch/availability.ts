@@ -9,8 +9,8 @@ import { stateBlocker } from '../domain/preflight/availability.ts';
 import type { MachineStatus } from '../domain/machines/status.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
-import { nextWithin, type Period } from './hours.ts';
 import { HOUR_MS } from '../lib/time.ts';
+import { nextWithin, type Period } from './hours.ts';
 
 /** The print time that is assumed for a job without an estimate. */
 export const DEFAULT_PRINT_MS = 2 * HOUR_MS;

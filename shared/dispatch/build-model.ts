@@ -15,6 +15,7 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { type Id, inIdOrder } from '../domain/text.ts';
 import { groupBy } from '../lib/maps.ts';
+import { DAY_MS } from '../lib/time.ts';
 import { availabilityOf, DEFAULT_PRINT_MS, type Surroundings } from './availability.ts';
 import { periodsOf } from './hours.ts';
 import {
@@ -30,7 +31,6 @@ import {
   type Requirement,
   type SpoolState,
 } from './model.ts';
-import { DAY_MS } from '../lib/time.ts';
 
 /** The days of staffed hours to compute: enough for the forecast and the prints that start at its end. */
 export const CALENDAR_DAYS = 21;

@@ -1,10 +1,10 @@
 /** How much time each job with a due date can spare. See docs/development/dispatch.md. */
 import { sum, sumBy } from '../lib/arrays.ts';
 import { addTo } from '../lib/maps.ts';
+import { HOUR_MS } from '../lib/time.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
 import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
-import { HOUR_MS } from '../lib/time.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };

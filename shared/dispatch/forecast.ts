@@ -8,6 +8,7 @@ import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
+import { DAY_MS } from '../lib/time.ts';
 import { isInService, runningTimes } from './availability.ts';
 import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
@@ -23,7 +24,6 @@ import {
   slotChoices,
 } from './supply.ts';
 import { Round } from './round.ts';
-import { DAY_MS } from '../lib/time.ts';
 
 const HORIZON_MS = 14 * DAY_MS;
 const MAX_PRINTS = 5_000;

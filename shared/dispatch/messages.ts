@@ -4,10 +4,10 @@ import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-me
 import type { Decision } from '../domain/dispatch/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
+import { HOUR_MS } from '../lib/time.ts';
 import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './planner.ts';
-import { HOUR_MS } from '../lib/time.ts';
 
 export const formatDecision = ({ t }: Translator, decision: Decision): string =>
   t(`dispatch.decisions.${decision}`);

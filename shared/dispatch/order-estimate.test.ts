@@ -6,11 +6,11 @@ import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { type Forecast, forecast } from './forecast.ts';
 import { formatOrderObstacle } from './messages.ts';
 import { estimateOrder, type OrderChange } from './order-estimate.ts';
 import { orderOutlook } from './order-outlook.ts';
-import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7, 9);
 const G = 1_000;

@@ -9,8 +9,8 @@ import type { Blocker } from '../domain/preflight/schema.ts';
 import { preflight } from '../domain/preflight/preflight.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import type { Id } from '../domain/text.ts';
-import type { Model, Need, PrinterState } from './model.ts';
 import { DAY_MS } from '../lib/time.ts';
+import type { Model, Need, PrinterState } from './model.ts';
 
 /** A job that cannot print counts as late this long before it is due. */
 export const AT_RISK_MS = 3 * DAY_MS;

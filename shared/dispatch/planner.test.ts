@@ -5,13 +5,13 @@ import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { agenda, forecast } from './forecast.ts';
 import { formatLateness, formatObstacle, formatWait } from './messages.ts';
 import { periodsOf } from './hours.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
-import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const WEEKDAYS = [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }];

@@ -9,13 +9,13 @@ import { statusBlockers } from '../domain/preflight/availability.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
+import { HOUR_MS } from '../lib/time.ts';
 import { incompatibilities, type Nearest, nearestFilament } from './explain.ts';
 import { isWithin, nextOutside, periodFrom, periodsOf } from './hours.ts';
 import { buildModel } from './build-model.ts';
 import type { LiveStatus, Model, PlanInput, PrinterState } from './model.ts';
 import { Round } from './round.ts';
 import { hasFilament } from './supply.ts';
-import { HOUR_MS } from '../lib/time.ts';
 
 /** How long a printer that has cleared its own plate waits for a spool change. */
 const SPOOL_WAIT_MS = 0.75 * HOUR_MS;

@@ -6,10 +6,10 @@ import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
 import { type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { agenda, forecast } from './forecast.ts';
 import type { LiveStatus } from './model.ts';
 import { planDispatch } from './planner.ts';
-import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 const MONDAY = Date.UTC(2030, 0, 7);
 const IDLE: LiveStatus = { ...OFFLINE_REPORT, state: 'idle', stale: false };

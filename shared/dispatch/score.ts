@@ -4,10 +4,10 @@
  */
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { clamp } from '../lib/numbers.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { measureSlack } from './deadlines.ts';
 import { isWithin, nextWithin, type Period, periodFrom } from './hours.ts';
 import type { Fit, PrinterState, Requirement, SpoolState } from './model.ts';
-import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 
 export const POINTS = {
   again: 200_000,

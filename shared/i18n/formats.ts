@@ -1,7 +1,7 @@
 /** Locale-aware formatters for amounts, times and lists. */
 import type { TFunction } from 'i18next';
-import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
 import { HOUR_MS, MINUTE_MS } from '../lib/time.ts';
+import { dayOf, isDayEdge, knownZone } from './zoned-time.ts';
 
 export type Formats = Readonly<{
   /** Up to three decimal places. */

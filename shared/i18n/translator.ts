@@ -1,9 +1,7 @@
 /** Catalogue lookup and formatters for one language and locale. */
-import { createInstance } from 'i18next';
-import type { TFunction } from 'i18next';
+import { createInstance, type TFunction } from 'i18next';
 import { CATALOGUE } from './catalogue.ts';
-import { createFormats } from './formats.ts';
-import type { Formats } from './formats.ts';
+import { createFormats, type Formats } from './formats.ts';
 import { isolateRtl } from './bidi.ts';
 import type { ResolvedLocale } from './language.ts';
 

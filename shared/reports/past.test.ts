@@ -5,8 +5,8 @@ import { RECENT_OUTSIDE_PRINTS } from '../domain/prints/outside.ts';
 import { drain } from '../domain/steps.ts';
 import { CONNECTED_SETUP, reportsOf } from '../domain/testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
-import { aggregate, selectRows } from './report.ts';
 import { HOUR_MS } from '../lib/time.ts';
+import { aggregate, selectRows } from './report.ts';
 
 const exactly = (cents: number) => ({ cents, complete: true });
 

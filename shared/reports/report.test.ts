@@ -4,10 +4,10 @@ import { RECENT_JOBS } from '../domain/state/archive-append.ts';
 import { drain } from '../domain/steps.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../domain/testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { HOUR_MS } from '../lib/time.ts';
 import { presetDays, resolvePeriod } from './period.ts';
 import { aggregate, selectRows } from './report.ts';
 import { OPERATOR, PEOPLE, SUBMITTER } from '../domain/testing/people.ts';
-import { HOUR_MS } from '../lib/time.ts';
 
 const UNKNOWN = { cents: null, complete: false };
 const exactly = (cents: number) => ({ cents, complete: true });

@@ -5,8 +5,7 @@
  */
 import { type Command, type CommandInput, CommandSchema } from '../domain/commands.ts';
 import type { Material } from '../domain/model.ts';
-import { JOBS, SPOOLS } from './records.ts';
-import type { SampleJob, SampleSpool } from './records.ts';
+import { JOBS, type SampleJob, type SampleSpool, SPOOLS } from './records.ts';
 
 type Row = readonly [id: string, maker: string, model: string, note: string];
 

@@ -5,8 +5,7 @@ import { createReassembler } from '#shared/contract/chunking.ts';
 import { Envelope } from '#shared/contract/protocol.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { ClientSession } from '../client-session.ts';
-import { createClientConnection, NO_ID } from './connection.ts';
-import type { ClientPort } from './connection.ts';
+import { type ClientPort, createClientConnection, NO_ID } from './connection.ts';
 
 /** A ClientPort that sends text. */
 export type TextPort = Omit<ClientPort, 'send'> & Readonly<{ send: (text: string) => void }>;

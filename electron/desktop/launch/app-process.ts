@@ -1,6 +1,5 @@
 /** Runs the desktop app as a child process with an IPC channel. */
-import { spawn } from 'node:child_process';
-import type { ChildProcess } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { FromApp, type ToApp } from './messages.ts';
 

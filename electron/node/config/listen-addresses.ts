@@ -6,8 +6,7 @@ import {
   errorDetail,
 } from '#shared/contract/system-errors.ts';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { assertHttpHost, httpListenError } from '../../http/server.ts';
 import type { LanAddress } from './lan-address.ts';
 import { assertTransportAddress, listenError } from '../../cluster/transport/address.ts';

@@ -1,9 +1,9 @@
 /** Keeps every series supplied with orders, and hands over those that PrintRaft calls ready. */
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { Random } from '../../cluster/raft/testing/random.ts';
 import { type Design, DESIGNS, type Series, SERIES } from './catalogue.ts';
 import type { Client } from './client.ts';
 import type { Farm } from './farm.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
 
 /** A series gets another order when fewer plates than this are left for each of its printers. */
 const BACKLOG = 2;

@@ -1,5 +1,4 @@
-import { useId, useRef, useState } from 'react';
-import type { ComponentProps, ReactNode } from 'react';
+import { type ComponentProps, type ReactNode, useId, useRef, useState } from 'react';
 import { FormProvider, useWatch } from 'react-hook-form';
 import type { z } from 'zod';
 import type { CommandInput } from '#shared/domain/commands.ts';
@@ -8,11 +7,16 @@ import { BusyButton } from '../busy-button.tsx';
 import { FormHealth } from './form-health.tsx';
 import { FormError } from './form-error.tsx';
 import { Modal } from '../modal.tsx';
-import { newKey } from '../../store/commands/command-client.ts';
-import type { Outcome } from '../../store/commands/command-client.ts';
+import { newKey, type Outcome } from '../../store/commands/command-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
-import type { UnconfirmedCommand, setNotice } from '../../store/ui-store.ts';
+import {
+  closeDialog,
+  createShopNotifier,
+  saveDraft,
+  type setNotice,
+  type UnconfirmedCommand,
+  useUiStore,
+} from '../../store/ui-store.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
 import { REFUSED } from './fields.tsx';

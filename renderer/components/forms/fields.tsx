@@ -1,6 +1,5 @@
 import { Clock } from 'lucide-react';
-import { useId, useState } from 'react';
-import type { ChangeEvent, ComponentProps, ReactNode } from 'react';
+import { type ChangeEvent, type ComponentProps, type ReactNode, useId, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useController, useFormContext, useWatch } from 'react-hook-form';
 import type { Translator } from '#shared/i18n/translator.ts';

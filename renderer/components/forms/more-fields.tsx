@@ -1,6 +1,5 @@
 import { ChevronRight } from 'lucide-react';
-import { useState } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useFormContext } from 'react-hook-form';
 import { useUiStore } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';

@@ -1,11 +1,8 @@
 import { useEffect, useState } from 'react';
-import { useForm } from 'react-hook-form';
-import type { UseFormReturn } from 'react-hook-form';
+import { useForm, type UseFormReturn } from 'react-hook-form';
 import type { z } from 'zod';
-import { saveDraft, useUiStore } from '../../store/ui-store.ts';
-import type { Draft } from '../../store/ui-store.ts';
-import { createResolver } from './resolver.ts';
-import type { Values } from './resolver.ts';
+import { type Draft, saveDraft, useUiStore } from '../../store/ui-store.ts';
+import { createResolver, type Values } from './resolver.ts';
 
 export type DraftForm<Body> = Readonly<{
   form: UseFormReturn<Values, unknown, Body>;

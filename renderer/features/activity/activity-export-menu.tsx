@@ -5,11 +5,16 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { clearMessage, showMessage } from '../../store/ui-store.ts';
 import { readAll } from '../../store/archive/archive-reader.ts';
-import { ACTIVITY_HEADER, toCsvRow, findActivities, createActivityLookup } from './selectors.ts';
+import {
+  ACTIVITY_HEADER,
+  type ActivityFilter,
+  createActivityLookup,
+  findActivities,
+  toCsvRow,
+} from './selectors.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { formatExportError } from '../../store/files/format-file-error.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import type { ActivityFilter } from './selectors.ts';
 import { useClients } from '../../store/clients.ts';
 
 /** Entries formatted before yielding to the event loop. */

@@ -1,7 +1,12 @@
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import { useId } from 'react';
-import { FILE_KINDS } from '#shared/contract/import-export.ts';
-import type { FileKind, FileNote, ImportOptions, ImportPreview } from '#shared/contract/import-export.ts';
+import {
+  FILE_KINDS,
+  type FileKind,
+  type FileNote,
+  type ImportOptions,
+  type ImportPreview,
+} from '#shared/contract/import-export.ts';
 import { TextWithIds } from '../../components/text-with-ids.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import {

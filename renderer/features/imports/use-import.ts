@@ -1,10 +1,15 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { FileKind, ImportOptions, ImportPreview } from '#shared/contract/import-export.ts';
 import { newKey } from '../../store/commands/command-client.ts';
-import { closeDialog, saveDraft, createShopNotifier, useUiStore } from '../../store/ui-store.ts';
+import {
+  closeDialog,
+  createShopNotifier,
+  saveDraft,
+  type UnconfirmedCommand,
+  useUiStore,
+} from '../../store/ui-store.ts';
 import { formatDraftWarning } from '../../components/forms/draft-warning.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import type { UnconfirmedCommand } from '../../store/ui-store.ts';
 import { saveDraftFile, loadDraftFile } from '../../store/drafts/draft-files.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
 import { useIsConnected } from '../../store/replica/replica-store.ts';

@@ -2,8 +2,7 @@
  * Incremental search of archived jobs, newest first, with progress. One request is in flight at a time, so a
  * new query waits for at most one response. Stale results are never shown.
  */
-import { createStore } from 'zustand';
-import type { StoreApi } from 'zustand';
+import { createStore, type StoreApi } from 'zustand';
 import { matchesTerms, normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';

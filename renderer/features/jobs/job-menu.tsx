@@ -26,14 +26,14 @@ import { selectAvailableMoves } from './optimistic-queue.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { colourChoice } from './job-colour.tsx';
 import { isOpen } from './selectors.ts';
-import type { StartOption } from './queue-selectors.ts';
 import {
   bestStart,
-  obstacles,
-  runningPrints,
   formatSpools,
   formatSpoolsToLink,
   formatSpoolsToLoad,
+  obstacles,
+  runningPrints,
+  type StartOption,
   startOptions,
 } from './queue-selectors.ts';
 import { openStartForm, startOrReview } from './start-job.tsx';

@@ -4,8 +4,13 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import type { StartOption } from './queue-selectors.ts';
-import { formatSpools, formatSpoolsToLoad, startCommand, formatWaitReason } from './queue-selectors.ts';
+import {
+  formatSpools,
+  formatSpoolsToLoad,
+  formatWaitReason,
+  startCommand,
+  type StartOption,
+} from './queue-selectors.ts';
 
 type StartJobProps = Readonly<{
   start: StartOption;

@@ -1,5 +1,4 @@
-import { useId, useRef, useState } from 'react';
-import type { KeyboardEvent, ReactNode } from 'react';
+import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { BusyButton } from '../../components/busy-button.tsx';
 import type { ValidationResult } from './format-onboarding.ts';
 

@@ -2,8 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import type { Job, Print } from '#shared/domain/model.ts';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { progressOf, formatProgress } from './progress-selectors.ts';
-import type { Progress } from './progress-selectors.ts';
+import { formatProgress, type Progress, progressOf } from './progress-selectors.ts';
 
 type PrintProgressProps = Readonly<{ print: Print; job: Job }>;
 

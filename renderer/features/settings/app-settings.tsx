@@ -1,5 +1,4 @@
-import { NOTICE_KINDS } from '#shared/contract/desktop.ts';
-import type { DesktopSettings, StartAtLogin } from '#shared/contract/desktop.ts';
+import { type DesktopSettings, NOTICE_KINDS, type StartAtLogin } from '#shared/contract/desktop.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SettingsGroup, Toggle } from './settings-controls.tsx';

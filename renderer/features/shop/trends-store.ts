@@ -1,5 +1,4 @@
-import { create } from 'zustand';
-import type { StoreApi } from 'zustand';
+import { create, type StoreApi } from 'zustand';
 import { NO_TRENDS, type Trends, withHealth } from './trend-samples.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
 

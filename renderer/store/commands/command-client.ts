@@ -2,8 +2,7 @@
 import type { StoreApi } from 'zustand';
 import type { Accepted, Refusal } from '#shared/domain/results.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { RequestFailure } from '../../net/transport.ts';
-import type { Transport } from '../../net/transport.ts';
+import { RequestFailure, type Transport } from '../../net/transport.ts';
 import type { PendingCommands } from './pending-store.ts';
 
 export type Outcome =

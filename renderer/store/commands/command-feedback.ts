@@ -7,8 +7,7 @@ import type { BatchSummary } from '../../lib/activity-batches.ts';
 import { type CompletedAction, removeUndoable, reportCompleted, undoKey } from '../undo/undo-store.ts';
 import type { ActionTracker } from '../undo/action-tracker.ts';
 import { type ArchiveReader, readActivity } from '../archive/archive-reader.ts';
-import { undoActivities, undoResult } from '../undo/undo-activities.ts';
-import type { UndoSummary } from '../undo/undo-activities.ts';
+import { undoActivities, undoResult, type UndoSummary } from '../undo/undo-activities.ts';
 import { unconfirmedCommands } from './unconfirmed-commands.ts';
 import { isUndoable } from '#shared/domain/undo/undo.ts';
 

@@ -3,8 +3,7 @@
  * they are never retried in another.
  */
 import { z } from 'zod';
-import { CommandSchema } from '#shared/domain/commands.ts';
-import type { CommandInput } from '#shared/domain/commands.ts';
+import { type CommandInput, CommandSchema } from '#shared/domain/commands.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 
 /** Idempotency keys last a day. A later retry would apply the command again. */

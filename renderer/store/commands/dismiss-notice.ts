@@ -1,7 +1,6 @@
 import { setNotice, useUiStore } from '../ui-store.ts';
 import { undoKey } from '../undo/undo-store.ts';
-import { unconfirmedCommands } from './unconfirmed-commands.ts';
-import type { UnconfirmedStorage } from './unconfirmed-commands.ts';
+import { unconfirmedCommands, type UnconfirmedStorage } from './unconfirmed-commands.ts';
 
 /**
  * Dismisses the notice at `scope` and discards its unconfirmed command, so that later windows do not report

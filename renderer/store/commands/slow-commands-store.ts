@@ -1,6 +1,5 @@
 /** Commands that have been pending long enough to need a progress indicator. */
-import { create } from 'zustand';
-import type { StoreApi } from 'zustand';
+import { create, type StoreApi } from 'zustand';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { PendingCommands } from './pending-store.ts';
 

@@ -5,19 +5,18 @@
 import { z } from 'zod';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { windowLocks, browserStorage } from '../../lib/browser.ts';
-import { LOCK_RELEASE_GRACE_MS } from '../../lib/window-locks.ts';
-import type { WindowLocks } from '../../lib/window-locks.ts';
+import { LOCK_RELEASE_GRACE_MS, type WindowLocks } from '../../lib/window-locks.ts';
 import type { UnconfirmedCommand } from '../ui-store.ts';
 import {
-  listStoredIds,
   belongsToShop,
+  type GetShopId,
+  listStoredIds,
   MAX_RETRY_AGE_MS,
-  ShopScoped,
   readStored,
   SentCommand,
+  ShopScoped,
   writeStored,
 } from './command-storage.ts';
-import type { GetShopId } from './command-storage.ts';
 import { getCurrentShopId } from '../current-shop.ts';
 
 type OrphanedCommand = Readonly<{

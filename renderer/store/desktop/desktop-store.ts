@@ -1,7 +1,6 @@
 /** The desktop app's settings, as last reported by the main process. */
 import { create } from 'zustand';
-import { DesktopStatus } from '#shared/contract/desktop.ts';
-import type { DesktopParams } from '#shared/contract/desktop.ts';
+import { type DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
 import type { LanguageChoice } from '#shared/i18n/language.ts';
 import type { Transport } from '../../net/transport.ts';
 

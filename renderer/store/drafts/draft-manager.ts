@@ -6,13 +6,10 @@
 import { useEffect, useState } from 'react';
 import type { z } from 'zod';
 import { windowLocks, browserStorage } from '../../lib/browser.ts';
-import { LOCK_RELEASE_GRACE_MS } from '../../lib/window-locks.ts';
-import type { WindowLocks } from '../../lib/window-locks.ts';
+import { LOCK_RELEASE_GRACE_MS, type WindowLocks } from '../../lib/window-locks.ts';
 import { newKey } from '../commands/command-client.ts';
-import { useUiStore } from '../ui-store.ts';
-import type { Draft, OpenDialog } from '../ui-store.ts';
-import { createDraftStorage } from './draft-storage.ts';
-import type { DraftStorage, StoredDraft } from './draft-storage.ts';
+import { type Draft, type OpenDialog, useUiStore } from '../ui-store.ts';
+import { createDraftStorage, type DraftStorage, type StoredDraft } from './draft-storage.ts';
 import { deleteDraftFiles } from './draft-files.ts';
 import { getCurrentShopId } from '../current-shop.ts';
 

@@ -6,15 +6,15 @@ import { z } from 'zod';
 import { DAY_MS } from '#shared/lib/time.ts';
 import type { UnconfirmedCommand } from '../ui-store.ts';
 import {
-  listStoredIds,
   belongsToShop,
+  type GetShopId,
+  listStoredIds,
   MAX_RETRY_AGE_MS,
-  ShopScoped,
   readStored,
   SentCommand,
+  ShopScoped,
   writeStored,
 } from '../commands/command-storage.ts';
-import type { GetShopId } from '../commands/command-storage.ts';
 
 export type DraftValues = Readonly<Record<string, string>>;
 

@@ -1,9 +1,7 @@
 /** Sends membership changes to the workstation. */
 import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
-import { membershipMessage } from '#shared/contract/membership-messages.ts';
-import type { MembershipMessage } from '#shared/contract/membership-messages.ts';
-import { RequestFailure } from '../../net/transport.ts';
-import type { Transport } from '../../net/transport.ts';
+import { membershipMessage, type MembershipMessage } from '#shared/contract/membership-messages.ts';
+import { RequestFailure, type Transport } from '../../net/transport.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { useLanguage } from '../preferences/language-store.ts';
 

@@ -3,10 +3,8 @@
  * the app setting takes precedence because it also covers menus and notifications.
  */
 import { create } from 'zustand';
-import { LANGUAGE_CHOICES, resolveLocale } from '#shared/i18n/language.ts';
-import type { LanguageChoice } from '#shared/i18n/language.ts';
-import { createTranslator, withNames } from '#shared/i18n/translator.ts';
-import type { Names, Translator } from '#shared/i18n/translator.ts';
+import { LANGUAGE_CHOICES, type LanguageChoice, resolveLocale } from '#shared/i18n/language.ts';
+import { createTranslator, type Names, type Translator, withNames } from '#shared/i18n/translator.ts';
 
 const KEY = 'printraft.language';
 

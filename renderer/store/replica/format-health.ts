@@ -1,8 +1,7 @@
 /** Formats the shop's health. A connection problem takes precedence over the last report. */
 import { formatAddress } from '#shared/contract/address.ts';
 import type { Health, Member } from '#shared/contract/health.ts';
-import { formatShopHealth } from '#shared/contract/health-messages.ts';
-import type { HealthSummary } from '#shared/contract/health-messages.ts';
+import { formatShopHealth, type HealthSummary } from '#shared/contract/health-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Connection } from './replica-store.ts';
 

@@ -5,8 +5,7 @@ import type { Push } from '#shared/contract/protocol.ts';
 import type { Change } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Replica } from './replica-store.ts';
-import { AWAITING, reduceStream } from './stream.ts';
-import type { Stream } from './stream.ts';
+import { AWAITING, reduceStream, type Stream } from './stream.ts';
 import { withChanges } from './tables.ts';
 import { receiveStatuses, markStatusesStale } from '../live/live-store.ts';
 

@@ -1,8 +1,8 @@
 /** Whether a task is due is computed from the caller's clock, never stored. */
+import { DAY_MS } from '../../lib/time.ts';
 import type { Printer, Shop } from '../model.ts';
 import { byId } from '../text.ts';
 import type { Task } from './schema.ts';
-import { DAY_MS } from '../../lib/time.ts';
 
 /** The printer's print time in the task's current interval. Undoing a print can take its total below the start. */
 export const usedSecondsOf = (task: Task, printer: Pick<Printer, 'printedSeconds'> | undefined): number =>

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
+import { HOUR_MS } from '../../lib/time.ts';
 import { CONNECTED_SETUP } from '../testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { dueTasks } from './due.ts';
 import { MAX_LOG_ENTRIES } from './schema.ts';
-import { HOUR_MS } from '../../lib/time.ts';
 
 const TASK = { type: 'task.create', printer: 'P1', name: 'Oil' } as const;
 let shop: ShopFixture;

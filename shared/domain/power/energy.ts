@@ -1,5 +1,6 @@
 /** Measures a print's energy as the difference between two readings of its plug's counter. */
 import { z } from 'zod';
+import { HOUR_MS } from '../../lib/time.ts';
 import { accept, command, edit } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
 import { editConnection, STALE_REPORT } from '../machines/connected.ts';
@@ -7,7 +8,6 @@ import { printingSince } from '../prints/duration.ts';
 import { Id } from '../text.ts';
 import { AtPlug, plugAt } from './handlers.ts';
 import type { Meter } from './schema.ts';
-import { HOUR_MS } from '../../lib/time.ts';
 
 /** The longest delay between a print's start or end and a reading. A later reading would miss or add too much. */
 const MAX_DELAY_MS = 120_000;

@@ -1,9 +1,9 @@
 /** What one print took and cost. Reports and orders add these up. */
+import { HOUR_MS } from '../../lib/time.ts';
 import type { Job, Print } from '../model.ts';
 import { durationByClock, printingSince } from './duration.ts';
 import { centsPerKgFor, type Prices, rateFor } from './first-prices.ts';
 import { MG_PER_KG } from './prices.ts';
-import { HOUR_MS } from '../../lib/time.ts';
 
 /** Epoch milliseconds. */
 type Span = Readonly<{ start: number; end: number }>;

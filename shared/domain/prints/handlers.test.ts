@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { HOUR_MS } from '../../lib/time.ts';
 import { MAX_SPOOL_CHANGES } from './change-spool.ts';
 import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
 import { spoolChange, spoolChanges, STARTED } from '../testing/spool-changes.ts';
-import { HOUR_MS } from '../../lib/time.ts';
 
 const G = 1_000;
 const shop = (more: object = {}) =>

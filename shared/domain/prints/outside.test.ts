@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import type { InternalCommand } from '../commands.ts';
 import { usedSecondsOf } from '../maintenance/due.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { ShopFixture } from '../testing/shop-fixture.ts';
 import { RECENT_OUTSIDE_PRINTS } from './outside.ts';
-import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 
 const G = 1_000;
 const id = 'P-0001';

@@ -1,7 +1,6 @@
 /** The printers sheet. Plate state and loaded spools are export-only; the spools sheet loads spools. */
 import { z } from 'zod';
 import { managed } from '../../domain/fields.ts';
-import type { Printer, Shop } from '../../domain/model.ts';
 import { printerFields } from '../../domain/printers/schema.ts';
 import { addTo } from '../../lib/maps.ts';
 import { type Codec, list, text } from './codecs.ts';
@@ -15,7 +14,7 @@ import {
   type Sheet,
   withColumnsAfter,
 } from './sheet.ts';
-import { MATERIALS } from '../../domain/model.ts';
+import { MATERIALS, type Printer, type Shop } from '../../domain/model.ts';
 import { printersNamed } from '../../domain/printers/names.ts';
 import { lowerCase } from '../../domain/letter-case.ts';
 

@@ -1,8 +1,7 @@
 /** Writes and loads state machine snapshots in slices, without blocking the event loop. */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Storage } from '../../storage/types.ts';
-import type { FrozenState } from '../state-machine/state-machine.ts';
-import { StateMachine } from '../state-machine/state-machine.ts';
+import { type FrozenState, StateMachine } from '../state-machine/state-machine.ts';
 import { type KnownSegments, markLoaded, SnapshotVerifier } from './verifier.ts';
 
 /** A slice ends at either limit, because a session record can be 1,000 times as long as a row. */

@@ -10,15 +10,16 @@ import {
 } from '#shared/domain/apply.ts';
 import { canonical } from '#shared/domain/canonical.ts';
 import type { Actor, Meta } from '#shared/domain/results.ts';
-import type {
-  ArchiveName,
-  Change,
-  Entities,
-  ArchiveAppend,
-  LiveState,
-  TableName,
+import {
+  type ArchiveAppend,
+  type ArchiveName,
+  ARCHIVES,
+  type Change,
+  type Entities,
+  type LiveState,
+  type TableName,
+  TABLES,
 } from '#shared/domain/model.ts';
-import { ARCHIVES, TABLES } from '#shared/domain/model.ts';
 import { DEFAULT_SETTINGS } from '#shared/domain/settings/schema.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import {

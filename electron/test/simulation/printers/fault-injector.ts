@@ -1,11 +1,11 @@
 /** Crashes, freezes and cuts off the workstations, and sets their clocks wrong. */
+import { DAY_MS } from '#shared/lib/time.ts';
 import type { SimNetwork } from '../network.ts';
 import type { SimWorkstation } from '../workstation.ts';
 import { disturb, type Floor, LONG_OUTAGE_MS } from './disturbances.ts';
 import { type Computer, STEPS } from './host.ts';
 import { type Machine, STEP_MS, TIME_SCALE } from './machine.ts';
 import { BEFORE_OFF } from './power.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
 
 const FAULTS = ['crash', 'freeze', 'partition'] as const;
 type Fault = (typeof FAULTS)[number];

@@ -1,12 +1,15 @@
 import { useState } from 'react';
 import { newKey } from '../../../store/commands/command-client.ts';
-import { saveDraft, createShopNotifier, useUiStore } from '../../../store/ui-store.ts';
-import type { UnconfirmedCommand } from '../../../store/ui-store.ts';
+import {
+  createShopNotifier,
+  saveDraft,
+  type UnconfirmedCommand,
+  useUiStore,
+} from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../../store/commands/format-outcome.ts';
-import { toDraftValues, fromDraftValues, goToSpool } from '../weighing-state.ts';
-import type { Weighing } from '../weighing-state.ts';
+import { fromDraftValues, goToSpool, toDraftValues, type Weighing } from '../weighing-state.ts';
 import { formatIssue } from '../../../components/forms/format-issue.ts';
 import { formatDraftWarning } from '../../../components/forms/draft-warning.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';

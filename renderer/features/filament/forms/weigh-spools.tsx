@@ -11,8 +11,7 @@ import { closeForm } from '../../../store/drafts/close-form.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../../store/commands/format-outcome.ts';
 import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
-import { useWeighing } from './use-weighing.ts';
-import type { WeighingController } from './use-weighing.ts';
+import { useWeighing, type WeighingController } from './use-weighing.ts';
 
 /** Weighs spools one by one; Enter saves and advances. Each weight is a separate command. */
 export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {

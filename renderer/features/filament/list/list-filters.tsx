@@ -1,5 +1,4 @@
-import { useId } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useId } from 'react';
 import { CheckBox } from '../../../components/check-box.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../../store/replica/replica-store.ts';

@@ -6,8 +6,7 @@ import { LoadMore } from '../../../components/load-more.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useArchive } from '../../../store/archive/use-archive.ts';
 import { isSearch, mayHaveArchivedJobs } from '../history-selectors.ts';
-import { filterJobs } from '../selectors.ts';
-import type { JobFilter } from '../selectors.ts';
+import { filterJobs, type JobFilter } from '../selectors.ts';
 import { ArchiveSearchResults } from './archive-search-results.tsx';
 import { ArchiveSection } from './archive-section.tsx';
 

@@ -1,6 +1,5 @@
 import { useRef, useState } from 'react';
-import { InvitationLabel } from '#shared/contract/membership.ts';
-import type { NewInvitation } from '#shared/contract/membership.ts';
+import { InvitationLabel, type NewInvitation } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
 import { Modal } from '../../../components/modal.tsx';

@@ -1,6 +1,5 @@
 import { Copy, Link, Terminal } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NewInvitation } from '#shared/contract/membership.ts';
 import { invitationLink } from '../../onboarding/invitation-link.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';

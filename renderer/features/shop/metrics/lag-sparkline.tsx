@@ -1,6 +1,5 @@
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import type { Lags } from '../lag-history.ts';
-import { formatLagHistory, lagPath } from '../lag-history.ts';
+import { formatLagHistory, lagPath, type Lags } from '../lag-history.ts';
 
 const SIZE = { width: 88, height: 22 } as const;
 

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import type { Lags } from '../lag-history.ts';
-import { withLag } from '../lag-history.ts';
+import { type Lags, withLag } from '../lag-history.ts';
 
 /** At this interval the history covers one minute. */
 const SAMPLE_INTERVAL_MS = 2_000;

@@ -1,11 +1,11 @@
 /** Simulates a shop over several days and measures its write availability. */
+import { DAY_MS } from '#shared/lib/time.ts';
 import { Random } from '../../../raft/testing/random.ts';
 import { defaultRules, type PolicyRules } from '../../policy/types.ts';
 import { Workload } from './workload.ts';
 import { Shop } from './shop.ts';
 import { type AvailabilityStats, AvailabilityTracker } from './availability-tracker.ts';
 import { generateSchedule, type MachineEvent, type ScheduleOptions } from './schedule.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
 
 /**
  * Virtual ms per Raft tick. Once the shop has been idle for longer than the policy's voter timeouts, ticks

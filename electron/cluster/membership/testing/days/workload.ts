@@ -1,4 +1,5 @@
 /** Simulated users: issues reads and writes, records the results and checks them. */
+import { MINUTE_MS } from '#shared/lib/time.ts';
 import { Recorder } from '../../../../test/support/linearizability/history.ts';
 import { checkLinearizability } from '../../../../test/support/linearizability/check.ts';
 import {
@@ -9,7 +10,6 @@ import {
 import { ensure } from '../../../raft/testing/violation.ts';
 import type { ShopMachine } from './machine.ts';
 import type { Shop } from './shop.ts';
-import { MINUTE_MS } from '#shared/lib/time.ts';
 
 /** Mean interval between operations on a machine. */
 const OPERATION_INTERVAL_MS = 5 * MINUTE_MS;
