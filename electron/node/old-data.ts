@@ -1,4 +1,4 @@
-/** What a starting workstation does about a data folder in a pre-release format. */
+/** What a starting workstation does about a data folder in an older format. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OldData } from '#shared/contract/backups.ts';

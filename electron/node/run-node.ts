@@ -75,7 +75,7 @@ import { type BackupService, createBackupService } from './backup/service.ts';
 export type NodeOptions = RequestedAddresses &
   Readonly<{
     directory: string;
-    /** The default data directory, if it is in a pre-release format and `directory` has taken its place. */
+    /** The default data directory, if it is in an older format and `directory` has taken its place. */
     oldDirectory?: string | undefined;
     startupMode: StartupMode;
     /** Archive the directory's existing member data first. */

@@ -50,7 +50,7 @@ export const BackupSettings = z.strictObject({
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;
 
-/** A data folder in a pre-release format, and its newest automatic backup that is intact. */
+/** A data folder in an older format, and its newest automatic backup that can be restored. */
 export const OldData = z.object({ folder: z.string(), backup: BackupFile.nullable() });
 export type OldData = z.infer<typeof OldData>;
 

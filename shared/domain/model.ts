@@ -39,7 +39,7 @@ export type Activity = Readonly<{
   role?: Scope;
   /** The activity that this one undid. */
   undoes: Id | null;
-  /** The activity came from a pre-release backup, so its changes lack the fields that have been added since. */
+  /** The activity was converted from an older backup, so its changes lack the fields that have been added since. */
   converted?: true;
   changes: readonly ActivityChange[];
 }>;

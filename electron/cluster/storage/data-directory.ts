@@ -9,26 +9,37 @@ type Location = Readonly<{
   flag?: string | undefined;
 }>;
 
+/** Far more than the number of times that a computer will see the data format change. */
+const MAX_SIBLINGS = 20;
+
 /**
  * Uses the flag, then `PRINTRAFT_DATA`, then the platform's application data directory. Relative paths are
  * returned unchanged.
- * @param isObsolete whether the default directory must be left alone. A sibling then takes its place for good.
+ * @param isObsolete whether a default directory must be left alone. The next sibling then takes its place for good.
  */
 export function dataDirectory(location: Location, isObsolete?: (directory: string) => boolean): string {
   const chosen = chosenDirectory(location);
   if (chosen !== undefined) return chosen;
-  const usual = usualDirectory(location);
-  const sibling = `${usual}-v1`;
-  return existsSync(sibling) || isObsolete?.(usual) ? sibling : usual;
+  const directories = defaultDirectories(location);
+  const newest = directories.findLast((directory) => existsSync(directory)) ?? usualDirectory(location);
+  if (!isObsolete?.(newest)) return newest;
+  return directories[directories.indexOf(newest) + 1] ?? newest;
 }
 
-/** The default directory, if nobody has chosen another and it must be left alone. */
+/** The newest default directory that must be left alone, unless someone has chosen another. */
 export function obsoleteDirectory(
   location: Location,
   isObsolete: (directory: string) => boolean,
 ): string | undefined {
+  return chosenDirectory(location) === undefined
+    ? defaultDirectories(location).findLast(isObsolete)
+    : undefined;
+}
+
+/** The usual directory, then its siblings that end in `-v1`, `-v2` and so on. */
+function defaultDirectories(location: Location): string[] {
   const usual = usualDirectory(location);
-  return chosenDirectory(location) === undefined && isObsolete(usual) ? usual : undefined;
+  return [usual, ...Array.from({ length: MAX_SIBLINGS }, (_, n) => `${usual}-v${n + 1}`)];
 }
 
 const chosenDirectory = ({ flag, env }: Location) => [flag, env.PRINTRAFT_DATA].find(Boolean);

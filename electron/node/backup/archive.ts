@@ -16,10 +16,9 @@ import { openZip } from '../../platform/zip.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-/** 1 to 5 were pre-release formats. */
 export const FORMAT = 6;
-/** The one pre-release format that can be restored. Only its records differ: see `convert/`. */
-export const OLD_FORMAT = 1;
+/** The format that commit d0cef8e5 wrote. It must stay restorable when `FORMAT` is raised. */
+const BASELINE_FORMAT = 6;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';
@@ -121,8 +120,9 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
     for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
     const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
     const { format, rulesVersion } = Versions.parse(value);
-    if (format > FORMAT || rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
-    if (format < FORMAT && format !== OLD_FORMAT) throw new BackupError(errorDetail('backupOlder'));
+    if (format > FORMAT) throw new BackupError(errorDetail('backupNewer'));
+    if (format !== FORMAT && format !== BASELINE_FORMAT) throw new BackupError(errorDetail('backupOlder'));
+    if (rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
     return Manifest.parse(value);
   };
   try {

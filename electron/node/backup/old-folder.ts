@@ -1,4 +1,4 @@
-/** Finds what can be restored from a data folder in a pre-release format. Nothing here writes to it. */
+/** Finds what can be restored from a data folder in an older format. Nothing here writes to it. */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -7,7 +7,7 @@ import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { ARCHIVE_NAME, shopFolderName } from './folder.ts';
-import { readManifest } from './restore.ts';
+import { verifyBackup } from './restore.ts';
 
 const OldShop = z.object({ bootstrap: z.object({ shop: z.string(), clusterId: z.string() }) });
 const OldSettings = z.object({ settings: z.object({ folder: z.string().nullable() }) });
@@ -15,7 +15,7 @@ const OldSettings = z.object({ settings: z.object({ folder: z.string().nullable(
 /** Never rejects: whatever cannot be read, such as an unplugged drive, is passed over. */
 export async function inspectOldFolder(folder: string): Promise<OldData> {
   for (const path of await listBackups(folder)) {
-    const manifest = await readManifest(path).catch(() => null);
+    const manifest = await verifyBackup(path).catch(() => null);
     if (manifest !== null) return { folder, backup: { ...manifest.summary, path } };
   }
   return { folder, backup: null };

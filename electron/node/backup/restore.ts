@@ -17,13 +17,10 @@ import { saveOriginals } from '../recovery/notice.ts';
 import { NewerSnapshotError, StateError } from '../../cluster/replica/errors.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { fileSize, listDirectory } from '../../platform/files.ts';
-import { FILES, type Manifest, OLD_FORMAT, withArchive } from './archive.ts';
+import { FILES, type Manifest, withArchive } from './archive.ts';
 import { matchesChecksum } from './checksum.ts';
 import { withBackupErrors } from './errors.ts';
-import { convertBackup, readMetadata } from './old-backup.ts';
 import { unwrapKey } from './passphrase.ts';
-
-const SCRATCH = 'convert.tmp';
 
 /** A verified backup. `key` is null if its secrets will be left out. */
 export type RestorePlan = Readonly<{ backup: BackupFile; blobs: readonly BlobRef[]; key: Uint8Array | null }>;
@@ -37,7 +34,7 @@ export const assertNoShop = (directory: string): Promise<void> =>
   });
 
 /** Files that have gone from an automatic backup's folder are listed as missing, so the rest can still be restored. */
-export const readManifest = (path: string): Promise<Manifest> =>
+export const verifyBackup = (path: string): Promise<Manifest> =>
   withBackupErrors(path, async () => {
     // The version comes first, because a newer format may have another checksum.
     const manifest = await withArchive(path, (archive) => archive.manifest);
@@ -60,13 +57,6 @@ export const readManifest = (path: string): Promise<Manifest> =>
       },
     };
   });
-
-/** Like `readManifest`, but also checks that a backup in the old format can be converted. */
-export async function verifyBackup(path: string): Promise<Manifest> {
-  const manifest = await readManifest(path);
-  if (manifest.format === OLD_FORMAT) await withBackupErrors(path, () => withArchive(path, convertBackup));
-  return manifest;
-}
 
 /**
  * Checks a restore without writing anything.
@@ -97,13 +87,9 @@ export async function restoreBackup(
   await assertNoShop(directory);
   const restore = () =>
     withArchive(backup.path, async (archive) => {
-      const { external, format } = archive.manifest;
+      const { external } = archive.manifest;
       const pathOf = ({ name }: BlobRef) => join(dirname(backup.path), FILES, name);
       const read = (blob: BlobRef) => (external ? readFile(pathOf(blob)) : archive.readBlob(blob));
-      const records =
-        format === OLD_FORMAT
-          ? await convertBackup(archive, await readMetadata(join(directory, SCRATCH), blobs, read))
-          : archive.records();
       const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
         await saveOriginals(staging, formerMembers);
         const store = new BlobStore(filesDir(staging));
@@ -117,7 +103,7 @@ export async function restoreBackup(
         }
         if (key !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(key);
       };
-      return startNewEpoch(directory, records, member, fill, { withoutSecrets: key === null });
+      return startNewEpoch(directory, archive.records(), member, fill, { withoutSecrets: key === null });
     });
   const membership = await withBackupErrors(directory, () => restore().catch(rethrowStateError));
   log.info(

@@ -9,7 +9,7 @@ import { readKeyFile } from '../../cluster/membership/joining/key-file.ts';
 import { dataDirectory, obsoleteDirectory } from '../../cluster/storage/data-directory.ts';
 import { hasObsoleteFormat } from '../data-dir/shop-file.ts';
 
-/** Returns the absolute path of the data directory, and of the pre-release one whose place it has taken, if any. */
+/** Returns the absolute path of the data directory, and of the older one whose place it has taken, if any. */
 export function resolveDataDir({ data }: Pick<Options, 'data'>) {
   const location = { platform: process.platform, env: process.env, home: homedir(), flag: data };
   return {

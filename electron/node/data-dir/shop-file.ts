@@ -14,7 +14,10 @@ import { newNodeId } from '../../cluster/service/node-id.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeAtomically } from '../../platform/files.ts';
 
-/** Format of the data directory as a whole. 1 to 7 were pre-release formats, of which only backups are read. */
+/**
+ * Format of the data directory as a whole. Until the first release, raise it whenever the stored form changes. A
+ * directory in an older format is left untouched, and its newest backup is offered (docs/development/backups.md).
+ */
 const FORMAT = 8;
 
 const Header = z.object({ format: z.number() });

@@ -130,7 +130,7 @@ it('refuses bad input and changes nothing', async () => {
         encodeArchive({ ...manifest, ...change }, records, () => readBlob(manifest.blobs[0]!)),
       ),
     );
-  await forge('older', { format: 2 });
+  await forge('older', { format: 1 });
   await forge('newer', { format: 7 });
   await forge('newer-rules', { rulesVersion: 99 });
   await forge('lost-record', { blobs: [] }, lines.slice(0, -1));

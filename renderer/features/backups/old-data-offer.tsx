@@ -6,7 +6,7 @@ import { useBackupStatus } from './backup-client.ts';
 
 type OfferProps = Readonly<{ onRestore: (backup: BackupFile) => void }>;
 
-/** Offers the newest automatic backup of a pre-release data folder. Renders nothing if there is no such folder. */
+/** Offers the newest automatic backup of an older data folder. Renders nothing if there is no such folder. */
 export function OldDataOffer({ onRestore }: OfferProps) {
   const { t, ago, dateAndTime } = useTranslator();
   const [status] = useBackupStatus();

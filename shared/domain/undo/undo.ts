@@ -65,7 +65,7 @@ const onlyQueuedParts = (activity: Activity) =>
 /**
  * False for membership and access events, which change no records; for adding or deleting a file, whose contents are
  * not in the log; for what a machine has done; for a Spoolman client's edits, which our commands cannot reverse; and
- * for an activity that was converted from a pre-release backup, which would be reversed only in part.
+ * for an activity that was converted from an older backup, which would be reversed only in part.
  */
 export const isUndoable = (activity: Activity) =>
   activity.changes.length > 0 &&

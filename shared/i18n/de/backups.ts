@@ -54,7 +54,7 @@ export const backups: Translation<typeof english> = {
     backup:
       'Die neueste tägliche Sicherung von „{{shop}}“ entstand {{age}} ({{moment}}). Sollen auch spätere Änderungen und Druckerschlüssel erhalten bleiben, stattdessen in der früheren Version eine Sicherung mit Passphrase speichern und diese wiederherstellen.',
     noBackup:
-      'Es wurde keine tägliche Sicherung gefunden. Eine Sicherung in der früheren Version speichern oder von einem anderen Arbeitsplatz holen und unten wiederherstellen.',
+      'Es wurde keine tägliche Sicherung gefunden, die diese Version wiederherstellen kann. Eine Sicherung in der früheren Version speichern oder von einem anderen Arbeitsplatz holen und unten wiederherstellen. Ist sie dafür zu alt, in der früheren Version alles exportieren und in eine neue Werkstatt importieren.',
     others:
       'Nur an einem Arbeitsplatz wiederherstellen. An den anderen der wiederhergestellten Werkstatt beitreten.',
     restore: 'Diese Sicherung wiederherstellen…',

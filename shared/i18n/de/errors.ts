@@ -47,7 +47,7 @@ export const errors = {
   invalidContent: '{{path}} ist beschädigt: {{detail}}.',
   invalidContentAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
   obsoleteFormat:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren. Mit jener Version eine Sicherung speichern und sie mit --data DIR --restore FILE in einem anderen Ordner wiederherstellen (die Demo mit --fresh starten). Hat ein anderer Arbeitsplatz die Werkstatt schon wiederhergestellt, stattdessen aus einem anderen Ordner dort beitreten.',
+    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren. Mit jener Version eine Sicherung speichern und sie mit --data DIR --restore FILE in einem anderen Ordner wiederherstellen (die Demo mit --fresh starten). Ist diese Sicherung dafür zu alt, mit jener Version alles exportieren und in eine neue Werkstatt importieren. Hat ein anderer Arbeitsplatz die Werkstatt schon wiederhergestellt, stattdessen aus einem anderen Ordner dort beitreten.',
   obsoleteWithBackup:
     '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Die neueste tägliche Sicherung ist {{age}}. Zum Wiederherstellen mit --restore "{{backup}}" starten, bei --data mit einem anderen Ordner. Hat ein anderer Arbeitsplatz die Werkstatt schon wiederhergestellt, stattdessen dort beitreten.',
   ageRecent: 'weniger als 2 Stunden alt',
@@ -92,9 +92,7 @@ export const errors = {
     '{{path}} ist beschädigt. Nach dem Löschen lässt sich die Sicherung ohne diese Datei wiederherstellen.',
   backupExists: '{{path}} gibt es schon. Bitte einen anderen Namen wählen.',
   backupOlder:
-    'Diese Sicherung stammt von einer früheren PrintRaft-Version. Die Sicherung aufbewahren und mit jener Version wiederherstellen. Ein Export von dort lässt sich hier importieren, aber ohne Verlauf, Dateien und Druckerverbindungen.',
-  backupNotConvertible:
-    'Diese Sicherung stammt von einer früheren PrintRaft-Version, und ihr Datensatz „{{record}}“ lässt sich nicht umwandeln ({{reason}}). Es wurde nichts verändert. Die Sicherung aufbewahren und eine andere versuchen.',
+    'Diese Sicherung stammt von einer früheren PrintRaft-Version und ist zu alt, um sie hier wiederherzustellen. Die Sicherung aufbewahren und mit jener Version wiederherstellen. Ein Export von dort lässt sich hier importieren, aber ohne Verlauf, Dateien und Druckerverbindungen.',
   backupNewer:
     'Diese Sicherung stammt von einer neueren PrintRaft-Version. Zum Wiederherstellen PrintRaft aktualisieren.',
   backupFilesMissing:

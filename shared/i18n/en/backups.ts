@@ -48,7 +48,7 @@ export const backups = {
     backup:
       'The newest daily backup of “{{shop}}” was made {{age}} ({{moment}}). To keep later changes and printer keys too, save a backup with a passphrase in the earlier version, and restore that instead.',
     noBackup:
-      'No daily backup was found. Save a backup in the earlier version or take one from another workstation, and restore it below.',
+      'No daily backup was found that this version can restore. Save a backup in the earlier version or take one from another workstation, and restore it below. If it is too old to restore, export everything in the earlier version and import it into a new shop.',
     others: 'Restore on one workstation only. On the others, join the restored shop.',
     restore: 'Restore this backup…',
   },

@@ -49,7 +49,7 @@ export const errors = {
   invalidContent: '{{path}} is damaged: {{detail}}.',
   invalidContentAt: '{{path}} is damaged at {{where}}: {{detail}}.',
   obsoleteFormat:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it. Save a backup with that version, and restore it in another folder with --data DIR --restore FILE (for the demo, use --fresh). If another workstation has restored the shop, join it from another folder instead.',
+    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it. Save a backup with that version, and restore it in another folder with --data DIR --restore FILE (for the demo, use --fresh). If that backup is too old to restore, export everything with that version and import it into a new shop. If another workstation has restored the shop, join it from another folder instead.',
   obsoleteWithBackup:
     '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Its newest daily backup is {{age}}. To restore that, start with --restore "{{backup}}" and, if you use --data, another folder. If another workstation has restored the shop, join it instead.',
   ageRecent: 'less than 2 hours old',
@@ -91,9 +91,7 @@ export const errors = {
   backupFileDamaged: '{{path}} is damaged. Delete it to restore the backup without that file.',
   backupExists: '{{path}} already exists. Choose another name.',
   backupOlder:
-    'This backup is from an earlier version of PrintRaft. Keep it, and restore it with that version. You can export everything there and import it here, except history, files and printer connections.',
-  backupNotConvertible:
-    'This backup is from an earlier version of PrintRaft, and its record “{{record}}” cannot be converted ({{reason}}). Nothing has been changed. Keep the backup, and try another.',
+    'This backup is from an earlier version of PrintRaft, and is too old to restore here. Keep it, and restore it with that version. You can export everything there and import it here, except history, files and printer connections.',
   backupNewer: 'This backup was made by a newer version of PrintRaft. Update PrintRaft to restore it.',
   backupFilesMissing:
     'This automatic backup needs the “files” folder next to it. Restore it from its backup folder, using its path.',
