@@ -39,6 +39,9 @@ jobs:
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
+      - name: Check that the rules are frozen
+        if: github.ref_type == 'tag'
+        run: npm run golden -- --check-frozen
 
       - name: Build for Linux
         if: runner.os == 'Linux'

@@ -5,6 +5,6 @@
  * does therefore needs a new version (at most one per release), selected by `Meta.version`. A cluster moves
  * to it once its members support it, and a node stops before an entry that it cannot read.
  *
- * Version 1 is frozen. See docs/development/extending.md.
+ * A version is open, and changed in place, until a release freezes it. See docs/development/extending.md.
  */
 export const RULES_VERSION = 1;

@@ -1,8 +1,8 @@
 /**
  * Pins the entries, answers and state digests of one short log. Builds that disagree on these cannot share a cluster.
  *
- * `npm run golden` records it again. Use that only for steps added at the end: a change to an existing step needs a
- * new rules version (see `RULES_VERSION`).
+ * `npm run golden -- log` records it again. Once version 1 is frozen, use that only for steps added at the end: a change
+ * to an existing step then needs a new rules version (see `RULES_VERSION`).
  */
 import { expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';

@@ -1,6 +1,6 @@
 /**
- * Shops have data like this on disk. If a test of a frozen version fails, do not record the data again: put the change
- * in a new rules version (docs/development/extending.md).
+ * If a test of an open version fails after a deliberate change, record the data again with `npm run golden`. Shops have
+ * the data of a frozen version on disk, so a change to that needs a new rules version (docs/development/extending.md).
  */
 import { hash } from 'node:crypto';
 import { cp, readFile, rm } from 'node:fs/promises';

@@ -8,8 +8,11 @@ import { StateMachine } from '../../cluster/replica/state-machine/state-machine.
 import { openStorage } from '../../cluster/storage/open.ts';
 import type { Storage } from '../../cluster/storage/types.ts';
 
-/** The newest rules version whose golden data may no longer be recorded. Raise it with each release. */
-export const FROZEN_VERSION: number = 1;
+/**
+ * The newest rules version that has been released, or 0 if none has. Its golden data can no longer be recorded. Whoever
+ * tags a release sets this to `RULES_VERSION` first (docs/development/packaging.md).
+ */
+export const FROZEN_VERSION: number = 0;
 
 /** Contains `data/`, `digest.txt` and the command logs. */
 export const goldenDir = (version: number): string =>
