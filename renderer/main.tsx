@@ -38,7 +38,7 @@ import { createUploader } from './features/files/uploads/uploader.ts';
 import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
 import { acceptSession, getOperator } from './store/access/auth-store.ts';
 import { createPrinterClient } from './store/live/printer-client.ts';
-import { createDeviceClient } from './store/live/device-client.ts';
+import { createRequestClient } from './store/request-client.ts';
 import { createBackupClient } from './features/backups/backup-client.ts';
 import './styles/index.css';
 
@@ -110,7 +110,7 @@ const clients: Clients = {
   library,
   uploader,
   desktop,
-  devices: createDeviceClient(transport),
+  ...createRequestClient(transport),
   printers: createPrinterClient(transport),
   backups: createBackupClient(transport, bridge !== null),
   access: createAccessClient(transport, bridge !== null),

@@ -1,6 +1,8 @@
 /** The one authorization check. IPC, WebSocket and REST reach the workstation only through `authorize`. */
 import type { Health } from '#shared/contract/health.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
+import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
+import { SERVICE_ROWS } from '#shared/contract/requests.ts';
 import { missingPermission } from '#shared/domain/command-access.ts';
 import {
   type Author,
@@ -15,11 +17,10 @@ import {
 } from '#shared/domain/access/permissions.ts';
 import { ALL_COMMANDS } from '#shared/domain/commands.ts';
 import { isPublicTable, TABLES } from '#shared/domain/entities.ts';
-import { refuse } from '#shared/domain/handler.ts';
 import type { LiveState, Shop, State } from '#shared/domain/model.ts';
-import type { CommandResult, Refusal } from '#shared/domain/results.ts';
+import type { Refusal } from '#shared/domain/results.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
-import { type LanControl, Unavailable, type Workstation } from './workstation-interface.ts';
+import { Unavailable, type Workstation } from './workstation-interface.ts';
 import { BackupError, type Backups } from './backups-interface.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 
@@ -42,7 +43,8 @@ export class Unauthenticated extends Error {
 export type AuthorizedWorkstation = Workstation &
   Readonly<{
     principal: Principal;
-    lan: LanControl;
+    /** Short for the request `manage`. */
+    manage: (action: MembershipAction, operator?: string) => Promise<MembershipResult>;
     backups: Backups;
     /** Sorted. @throws Forbidden, Unauthenticated */
     secretNames: () => readonly string[];
@@ -72,8 +74,9 @@ export function authorize(
   const demand = (permission: Permission) => {
     if (!has(permission)) throw denial(permission);
   };
-  const unlessForbidden = (result: CommandResult) => {
-    const missing = result.ok ? null : permissionIn(result.refusal);
+  /** `apply` checks permissions again, and refuses a command whose author was demoted on its way. */
+  const unlessForbidden = <R>(result: R) => {
+    const missing = isRefused(result) ? permissionIn(result.refusal) : null;
     if (missing !== null) throw denial(missing);
     return result;
   };
@@ -84,6 +87,14 @@ export function authorize(
     if (localOnly && isRemote) throw new BackupError(errorDetail('backupLocalOnly'));
     if (workstation.backups === undefined) throw new Unavailable('Backups are not available.');
     return workstation.backups;
+  };
+  const request: Workstation['request'] = async (name, params, claimed) => {
+    const row = SERVICE_ROWS[name];
+    demand(row.permission);
+    if (isRemote && row.overLan !== undefined) return row.overLan;
+    if (confirmAdmin && row.confirmAdmin?.(params)) await confirmAdmin();
+    const operator = row.takesOperator ? claimed?.operator : undefined;
+    return unlessForbidden(await workstation.request(name, params, author(operator)));
   };
   // Clients' keys are printable, so none can imitate the prefix.
   const keyPrefix = principal.kind === 'owner' ? '' : `\t${principalId(principal)}\t`;
@@ -110,18 +121,8 @@ export function authorize(
       await workstation.barrier();
       demand('shop.view');
     },
-    async manage(action, operator) {
-      demand('workstations.manage');
-      if (confirmAdmin && !WITHOUT_MAJORITY.has(action.action)) await confirmAdmin();
-      const by = author(operator);
-      return workstation.manage(action, by.operator, by.principal);
-    },
-    async lan(change, listener) {
-      demand('access.manage');
-      if (confirmAdmin && change !== undefined) await confirmAdmin();
-      if (workstation.lan === undefined) throw new Unavailable('LAN access is not available.');
-      return workstation.lan(change, listener);
-    },
+    request,
+    manage: (action, operator) => request('manage', { action }, { operator }),
     backups: {
       status: async () => backups().status(),
       async configure(change) {
@@ -135,24 +136,6 @@ export function authorize(
       receive: async (source) => backups({ localOnly: true }).receive(source),
       inspect: async (path) => backups({ localOnly: true }).inspect(path),
       restore: async (request) => backups({ localOnly: true }).restore(request),
-    },
-    async setSecret(name, value) {
-      demand('secrets.manage');
-      await confirmAdmin?.();
-      return unlessForbidden(await workstation.setSecret(name, value, author(undefined)));
-    },
-    async manageChannels(request) {
-      demand('settings.manage');
-      if (request.action !== 'list') await confirmAdmin?.();
-      const result = await workstation.manageChannels(request, author(undefined));
-      if (!result.ok) unlessForbidden(result);
-      return result;
-    },
-    async watchFolder(request) {
-      demand('settings.manage');
-      if (isRemote) return refuse({ code: 'badFolder', params: { problem: 'remote' } });
-      await confirmAdmin?.();
-      return unlessForbidden(await workstation.watchFolder(request, author(undefined)));
     },
     secretNames() {
       demand('secrets.manage');
@@ -178,59 +161,6 @@ export function authorize(
         workstation.printers.watch((ids) => {
           if (has('shop.view')) listener(ids);
         }),
-      temperatures(id) {
-        demand('shop.view');
-        return workstation.printers.temperatures(id);
-      },
-      async setConnection(id, input, by) {
-        demand('printers.manage');
-        return unlessForbidden(await workstation.printers.setConnection(id, input, author(by?.operator)));
-      },
-      async test(input, id) {
-        demand('printers.manage');
-        return workstation.printers.test(input, id);
-      },
-      async managePlug(id, action, by) {
-        demand('printers.manage');
-        const result = await workstation.printers.managePlug(id, action, author(by?.operator));
-        return 'refusal' in result ? unlessForbidden(result) : result;
-      },
-      async discover() {
-        demand('printers.manage');
-        return workstation.printers.discover();
-      },
-      async camera(...args) {
-        demand('shop.view');
-        return workstation.printers.camera(...args);
-      },
-      async record(id, action) {
-        demand('settings.manage');
-        return workstation.printers.record(id, action);
-      },
-      async readRecording(id) {
-        demand('settings.manage');
-        return workstation.printers.readRecording(id);
-      },
-      async printThumbnail(print) {
-        demand('shop.view');
-        return workstation.printers.printThumbnail(print);
-      },
-      async printPhoto(print) {
-        demand('shop.view');
-        return workstation.printers.printPhoto(print);
-      },
-      async savePrintFile(print, by) {
-        demand('files.upload');
-        return workstation.printers.savePrintFile(print, author(by?.operator));
-      },
-      async objects(id) {
-        demand('prints.control');
-        return workstation.printers.objects(id);
-      },
-      async control(id, request, by) {
-        demand('prints.control');
-        return workstation.printers.control(id, request, author(by?.operator));
-      },
     },
     get shop() {
       return publicView(workstation.shop);
@@ -256,9 +186,6 @@ export function authorize(
   };
 }
 
-/** The ways out of a lost majority. `confirmAdmin` would need one. */
-const WITHOUT_MAJORITY = new Set(['find', 'previewRecovery', 'recover', 'rejoin', 'staySeparate']);
-
 const needsAdmin = (type: keyof typeof ALL_COMMANDS) =>
   ROLE_PERMISSIONS.operator.every((permission) => permission !== ALL_COMMANDS[type].permission);
 
@@ -268,6 +195,9 @@ function authorOf(shop: Shop, principal: Principal, claimed: string | undefined)
   if (principal.kind === 'owner' && !usesV1(principal)) return { operator: claimed, principal: undefined };
   return { operator: claimed === undefined || claimed === '' ? nameOf(shop, principal) : claimed, principal };
 }
+
+const isRefused = (result: unknown): result is Readonly<{ refusal: Refusal }> =>
+  typeof result === 'object' && result !== null && 'refusal' in result;
 
 function permissionIn(refusal: Refusal): Permission | null {
   if (refusal.code === 'inBatch') return permissionIn(refusal.params.refusal);

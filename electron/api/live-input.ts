@@ -1,7 +1,6 @@
 /** The records, statuses and health from which the planner and `attentionItems` work. */
 import { dispatchHalt, plausibleTime } from '#shared/contract/health-messages.ts';
-import type { Printers } from './printers-interface.ts';
-import type { Workstation } from './workstation-interface.ts';
+import type { Printers, Workstation } from './workstation-interface.ts';
 
 export type LiveSource = Pick<Workstation, 'shop' | 'health'> &
   Readonly<{ printers: Pick<Printers, 'statuses'> }>;

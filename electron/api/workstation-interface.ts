@@ -2,15 +2,12 @@
 import type { CommandResult } from '#shared/domain/results.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import type { Change, ArchiveAppend, LiveState } from '#shared/domain/model.ts';
-import type { WatchRequest } from '#shared/contract/folder.ts';
 import type { Health } from '#shared/contract/health.ts';
-import type { LanChange, LanListener, LanResult } from '#shared/contract/lan.ts';
-import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
+import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import type { ServiceParams, ServiceRequest, ServiceResult } from '#shared/contract/requests.ts';
 import type { Library } from './library-interface.ts';
-import type { Printers } from './printers-interface.ts';
-import type { Author, Principal } from '#shared/domain/access/permissions.ts';
+import type { Author } from '#shared/domain/access/permissions.ts';
 import type { Backups } from './backups-interface.ts';
-import type { ChannelAction, ChannelResult } from '#shared/contract/channels.ts';
 
 /**
  * The write was definitely not applied, or the read cannot be served: no majority, no leader in time,
@@ -45,8 +42,36 @@ export type Watcher = Readonly<{
   reset: () => void;
 }>;
 
-/** Reads this workstation's LAN access, after applying `change` if given. Needs no majority. The default listener is `tablets`. */
-export type LanControl = (change?: LanChange, listener?: LanListener) => Promise<LanResult>;
+/** Receives the ids of printers whose status has changed, appeared or been removed. */
+export type StatusListener = (ids: readonly string[]) => void;
+
+/** The live status of connected printers, from any workstation. Their records are in the `printers` table. */
+export interface Printers {
+  /** The latest status of every printer that has a connection, by printer id. Do not retain the map. */
+  statuses(): ReadonlyMap<string, PrinterStatus>;
+  /** Subscribes to batched changes. Returns an unsubscribe function. */
+  watch(listener: StatusListener): () => void;
+}
+
+/** A service exposes its share of these as `handlers`. The parameters are valid, and the request is authorised. */
+export type RequestHandlers = {
+  readonly [N in ServiceRequest]: (
+    params: ServiceParams<N>,
+    author: Author,
+  ) => ServiceResult<N> | Promise<ServiceResult<N>>;
+};
+
+/** Returns a `request` function that calls `handlers`, and `otherwise` for a request that has none. */
+export function serveRequests(
+  handlers: Partial<RequestHandlers>,
+  otherwise: Workstation['request'] = (name) =>
+    Promise.reject(new Unavailable(`Nothing here answers ${name}.`)),
+): Workstation['request'] {
+  return async (name, params, author = {}) => {
+    const handler = handlers[name];
+    return handler ? handler(params, author) : otherwise(name, params, author);
+  };
+}
 
 export interface Workstation {
   /**
@@ -67,29 +92,16 @@ export interface Workstation {
   /** The log index that `shop` reflects. */
   readonly appliedIndex: number;
   /**
-   * Changes the shop's membership, or joins or creates a shop. Refusals resolve normally. Rejects with
-   * Unavailable or UnknownOutcome.
+   * Passes a request to the service that answers it. Its row in `shared/contract/requests.ts` says what it does.
+   * `authorize` sets the author. Rejects with Unavailable or UnknownOutcome.
    */
-  manage(action: MembershipAction, operator?: string, principal?: Principal): Promise<MembershipResult>;
+  request: <N extends ServiceRequest>(
+    name: N,
+    params: ServiceParams<N>,
+    author?: Author,
+  ) => Promise<ServiceResult<N>>;
   readonly library: Library;
   readonly printers: Printers;
-  /**
-   * Encrypts a secret and commits it. This interface deliberately has no way to read one. Refuses with `shopKeyMissing`;
-   * rejects with Unavailable or UnknownOutcome.
-   */
-  setSecret(name: string, value: string, author?: Author): Promise<CommandResult>;
-  /**
-   * Lists, saves, removes or tests notification channels. Listing and testing use the local state. The others reject
-   * with Unavailable or UnknownOutcome; retrying is safe.
-   */
-  manageChannels(action: ChannelAction, author?: Author): Promise<ChannelResult>;
-  /**
-   * Watches a folder on this workstation in place of any other. Reads every file in it first, which can take minutes.
-   * Refuses with `badFolder`. Rejects with Unavailable or UnknownOutcome; retrying is safe.
-   */
-  watchFolder(request: WatchRequest, author?: Author): Promise<CommandResult>;
-  /** Absent if this workstation has no HTTP servers. */
-  readonly lan?: LanControl;
   /** Absent if this workstation has no data directory. */
   readonly backups?: Backups;
   health(): Health;

@@ -31,10 +31,8 @@ beforeEach(async () => {
             ? Promise.resolve(PICTURE)
             : Promise.reject(new LibraryError('noThumbnail')),
       },
-      printers: {
-        printThumbnail: (id) => Promise.resolve(id === 'P-0001' ? PICTURE : null),
-        printPhoto: (id) => Promise.resolve(id === 'P-0002' ? PICTURE : null),
-      },
+      request: (name, { print }) =>
+        Promise.resolve(print === (name === 'printPhoto' ? 'P-0002' : 'P-0001') ? PICTURE : null),
     }),
   );
 });

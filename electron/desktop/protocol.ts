@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Asset } from './assets.ts';
 import { UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
 import type { Library } from '../api/library-interface.ts';
-import type { Picture, Printers } from '../api/printers-interface.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
 
 /** Inline styles are allowed because dialogs set them at run time. IPC needs no `connect-src`. */
 const CSP = [
@@ -36,7 +36,7 @@ const THUMBNAIL_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/thumbnail$/;
 const PRINT_PICTURE_PATH = /^\/api\/v2\/prints\/([\w-]+)\/(thumbnail|photo)$/;
 type Thumbnails = Readonly<{
   library: Pick<Library, 'openThumbnail'>;
-  printers: Pick<Printers, 'printThumbnail' | 'printPhoto'>;
+  request: (name: 'printThumbnail' | 'printPhoto', params: { print: string }) => Promise<Picture | null>;
 }>;
 
 /**
@@ -60,7 +60,7 @@ export function createProtocolHandler(
     if (fileId !== undefined) return pictureResponse(workstation()?.library.openThumbnail(fileId, plate));
     const [, print, kind] = (host === UI_HOST ? PRINT_PICTURE_PATH.exec(pathname) : null) ?? [];
     const read = kind === 'photo' ? 'printPhoto' : 'printThumbnail';
-    if (print !== undefined) return pictureResponse(workstation()?.printers[read](print));
+    if (print !== undefined) return pictureResponse(workstation()?.request(read, { print }));
     const asset = host === UI_HOST ? assets().get(pathname) : undefined;
     if (asset === undefined) return errorResponse(404);
     return okResponse(await readFile(asset.file), asset.type);

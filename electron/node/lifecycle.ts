@@ -209,7 +209,7 @@ export class NodeLifecycle {
       return this.#startUnjoined(null);
     };
     await this.#fatalOnError(this.#replace(restart));
-    await this.#current.workstation.manage({ action: 'joinAt', name, address });
+    await this.#current.workstation.request('manage', { action: { action: 'joinAt', name, address } });
     return archive;
   }
 

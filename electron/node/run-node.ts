@@ -60,7 +60,7 @@ import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
 import { listDirectory, pathExists } from '../platform/files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { lockDirectory } from '../cluster/storage/lock.ts';
-import type { Workstation } from '../api/workstation-interface.ts';
+import { serveRequests, type Workstation } from '../api/workstation-interface.ts';
 import type { PrepareRestart } from '../api/restart-interface.ts';
 import { formatAddress } from '#shared/contract/address.ts';
 import type { WindowSession } from '../api/client-session.ts';
@@ -217,7 +217,10 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     // The LAN server both serves the workstation and is controlled through it.
     Object.assign(workstation, {
       backups,
-      lan: (change, listener) => (listener === 'integrations' ? integrations : lan).control(change),
+      request: serveRequests(
+        { lan: ({ change, listener }) => (listener === 'integrations' ? integrations : lan).control(change) },
+        workstation.request,
+      ),
     } satisfies Partial<Workstation>);
     cleanups.push(() => lan.stop());
     await lan.start();

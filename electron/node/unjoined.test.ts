@@ -58,8 +58,10 @@ const COMPARE: JoinProgress = {
 describe('unjoined workstation', () => {
   it('cancels a join when asked to create a shop, and reports if it has already joined', async () => {
     const { unjoined, attempts } = setup({ createShop: () => Promise.resolve(false) });
-    await unjoined.manage({ action: 'joinWith', invitation: 'PR1', name: 'A' });
-    expect(await unjoined.manage({ action: 'create', shop: 'Own', name: 'A' })).toMatchObject({
+    await unjoined.request('manage', { action: { action: 'joinWith', invitation: 'PR1', name: 'A' } });
+    expect(
+      await unjoined.request('manage', { action: { action: 'create', shop: 'Own', name: 'A' } }),
+    ).toMatchObject({
       code: 'inShop',
     });
     expect(attempts[0]?.calls).toEqual(['cancel']);
@@ -81,7 +83,7 @@ describe('unjoined workstation', () => {
 
   it('creates a shop on request', async () => {
     const { unjoined, done } = setup();
-    await unjoined.manage({ action: 'create', shop: 'Northside', name: 'Office' });
+    await unjoined.request('manage', { action: { action: 'create', shop: 'Northside', name: 'Office' } });
     expect(done).toEqual(['create Northside as Office']);
   });
 
@@ -104,32 +106,34 @@ describe('unjoined workstation', () => {
   ])('joins %s', async (_, action, method) => {
     const { unjoined, attempts, see: discover } = setup();
     discover(NORTHSIDE);
-    expect(await unjoined.manage(action)).toMatchObject({ ok: true });
+    expect(await unjoined.request('manage', { action })).toMatchObject({ ok: true });
     expect(attempts).toMatchObject([{ method, name: 'X' }]);
   });
 
   it('refuses to join a shop that has not been discovered', async () => {
     const { unjoined } = setup();
-    const result = await unjoined.manage({ action: 'join', name: 'X', clusterId: 'c-1' });
+    const result = await unjoined.request('manage', {
+      action: { action: 'join', name: 'X', clusterId: 'c-1' },
+    });
     expect(result).toMatchObject({ ok: false, code: 'shopNotFound' });
   });
 
   it('shows the code and forwards confirm and cancel', async () => {
     const { unjoined, attempts, joining } = setup();
-    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'PR1-ABC' });
+    await unjoined.request('manage', { action: { action: 'joinWith', name: 'X', invitation: 'PR1-ABC' } });
     const [attempt] = attempts;
     attempt!.events.onProgress(COMPARE);
     expect(joining()).toEqual(COMPARE);
-    await unjoined.manage({ action: 'confirm' });
-    await unjoined.manage({ action: 'cancel' });
+    await unjoined.request('manage', { action: { action: 'confirm' } });
+    await unjoined.request('manage', { action: { action: 'cancel' } });
     expect(attempt!.calls).toEqual(['confirm', 'cancel']);
     expect(joining()).toEqual({ phase: 'idle' });
   });
 
   it('ignores events from a superseded attempt', async () => {
     const { unjoined, attempts, joining } = setup();
-    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'one' });
-    await unjoined.manage({ action: 'joinWith', name: 'X', invitation: 'two' });
+    await unjoined.request('manage', { action: { action: 'joinWith', name: 'X', invitation: 'one' } });
+    await unjoined.request('manage', { action: { action: 'joinWith', name: 'X', invitation: 'two' } });
     expect(attempts[0]!.calls).toEqual(['cancel']);
     attempts[1]!.events.onProgress(COMPARE);
     attempts[0]!.events.onProgress({ phase: 'failed', message: 'given up' });
@@ -141,7 +145,7 @@ describe('unjoined workstation', () => {
     { action: 'approve', id: 'x' },
     { action: 'remove', id: 'x' },
   ])('refuses %o', async (action) => {
-    expect(await setup().unjoined.manage(action)).toMatchObject({ ok: false, code: 'noShop' });
+    expect(await setup().unjoined.request('manage', { action })).toMatchObject({ ok: false, code: 'noShop' });
   });
 });
 
@@ -151,8 +155,11 @@ describe('a former member', () => {
     const { unjoined, done } = setup({ former });
     expect(unjoined.health().unjoined?.former).toEqual(former);
     const create = { action: 'create', shop: 'Northside', name: 'Office' } as const;
-    expect(await unjoined.manage(create)).toMatchObject({ ok: false, code: 'hasPreviousData' });
-    await unjoined.manage({ action: 'startOver' });
+    expect(await unjoined.request('manage', { action: create })).toMatchObject({
+      ok: false,
+      code: 'hasPreviousData',
+    });
+    await unjoined.request('manage', { action: { action: 'startOver' } });
     expect(done).toEqual(['start over']);
   });
 });

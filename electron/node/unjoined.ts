@@ -14,7 +14,7 @@ import {
   type DiscoveredShop,
 } from '#shared/contract/membership.ts';
 import { membershipMessage } from '#shared/contract/membership-messages.ts';
-import { Unavailable, type Workstation } from '../api/workstation-interface.ts';
+import { serveRequests, Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
 
 const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
@@ -120,27 +120,11 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
     library: { add: refuse, openContent: refuse, openThumbnail: refuse },
-    printers: {
-      statuses: () => new Map(),
-      watch: () => () => undefined,
-      temperatures: () => [],
-      setConnection: refuse,
-      test: refuse,
-      managePlug: refuse,
-      control: refuse,
-      discover: refuse,
-      camera: refuse,
-      record: refuse,
-      objects: refuse,
-      readRecording: refuse,
-      printThumbnail: refuse,
-      printPhoto: refuse,
-      savePrintFile: refuse,
-    },
-    setSecret: refuse,
-    manageChannels: refuse,
-    watchFolder: refuse,
-    manage,
+    printers: { statuses: () => new Map(), watch: () => () => undefined },
+    request: serveRequests(
+      { manage: ({ action }) => manage(action), temperatures: () => ({ samples: [] }) },
+      refuse,
+    ),
     shop,
     appliedIndex: 0,
     health,

@@ -2,8 +2,7 @@
  * A stable Workstation for clients. The target behind it can change between unjoined, member and former
  * member without dropping connections.
  */
-import { type Watcher, type Workstation } from '../api/workstation-interface.ts';
-import type { StatusListener } from '../api/printers-interface.ts';
+import type { StatusListener, Watcher, Workstation } from '../api/workstation-interface.ts';
 import type { Health } from '#shared/contract/health.ts';
 
 export type WorkstationProxy = Workstation & Readonly<{ connect: (inner: Workstation) => void }>;
@@ -52,10 +51,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     execute: (command, options) => inner.execute(command, options),
     resultsByKeyPrefix: (prefix) => inner.resultsByKeyPrefix(prefix),
     barrier: () => inner.barrier(),
-    manage: (...args) => inner.manage(...args),
-    setSecret: (...args) => inner.setSecret(...args),
-    manageChannels: (...args) => inner.manageChannels(...args),
-    watchFolder: (...args) => inner.watchFolder(...args),
+    request: (name, params, author) => inner.request(name, params, author),
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),
@@ -67,19 +63,6 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
         statusListeners.add(listener);
         return () => statusListeners.delete(listener);
       },
-      temperatures: (id) => inner.printers.temperatures(id),
-      setConnection: (...args) => inner.printers.setConnection(...args),
-      test: (...args) => inner.printers.test(...args),
-      managePlug: (...args) => inner.printers.managePlug(...args),
-      control: (...args) => inner.printers.control(...args),
-      discover: () => inner.printers.discover(),
-      record: (...args) => inner.printers.record(...args),
-      objects: (id) => inner.printers.objects(id),
-      readRecording: (id) => inner.printers.readRecording(id),
-      printPhoto: (print) => inner.printers.printPhoto(print),
-      printThumbnail: (print) => inner.printers.printThumbnail(print),
-      savePrintFile: (...args) => inner.printers.savePrintFile(...args),
-      camera: (...args) => inner.printers.camera(...args),
     },
     get shop() {
       return inner.shop;

@@ -20,7 +20,7 @@ import {
 } from '#shared/domain/notifications/schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { readJson } from '../platform/json.ts';
-import { Unavailable, UnknownOutcome } from '../api/workstation-interface.ts';
+import { Unavailable, UnknownOutcome, type RequestHandlers } from '../api/workstation-interface.ts';
 import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { SecretStore } from '../cluster/secrets/secret-store.ts';
@@ -83,6 +83,10 @@ export class NotificationService {
   #timer: NodeJS.Timeout | undefined;
   #lastAlarm: Promise<unknown> | undefined;
 
+  readonly handlers = {
+    channels: (action, author) => this.manage(action, author),
+  } satisfies Partial<RequestHandlers>;
+
   constructor(ports: NotificationPorts) {
     this.#ports = ports;
     this.#alarms = new AlarmService({
@@ -144,7 +148,7 @@ export class NotificationService {
     ]);
   }
 
-  /** See `Workstation.manageChannels`. */
+  /** Answers the request `channels`. */
   async manage(request: ChannelAction, author?: Author): Promise<ChannelResult> {
     const { shop, submit } = this.#ports;
     let result: CommandResult | undefined;

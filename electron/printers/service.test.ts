@@ -129,7 +129,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
   });
   const [a, b, c] = services as [PrinterService, PrinterService, PrinterService];
   await solo.execute({ type: 'printer.create', id: ID, maker: 'Prusa', model: 'MK4S' });
-  await c.setConnection(ID, { ...ADDRESS, secret: 'key' });
+  await c.handlers.setConnection({ printer: ID, connection: { ...ADDRESS, secret: 'key' } }, {});
   await pass(500);
   const status = () => c.statuses().get(ID);
   expect(status()).toMatchObject({ owner: 'a', state: 'printing', stale: false });
@@ -180,10 +180,10 @@ it('connects and controls a printer promptly after a time without any', async ()
   const { solo, c, status } = await setUp();
   await solo.execute({ type: 'printer.disconnect', id: ID });
   await pass(61_000);
-  await c.setConnection(ID, { ...ADDRESS, secret: 'key' });
+  await c.handlers.setConnection({ printer: ID, connection: { ...ADDRESS, secret: 'key' } }, {});
   await pass(500);
   expect(status()).toMatchObject({ state: 'printing', stale: false });
-  const result = c.control(ID, { action: 'pause' });
+  const result = c.handlers.control({ printer: ID, action: 'pause' }, {});
   await pass(500);
   expect(await result).toEqual({ ok: true });
 });
@@ -287,7 +287,7 @@ describe('ownership', () => {
     a.suspend();
     await pass(100);
     expect(status()).toMatchObject({ state: 'printing', stale: true });
-    const pausing = c.control(ID, { action: 'pause' });
+    const pausing = c.handlers.control({ printer: ID, action: 'pause' }, {});
     await pass(5_000);
     expect([await pausing, status()?.stale, holders()]).toEqual([{ ok: true }, false, ['b']]);
     a.start();
@@ -334,9 +334,9 @@ describe('telemetry', () => {
     await pass(10_000);
     block(...NODES);
     await pass(10_000);
-    expect(c.temperatures(ID)).toHaveLength(3);
+    expect(c.handlers.temperatures({ printer: ID }).samples).toHaveLength(3);
     vi.setSystemTime(Date.now() + 20 * 60_000);
-    expect(c.temperatures(ID)).toEqual([]);
+    expect(c.handlers.temperatures({ printer: ID }).samples).toEqual([]);
   });
 });
 
@@ -344,7 +344,7 @@ describe('controls', () => {
   it('fails a command that the printer accepts and ignores, with the reason that it gives', async () => {
     const { c, pause, push } = await setUp();
     pause.mockResolvedValue();
-    const pausing = c.control(ID, { action: 'pause' });
+    const pausing = c.handlers.control({ printer: ID, action: 'pause' }, {});
     await pass(1_000);
     push({ progress: 0.2, faults: [{ kind: 'other', code: '', text: 'Must home first' }] });
     await pass(8_000);
@@ -359,7 +359,7 @@ describe('controls', () => {
     const { c, pause, push } = await setUp();
     push({ state: 'busy', ...fields });
     await pass(1_000);
-    const pausing = c.control(ID, { action: 'pause' });
+    const pausing = c.handlers.control({ printer: ID, action: 'pause' }, {});
     await pass(9_000);
     expect(await pausing).toMatchObject({ ok: false, problem: { code: 'notPrinting' } });
     expect(pause).not.toHaveBeenCalled();
@@ -368,7 +368,7 @@ describe('controls', () => {
   it('does not take the end of a print for a pause', async () => {
     const { c, pause, push } = await setUp();
     pause.mockResolvedValue();
-    const pausing = c.control(ID, { action: 'pause' });
+    const pausing = c.handlers.control({ printer: ID, action: 'pause' }, {});
     await pass(1_000);
     push({
       state: 'error',
@@ -384,7 +384,7 @@ describe('controls', () => {
     async (state) => {
       const { c, pause, push } = await setUp();
       pause.mockReturnValue(new Promise(() => undefined));
-      const pausing = c.control(ID, { action: 'pause' });
+      const pausing = c.handlers.control({ printer: ID, action: 'pause' }, {});
       await pass(3_000);
       push({ state });
       await pass(100);
@@ -402,7 +402,7 @@ it('uploads to one host at a time, across workstations', async () => {
     await solo.execute(printer(id));
     await solo.execute(spool(id));
     await solo.execute({ type: 'job.create', id, fileId: fileId('part') });
-    await c.setConnection(id, { kind: 'moonraker', url });
+    await c.handlers.setConnection({ printer: id, connection: { kind: 'moonraker', url } }, {});
     await pass(500);
     await solo.execute({ type: 'printer.clear', id });
   }
@@ -426,7 +426,10 @@ describe('connections', () => {
     push({ state: 'idle', storage: { state: 'missing', freeBytes: null } });
     await pass(100);
     const asking = { state: 'idle', problem: { code: 'storageMissing' } };
-    expect([status(), await c.test(ADDRESS, ID)]).toMatchObject([asking, { report: asking }]);
+    expect([status(), await c.handlers.testConnection({ connection: ADDRESS, printer: ID })]).toMatchObject([
+      asking,
+      { report: asking },
+    ]);
   });
 
   it('uses the stored key and identity only at the stored address', async () => {
@@ -435,10 +438,10 @@ describe('connections', () => {
     const none = { secret: '', identity: null };
     block();
     await pass(300);
-    await c.test({ ...ADDRESS, url: 'MK4.local/' }, ID);
-    await c.test({ ...ADDRESS, url: 'evil.local' }, ID);
-    await c.test({ ...ADDRESS, kind: 'octoprint' }, ID);
-    await c.setConnection(ID, { ...ADDRESS, url: 'evil.local' });
+    await c.handlers.testConnection({ connection: { ...ADDRESS, url: 'MK4.local/' }, printer: ID });
+    await c.handlers.testConnection({ connection: { ...ADDRESS, url: 'evil.local' }, printer: ID });
+    await c.handlers.testConnection({ connection: { ...ADDRESS, kind: 'octoprint' }, printer: ID });
+    await c.handlers.setConnection({ printer: ID, connection: { ...ADDRESS, url: 'evil.local' } }, {});
     expect(status()).toMatchObject({ state: 'offline', file: null });
     await pass(100);
     expect(dials.slice(1)).toMatchObject([stored, stored, none, none, none]);
@@ -446,9 +449,9 @@ describe('connections', () => {
 
   it('refuses a second address of a connected printer, until that is disconnected', async () => {
     const { c, status, holders } = await setUp();
-    const test = () => c.test({ ...ADDRESS, url: '10.0.0.5' });
+    const test = () => c.handlers.testConnection({ connection: { ...ADDRESS, url: '10.0.0.5' } });
     expect(await test()).toMatchObject({ problem: { code: 'duplicate' } });
-    await c.setConnection(ID, null);
+    await c.handlers.setConnection({ printer: ID, connection: null }, {});
     expect([(await test()).ok, status(), holders()]).toEqual([true, undefined, []]);
   });
 });
@@ -466,7 +469,7 @@ describe('manifests', () => {
       secret: 'key',
       traits: MANIFESTS.bambu.traits,
     };
-    await b.setConnection(ID, forged);
+    await b.handlers.setConnection({ printer: ID, connection: forged }, {});
     expect(solo.shop.printers.get(ID)?.connection).toMatchObject({
       url: 'http://newer.local',
       traits: prusalink.traits,
@@ -478,9 +481,13 @@ describe('manifests', () => {
   it('keeps an unknown kind and an address with a password out of the log', async () => {
     const { solo, c } = await setUp();
     const index = solo.appliedIndex;
-    await expect(c.setConnection(ID, newer)).rejects.toMatchObject({ code: 'noDriver' });
+    await expect(c.handlers.setConnection({ printer: ID, connection: newer }, {})).rejects.toMatchObject({
+      code: 'noDriver',
+    });
     for (const [field, url] of Object.entries({ url: 'http://ada:pw@mk4', cameraUrl: 'http://cam/?pwd=x' }))
-      expect(await c.setConnection(ID, { ...ADDRESS, [field]: url })).toMatchObject({
+      expect(
+        await c.handlers.setConnection({ printer: ID, connection: { ...ADDRESS, [field]: url } }, {}),
+      ).toMatchObject({
         refusal: { code: 'badAddress', params: { field } },
       });
     expect(solo.appliedIndex).toBe(index);
@@ -502,12 +509,16 @@ describe('manifests', () => {
   it('moves a printer to the workstation that has its driver, and says why the others cannot connect', async () => {
     const { b, c, status, holders } = await setUp({ b: { newer: prusalink } });
     const problem = { code: 'noDriver', detail: 'newer' };
-    expect(await b.setConnection(ID, newer)).toMatchObject({ ok: true });
+    expect(await b.handlers.setConnection({ printer: ID, connection: newer }, {})).toMatchObject({
+      ok: true,
+    });
     await pass(100);
     expect(status()).toMatchObject({ owner: 'a', state: 'offline', problem });
     await pass(3_000);
     expect([status(), holders()]).toMatchObject([{ owner: 'b', state: 'printing', stale: false }, ['b']]);
-    expect((await Promise.all([c.control(ID, { action: 'pause' }), pass(100)]))[0]).toEqual({ ok: true });
+    expect(
+      (await Promise.all([c.handlers.control({ printer: ID, action: 'pause' }, {}), pass(100)]))[0],
+    ).toEqual({ ok: true });
     b.suspend();
     await pass(1_000);
     expect(status()).toMatchObject({ state: 'offline', problem });
@@ -516,7 +527,8 @@ describe('manifests', () => {
 
 it('sends a command only for the print that it names, and only while printer control is on', async () => {
   const { solo, c, pause, push } = await setUp();
-  const ask = async () => (await Promise.all([c.control(ID, { action: 'pause' }), pass(100)]))[0];
+  const ask = async () =>
+    (await Promise.all([c.handlers.control({ printer: ID, action: 'pause' }, {}), pass(100)]))[0];
   push({ file: 'next.gcode' });
   expect(await ask()).toMatchObject({ problem: { code: 'notPrinting' } });
   pause.mockRejectedValueOnce(new DriverError('refused', 'Homing'));
@@ -536,7 +548,10 @@ it.each([
   const { activity } = solo.shop.archive;
   const count = activity.length;
   const at = Date.now();
-  await Promise.all([b.control(ID, { action: 'pause' }, { operator: 'Ada' }), pass(10_000)]);
+  await Promise.all([
+    b.handlers.control({ printer: ID, action: 'pause' }, { operator: 'Ada' }),
+    pass(10_000),
+  ]);
   expect([pause.mock.calls.length, activity.length - count]).toEqual([1, world.leader === null ? 0 : 1]);
   world.leader = 'c';
   await pass(5_000);
@@ -558,14 +573,17 @@ it('records from any workstation, and keeps the recording when the printer gets 
     await vi.waitUntil(() => isDone, { timeout: 20_000, interval: 10 });
     return request;
   };
-  expect(await answer(c.record(ID, { action: 'status' }))).toEqual({ ok: true, recording: null });
-  await answer(c.record(ID, { action: 'start', seconds: 180 }));
+  expect(await answer(c.handlers.record({ printer: ID, action: 'status' }))).toEqual({
+    ok: true,
+    recording: null,
+  });
+  await answer(c.handlers.record({ printer: ID, action: 'start', seconds: 180 }));
   await pass(10_000);
-  const again = await answer(b.record(ID, { action: 'start', seconds: 180 }));
+  const again = await answer(b.handlers.record({ printer: ID, action: 'start', seconds: 180 }));
   expect(again.ok && again.recording?.state === 'recording' && again.recording.remainingSeconds).toBeLessThan(
     171,
   );
-  expect([dials.length, await answer(c.readRecording(ID))]).toEqual([1, null]);
+  expect([dials.length, await answer(c.handlers.readRecording({ printer: ID }))]).toEqual([1, null]);
 
   // More than one frame's worth.
   const message = JSON.stringify({ logs: Array<string>(30_000).fill('ok') });
@@ -573,9 +591,11 @@ it('records from any workstation, and keeps the recording when the printer gets 
   block('a');
   await pass(3_000);
   expect(status()?.owner).not.toBe('a');
-  expect(await answer(b.record(ID, { action: 'stop' }))).toMatchObject({ recording: { state: 'finished' } });
-  expect(await answer(c.readRecording(ID))).toContain(message);
-  expect(await answer(c.record('other', { action: 'start', seconds: 1 }))).toMatchObject({
+  expect(await answer(b.handlers.record({ printer: ID, action: 'stop' }))).toMatchObject({
+    recording: { state: 'finished' },
+  });
+  expect(await answer(c.handlers.readRecording({ printer: ID }))).toContain(message);
+  expect(await answer(c.handlers.record({ printer: 'other', action: 'start', seconds: 1 }))).toMatchObject({
     problem: { code: 'notConnected' },
   });
 });

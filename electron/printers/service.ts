@@ -3,13 +3,12 @@ import { setMaxListeners } from 'node:events';
 import { uptime } from 'node:os';
 import { z } from 'zod';
 import { TEMPERATURE_INTERVAL_MS } from '#shared/contract/printer-control.ts';
-import type { RecordingAction } from '#shared/contract/recordings.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
-import type { Printers, StatusListener } from '../api/printers-interface.ts';
-import type { ChangeBatch } from '../api/workstation-interface.ts';
+import type { ChangeBatch, Printers, RequestHandlers, StatusListener } from '../api/workstation-interface.ts';
 import type { Channel } from '../cluster/transport/channel.ts';
 import { within } from '../platform/deadline.ts';
 import { AddressFinder } from './connection/address-finder.ts';
@@ -53,7 +52,7 @@ export type ServicePorts = Omit<
       command: CommandInput | InternalCommand,
       context?: Author & { key?: string },
     ) => Promise<CommandResult>;
-    discover: Printers['discover'];
+    discover: () => Promise<readonly DiscoveredPrinter[]>;
     leader: () => string | null;
     /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
     isHealthy: (node: string) => boolean;
@@ -94,6 +93,30 @@ export class PrinterService implements Printers {
   #isRunning = false;
   /** Set by `sleep` and cleared by `start`, so that waking up cancels a suspension that has not happened yet. */
   #isFallingAsleep = false;
+
+  readonly handlers = {
+    setConnection: ({ printer, connection }, author) =>
+      this.#setup.setConnection(printer, connection, author),
+    testConnection: ({ printer, connection }) => this.#setup.test(connection, printer),
+    discover: async () => ({ printers: await this.#ports.discover() }),
+    plug: ({ printer, ...action }, author) => this.#plugs.run(printer, action, author),
+    control: ({ printer, ...request }, author) => this.#router.control(printer, request, author),
+    objects: ({ printer }) => this.#router.objects(printer),
+    temperatures: ({ printer }) => ({ samples: this.#store.temperatures(printer) }),
+    cameraView: ({ printer, size, waitMs }) => this.#pictures.camera(printer, size, waitMs),
+    record: ({ printer, ...action }) => this.#recordings.run(printer, action),
+    readRecording: ({ printer }) => this.#recordings.text(printer),
+    printPhoto: ({ print }) => this.#pictures.printPhoto(print),
+    printThumbnail: ({ print: id }) => {
+      const print = this.#ports.findPrint(id);
+      return print ? this.#printFiles.thumbnail(print) : null;
+    },
+    savePrintFile: ({ print: id }, author) => {
+      const print = this.#ports.findPrint(id);
+      if (print) return this.#printFiles.save(print, author);
+      return { ok: false, problem: toProblem(new DriverError('fileMissing')) };
+    },
+  } satisfies Partial<RequestHandlers>;
 
   constructor(ports: ServicePorts) {
     this.#ports = ports;
@@ -251,63 +274,8 @@ export class PrinterService implements Printers {
     return this.#store.watch(listener);
   }
 
-  temperatures(id: string) {
-    return this.#store.temperatures(id);
-  }
-
-  discover() {
-    return this.#ports.discover();
-  }
-
-  setConnection(...args: Parameters<ConnectionSetup['setConnection']>) {
-    return this.#setup.setConnection(...args);
-  }
-
-  test(...args: Parameters<ConnectionSetup['test']>) {
-    return this.#setup.test(...args);
-  }
-
-  managePlug(...args: Parameters<PlugSetup['run']>) {
-    return this.#plugs.run(...args);
-  }
-
-  control(...args: Parameters<ControlRouter['control']>) {
-    return this.#router.control(...args);
-  }
-
-  objects(...args: Parameters<ControlRouter['objects']>) {
-    return this.#router.objects(...args);
-  }
-
-  camera(...args: Parameters<Pictures['camera']>) {
-    return this.#pictures.camera(...args);
-  }
-
   picture(...args: Parameters<Pictures['picture']>) {
     return this.#pictures.picture(...args);
-  }
-
-  printPhoto(...args: Parameters<Pictures['printPhoto']>) {
-    return this.#pictures.printPhoto(...args);
-  }
-
-  record(id: string, action: RecordingAction) {
-    return this.#recordings.run(id, action);
-  }
-
-  readRecording(id: string) {
-    return this.#recordings.text(id);
-  }
-
-  async printThumbnail(id: string) {
-    const print = this.#ports.findPrint(id);
-    return print ? this.#printFiles.thumbnail(print) : null;
-  }
-
-  async savePrintFile(id: string, author?: Author) {
-    const print = this.#ports.findPrint(id);
-    if (print) return this.#printFiles.save(print, author);
-    return { ok: false, problem: toProblem(new DriverError('fileMissing')) } as const;
   }
 
   #refreshStatus(id: string): void {

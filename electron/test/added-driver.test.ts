@@ -137,12 +137,12 @@ it('passes a valid number from REST, the CLI and the client protocol to the driv
   expect((await rest('POST', 'set-fan', { percent: 40 })).status).toBe(204);
   expect((await cli('set-fan', 'P', '0')).stdout).toMatch(/^Told .* to set fan\.\n$/);
   const request = { printer: 'P', action: 'set-fan', percent: 100 };
-  expect(await server.solo.printers.control('P', Requests.control.parse(request))).toEqual({ ok: true });
+  expect(await server.solo.request('control', Requests.control.params.parse(request))).toEqual({ ok: true });
 
   for (const body of [{}, { percent: 101 }, { percent: '40' }])
     expect((await rest('POST', 'set-fan', body)).status).toBe(400);
   for (const text of ['', 'fast']) expect((await cli('set-fan', 'P', text)).code).not.toBe(0);
-  expect(() => Requests.control.parse({ ...request, percent: -1 })).toThrow(z.ZodError);
+  expect(() => Requests.control.params.parse({ ...request, percent: -1 })).toThrow(z.ZodError);
   expect(fanSpeeds).toEqual([40, 0, 100]);
 });
 

@@ -5,17 +5,16 @@ import type { ArchiveReader, ArchiveSearcher } from './archive/archive-reader.ts
 import type { UndoableCommandClient } from './commands/command-feedback.ts';
 import type { DesktopClient } from './desktop/desktop-store.ts';
 import type { FileClient } from './files/file-client.ts';
-import type { DeviceClient } from './live/device-client.ts';
 import type { PrinterClient } from './live/printer-client.ts';
 import type { UndoableMembershipClient } from './membership/membership-feedback.ts';
+import type { RequestClient } from './request-client.ts';
 
 /** A feature adds a client of its own by augmenting this interface, because the store imports no feature. */
-export interface Clients {
+export interface Clients extends RequestClient {
   readonly commandClient: UndoableCommandClient;
   readonly membershipClient: UndoableMembershipClient;
   readonly reader: ArchiveReader & ArchiveSearcher;
   readonly access: AccessClient;
-  readonly devices: DeviceClient;
   readonly files: FileClient;
   readonly printers: PrinterClient;
   /** The desktop app's client. Null in a browser. */

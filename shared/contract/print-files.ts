@@ -1,5 +1,6 @@
 /** The file of a print that PrintRaft did not start. It is on the printer until a person saves it. */
 import { z } from 'zod';
+import type { Thumbnail } from '../domain/files/schema.ts';
 import { isLibraryErrorCode, type LibraryErrorCode } from './library.ts';
 import { PrinterProblem } from './printer-status.ts';
 
@@ -10,6 +11,8 @@ export const SavedPrintFile = z.union([
   z.object({ ok: z.literal(false), error: z.custom<LibraryErrorCode>(isLibraryErrorCode) }),
 ]);
 export type SavedPrintFile = z.output<typeof SavedPrintFile>;
+
+export type Picture = Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>;
 
 /** The address of any print's picture, which may not exist. The `app://` scheme serves the same path as HTTP. */
 export const printThumbnailPath = (id: string): string => `/api/v2/prints/${id}/thumbnail`;

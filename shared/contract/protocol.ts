@@ -34,24 +34,11 @@ import { BackupAction, type BackupResult } from './backups.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './import-export.ts';
 import type { Health } from './health.ts';
-import { LanChange, LanListener, type LanResult } from './lan.ts';
-import { MembershipAction, type MembershipResult } from './membership.ts';
-import {
-  ConnectionInput,
-  type ConnectionTest,
-  ControlRequest,
-  type ControlResult,
-  type ObjectsResult,
-  type TemperatureSample,
-} from './printer-control.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
-import { PlugAction, type PlugResult } from './plugs.ts';
-import type { SavedPrintFile } from './print-files.ts';
-import type { DiscoveredPrinter } from './printer-discovery.ts';
 import type { PrinterStatus } from './printer-status.ts';
-import { RecordingAction, type RecordingResult } from './recordings.ts';
 import { type Report, ReportQuery } from './reports.ts';
-import { ChannelAction, type ChannelResult } from './channels.ts';
+import { connectionRequest, returns } from './request-row.ts';
+import { SERVICE_REQUESTS } from './requests.ts';
 
 /** Incremented on incompatible protocol changes. */
 export const PROTOCOL_VERSION = 1;
@@ -72,62 +59,77 @@ export type PageOf<R> = Readonly<{
 }>;
 export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
 
-/** The schema of a request's parameters, paired with the type of its result. `_result` exists only as a type. */
-type RequestDefinition<P, R> = P & Readonly<{ _result: R }>;
+/** The operator's name, if one is selected. */
+export const OperatorParams = z.object({ operator: line(80).optional() });
 
-const request = <P extends z.ZodType>(params: P) => ({
-  returns: <R>() => params as RequestDefinition<P, R>,
-});
+function permissionToSave({ kind }: z.output<typeof SaveParams>): Permission {
+  if (kind === 'recording') return 'settings.manage';
+  return kind === 'file' ? 'files.download' : 'data.export';
+}
 
-export const Requests = {
+/** The requests that `electron/api/clients/connection.ts` answers itself. It passes the others on to the services. */
+export const CONNECTION_REQUESTS = {
   /** First request on a connection. */
-  hello: request(z.object({ protocol: z.number() })).returns<
-    Readonly<{ protocol: number; build: string; session: SessionState }>
-  >(),
+  hello: connectionRequest({
+    params: z.object({ protocol: z.number() }),
+    result: returns<Readonly<{ protocol: number; build: string; session: SessionState }>>(),
+    permission: 'none',
+  }),
   /** Starts the state stream from scratch, replacing any earlier subscription on this connection. */
-  subscribe: request(z.object({})).returns<Readonly<Record<string, never>>>(),
+  subscribe: connectionRequest({
+    params: z.object({}),
+    result: returns<Readonly<Record<string, never>>>(),
+    permission: 'shop.view',
+  }),
   /**
    * Executes a command. Reusing `key` within a day returns the original result, on any workstation. Refusals
    * are results; `unavailable` and `unknownOutcome` are errors.
    */
-  execute: request(
-    z.object({
+  execute: connectionRequest({
+    params: z.object({
       // The same restriction as in REST: an ill-formed string could not be forwarded to the leader.
       key: z.string().regex(/^[\x20-\x7e]{8,64}$/, 'must be 8 to 64 printable ASCII characters'),
       command: CommandSchema,
-      /** The operator's name, if one is selected. */
-      operator: line(80).optional(),
+      ...OperatorParams.shape,
     }),
-  ).returns<CommandResult>(),
+    result: returns<CommandResult>(),
+    // Each command needs a permission of its own as well.
+    permission: 'shop.view',
+  }),
   /**
    * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
    * be stale. The result's `index` is the applied index at the time of the read. A job or print may be archived.
    */
-  read: request(
-    z.object({
+  read: connectionRequest({
+    params: z.object({
       table: z.enum(PUBLIC_TABLES),
       id: Id,
       consistency: z.enum(['linearizable', 'local']).default('linearizable'),
     }),
-  ).returns<Readonly<{ index: number; record: Entities[TableName] | null }>>(),
+    result: returns<Readonly<{ index: number; record: Entities[TableName] | null }>>(),
+    permission: 'shop.view',
+  }),
   /**
    * Pages through an archive, newest first, from just before position `before` (null for the end). Archive
    * appends are not pushed, so a client showing the latest page should refetch on `changes`. A page of large
    * records may hold fewer than `limit`; check `next` for more.
    */
-  page: request(
-    z.object({
+  page: connectionRequest({
+    params: z.object({
       archive: z.enum(ARCHIVES),
       before: z.int().nonnegative().nullable(),
       limit: z.int().min(1).max(MAX_PAGE),
     }),
-  ).returns<Page>(),
+    result: returns<Page>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
   /**
    * Searches archived jobs for `text`, newest first, from just before position `before` (null for the end).
    * Stops after `limit` matches or a short time budget; `next` is the position to resume from.
    */
-  search: request(
-    z.object({
+  search: connectionRequest({
+    params: z.object({
       text: z.string().max(MAX_SEARCH),
       status: z.enum(['Done', 'Cancelled']).nullable(),
       /** Restricts the search to the jobs of one library file. */
@@ -138,75 +140,82 @@ export const Requests = {
       before: z.int().nonnegative().nullable(),
       limit: z.int().min(1).max(MAX_PAGE),
     }),
-  ).returns<Page<'jobs'>>(),
+    result: returns<Page<'jobs'>>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
   /** Builds a report from the local state. Can take seconds in a large shop. */
-  report: request(ReportQuery).returns<Report>(),
-  /** Changes membership or joins a shop. Refusals are results. */
-  manage: request(
-    z.object({ action: MembershipAction, operator: line(80).optional() }),
-  ).returns<MembershipResult>(),
+  report: connectionRequest({
+    params: ReportQuery,
+    result: returns<Report>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
   /** Returns who is signed in, or switches the app window's user. Later changes are pushed. */
-  session: request(SessionParams).returns<SessionResult>(),
+  session: connectionRequest({
+    params: SessionParams,
+    result: returns<SessionResult>(),
+    permission: 'none',
+  }),
   /** Manages people and API tokens. Refusals are results. */
-  access: request(z.object({ action: AccessAction })).returns<AccessResult>(),
+  access: connectionRequest({
+    params: z.object({ action: AccessAction }),
+    result: returns<AccessResult>(),
+    // The session checks the caller, because people may change their own password with `account.edit`.
+    permission: 'none',
+  }),
   /** Detects a file's format and previews its import. Changes nothing. */
-  plan: request(PlanParams).returns<ImportPreview>(),
+  plan: connectionRequest({
+    params: PlanParams,
+    result: returns<ImportPreview>(),
+    permission: 'data.import',
+    isLarge: true,
+  }),
   /** Exports to a file chosen in a save dialog. Desktop app only. */
-  save: request(SaveParams).returns<SaveResult>(),
+  save: connectionRequest({
+    params: SaveParams,
+    result: returns<SaveResult>(),
+    permission: permissionToSave,
+  }),
   /** Reads or changes local app settings. Desktop app only. */
-  desktop: request(DesktopParams).returns<DesktopStatus>(),
-  /** Reads or changes this workstation's LAN access. Failures to listen are results. */
-  lan: request(
-    z.object({ change: LanChange.optional(), listener: LanListener.optional() }),
-  ).returns<LanResult>(),
+  desktop: connectionRequest({
+    params: DesktopParams,
+    result: returns<DesktopStatus>(),
+    permission: 'none',
+  }),
   /** Manages this workstation's backups. Refusals are results. Can take minutes. */
-  backup: request(BackupAction).returns<BackupResult>(),
-  /** Manages notification channels. It is not a command, because it may carry a secret. */
-  channels: request(ChannelAction).returns<ChannelResult>(),
+  backup: connectionRequest({
+    params: BackupAction,
+    result: returns<BackupResult>(),
+    permission: 'backups.manage',
+  }),
   /** Chooses this workstation's watched folder. The desktop app ignores `path`, and shows a dialog. Can take minutes. */
-  watchFolder: request(z.object({ path: FolderPath.optional() })).returns<CommandResult>(),
-  /** Saves or removes a printer's connection. It is not a command, because it carries a secret. */
-  setConnection: request(
-    z.object({
-      printer: Id,
-      connection: ConnectionInput.nullable(),
-      operator: line(80).optional(),
-    }),
-  ).returns<CommandResult>(),
-  /** Tries a connection. With `printer` and no secret, it uses the stored key if the address is unchanged. */
-  testConnection: request(
-    z.object({ printer: Id.optional(), connection: ConnectionInput }),
-  ).returns<ConnectionTest>(),
-  /** Tests, saves or removes a printer's plug. It is not a command, because it may carry a password. */
-  plug: request(
-    PlugAction.and(z.object({ printer: Id, operator: line(80).optional() })),
-  ).returns<PlugResult>(),
-  /** Sends a control, such as pause, to a printer. Needs no majority. */
-  control: request(
-    ControlRequest.and(z.object({ printer: Id, operator: line(80).optional() })),
-  ).returns<ControlResult>(),
-  /** Returns the objects of a printer's current print. */
-  objects: request(z.object({ printer: Id })).returns<ObjectsResult>(),
-  /** Returns a printer's recent temperatures, oldest first. */
-  temperatures: request(z.object({ printer: Id })).returns<
-    Readonly<{ samples: readonly TemperatureSample[] }>
-  >(),
-  /** Starts, stops or looks up a recording of a printer's traffic. `save` saves it. */
-  record: request(RecordingAction.and(z.object({ printer: Id }))).returns<RecordingResult>(),
-  /** Copies an outside print's file from its printer into the library. */
-  savePrintFile: request(z.object({ print: Id, operator: line(80).optional() })).returns<SavedPrintFile>(),
-  /** Starts or extends a search for printers, and returns those found so far. */
-  discover: request(z.object({})).returns<Readonly<{ printers: readonly DiscoveredPrinter[] }>>(),
+  watchFolder: connectionRequest({
+    params: z.object({ path: FolderPath.optional() }),
+    result: returns<CommandResult>(),
+    permission: 'settings.manage',
+  }),
   /** Returns the latest camera image, without waiting for a camera that is still connecting. */
-  camera: request(
-    z.object({ printer: Id, size: CameraSize.default('small'), known: z.string().max(200).optional() }),
-  ).returns<CameraReply>(),
-} as const;
+  camera: connectionRequest({
+    params: z.object({
+      printer: Id,
+      size: CameraSize.default('small'),
+      known: z.string().max(200).optional(),
+    }),
+    result: returns<CameraReply>(),
+    permission: 'shop.view',
+  }),
+};
+
+export const Requests = { ...CONNECTION_REQUESTS, ...SERVICE_REQUESTS };
 export type RequestName = keyof typeof Requests;
 /** Request parameters as the client sends them. */
-export type Params<R extends RequestName> = z.input<(typeof Requests)[R]>;
+export type Params<R extends RequestName> = z.input<(typeof Requests)[R]['params']> &
+  z.input<typeof OperatorParams>;
+/** Request parameters after validation. */
+export type ValidParams<R extends RequestName> = z.output<(typeof Requests)[R]['params']>;
 
-export type Results = { [R in RequestName]: (typeof Requests)[R]['_result'] };
+export type Results = { [R in RequestName]: Required<(typeof Requests)[R]['result']>['type'] };
 
 /** Request errors. Refusals are not errors. */
 export type ErrorCode =

@@ -60,12 +60,15 @@ async function fill(workstation: Workstation, url: string): Promise<void> {
     await must(workstation.execute({ type: 'job.cancel', id }));
   }
   await workstation.library.add('golden.gcode', Readable.from([Buffer.from(GOLDEN.gcode)]));
-  await must(workstation.setSecret('golden', GOLDEN.secret));
+  await must(workstation.request('setSecret', { name: 'golden', value: GOLDEN.secret }));
   await must(
-    workstation.printers.setConnection('connected', {
-      kind: 'moonraker',
-      url: 'http://127.0.0.1:9',
-      secret: GOLDEN.secret,
+    workstation.request('setConnection', {
+      printer: 'connected',
+      connection: {
+        kind: 'moonraker',
+        url: 'http://127.0.0.1:9',
+        secret: GOLDEN.secret,
+      },
     }),
   );
   const passwordHash = await new PasswordHasher().hash(GOLDEN.password);

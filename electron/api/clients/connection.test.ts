@@ -369,7 +369,9 @@ describe('ClientConnection', () => {
       actions.push(action);
       return Promise.resolve(managed);
     };
-    const { hello, viewer: client, messages } = open({ ...createSolo(), manage });
+    const solo = createSolo();
+    solo.onManage(manage);
+    const { hello, viewer: client, messages } = open(solo);
     hello();
     client.receive({ id: 2, request: 'manage', params: { action: { action: 'leave' } } });
     client.receive({ id: 3, request: 'manage', params: { action: { action: 'rename', id: 'a', name: '' } } });

@@ -7,10 +7,18 @@ import { CommandSchema } from '#shared/domain/commands.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Permission } from '#shared/domain/access/permissions.ts';
 import type { ClientSession } from '../client-session.ts';
-import { Unavailable } from '../workstation-interface.ts';
+import type { AuthorizedWorkstation } from '../authorize.ts';
+import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
-import { Envelope, PROTOCOL_VERSION, Requests } from '#shared/contract/protocol.ts';
-import type { Failure, Reply, RequestName, Results } from '#shared/contract/protocol.ts';
+import {
+  type CONNECTION_REQUESTS,
+  Envelope,
+  OperatorParams,
+  PROTOCOL_VERSION,
+  Requests,
+} from '#shared/contract/protocol.ts';
+import type { Failure, Reply, RequestName, Results, ValidParams } from '#shared/contract/protocol.ts';
+import type { SERVICE_REQUESTS } from '#shared/contract/requests.ts';
 import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
 import { batchBytes } from '#shared/transfer/import-file.ts';
 import { truncateCommand } from './truncate-command.ts';
@@ -19,7 +27,6 @@ import { toFailure } from './failures.ts';
 import { fileToSave, previewImport, recordingToSave, type Saver } from './files.ts';
 import { chooseWatchedFolder } from './folder.ts';
 import { readPage } from './pages.ts';
-import { readRecord } from './read-record.ts';
 import { readReport } from './reports.ts';
 import { searchJobs } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
@@ -49,14 +56,34 @@ const MAX_PLANS = 2;
 /** Enough to fetch an image from a peer. Clients poll, so a slow camera must not hold up the others. */
 const CAMERA_WAIT_MS = 250;
 
-/** Requests that are handled asynchronously. */
-type AsyncRequest = Exclude<RequestName, 'hello' | 'subscribe'>;
+type ConnectionRows = typeof CONNECTION_REQUESTS;
 
-/** The request schemas. Oversized commands are truncated first, so that rejecting them is cheap. */
-const BoundedRequests = {
-  ...Requests,
-  execute: Requests.execute.extend({ command: z.preprocess(truncateCommand, CommandSchema) }),
+/** The reply to a request that needs no waiting, or else the work that gives its result. */
+type Outcome<Result, Access> =
+  Readonly<{ result: Result } | { error: Failure }> | ((workstation: Access) => Promise<Result>);
+
+/** The parameters are valid. Work is given the workstation once the permission in its row has been checked. */
+type Handlers = {
+  readonly [R in keyof ConnectionRows]: (
+    params: ValidParams<R>,
+  ) => Outcome<Results[R], 'none' extends ConnectionRows[R]['permission'] ? null : AuthorizedWorkstation>;
 };
+
+/** Oversized commands are truncated first, so that rejecting them is cheap. */
+const BoundedExecute = Requests.execute.params.extend({
+  command: z.preprocess(truncateCommand, CommandSchema),
+});
+
+/** The schemas of the parameters as they are sent. */
+const SCHEMAS = Object.fromEntries(
+  Object.entries(Requests).map(([name, row]): [string, z.ZodType] => {
+    if (name === 'execute') return [name, BoundedExecute];
+    return [name, 'takesOperator' in row ? row.params.and(OperatorParams) : row.params];
+  }),
+) as Record<RequestName, z.ZodType>;
+
+const badRequest = (message: string) => ({ error: { code: 'badRequest', message } }) as const;
+const unavailable = (message: string) => ({ error: { code: 'unavailable', message } }) as const;
 
 /** The reply id for a message without a valid id. */
 export const NO_ID = -1;
@@ -70,8 +97,7 @@ export function createClientConnection(
 ): ClientConnection {
   let closed = false;
   let handshakeDone = false;
-  let pending = 0;
-  let plans = 0;
+  const pending: RequestName[] = [];
   const closing = new AbortController();
   const subscription = createSubscription(port, log);
   let readQueue: Promise<unknown> = Promise.resolve();
@@ -79,10 +105,6 @@ export function createClientConnection(
   const reply = (message: Reply) => {
     if (!closed) port.send(message);
   };
-  const fail = (id: number, code: Failure['code'], message: string) =>
-    reply({ id, error: { code, message } });
-  const succeed = (id: number, result: Results[RequestName]) => reply({ id, result });
-
   const failWith = (id: number, error: unknown) => {
     const failure = toFailure(error);
     if (failure.code === 'internal') log.error({ err: error }, 'Client command failed.');
@@ -90,7 +112,7 @@ export function createClientConnection(
   };
 
   /** Looked up for each request, because the app window's user can change. */
-  const workstation = (permission: Permission = 'shop.view') => {
+  const requirePermission = (permission: Permission) => {
     const authorized = session.workstation();
     authorized.require(permission);
     return authorized;
@@ -108,25 +130,6 @@ export function createClientConnection(
     if (identity !== null) port.send({ push: 'reset', body: { reason: 'snapshot' } });
   });
 
-  /** Runs a request and replies with its result, unless too many are pending. */
-  const runRequest = <R extends AsyncRequest>(id: number, work: () => Promise<Results[R]>) => {
-    if (pending >= MAX_PENDING) {
-      fail(id, 'unavailable', `More than ${MAX_PENDING} requests are pending on this connection.`);
-      return;
-    }
-    void replyWith(id, work);
-  };
-  const replyWith = async (id: number, work: () => Promise<Results[RequestName]>) => {
-    pending += 1;
-    try {
-      succeed(id, await work());
-    } catch (error) {
-      failWith(id, error);
-    } finally {
-      pending -= 1;
-    }
-  };
-
   /** Runs large reads one at a time with back-pressure, because 100 pages or previews take many megabytes. */
   const enqueueRead = <T>(work: () => Promise<T>): Promise<T> => {
     const done = readQueue.then(async () => {
@@ -138,139 +141,89 @@ export function createClientConnection(
     return done;
   };
 
-  /** Request handlers. Their parameters are already validated. */
-  const handlers: {
-    readonly [R in AsyncRequest]: (id: number, params: z.output<(typeof Requests)[R]>) => void;
-  } = {
-    execute: (id, { command, key, operator }) => {
-      if (command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES)
-        fail(id, 'badRequest', `params.command: must be at most ${MAX_CHANGE_BYTES} bytes`);
-      else
-        runRequest<'execute'>(id, () =>
-          workstation().execute(command, operator === undefined ? { key } : { key, operator }),
-        );
+  const handlers: Handlers = {
+    hello({ protocol }) {
+      handshakeDone = protocol === PROTOCOL_VERSION;
+      return { result: { protocol: PROTOCOL_VERSION, build, session: session.state() } };
     },
-    read: (id, params) => runRequest<'read'>(id, () => readRecord(workstation(), params)),
-    page: (id, params) => runRequest<'page'>(id, () => enqueueRead(() => readPage(workstation(), params))),
-    search: (id, params) =>
-      runRequest<'search'>(id, () => enqueueRead(() => searchJobs(workstation(), params))),
-    report: (id, query) =>
-      runRequest<'report'>(id, () => enqueueRead(() => readReport(workstation(), query, closing.signal))),
-    manage: (id, { action, operator }) =>
-      runRequest<'manage'>(id, () => workstation().manage(action, operator)),
-    session: (id, params) => {
+    subscribe() {
+      subscription.restart(requirePermission(Requests.subscribe.permission));
+      isSubscribed = true;
+      return { result: {} };
+    },
+    execute: ({ command, key, operator }) =>
+      command.type === 'batch' && batchBytes(command.commands) > MAX_CHANGE_BYTES
+        ? badRequest(`params.command: must be at most ${MAX_CHANGE_BYTES} bytes`)
+        : (workstation) => workstation.execute(command, { key, operator }),
+    read: (params) => (workstation) => readRecord(workstation, params),
+    page: (params) => (workstation) => readPage(workstation, params),
+    search: (params) => (workstation) => searchJobs(workstation, params),
+    report: (query) => (workstation) => readReport(workstation, query, closing.signal),
+    session(params) {
       const { switchUser } = session;
-      if (params.action === 'get') succeed(id, { ok: true, session: session.state() });
-      else if (switchUser === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
-      else runRequest<'session'>(id, () => switchUser(params));
+      if (params.action === 'get') return { result: { ok: true, session: session.state() } };
+      return switchUser ? () => switchUser(params) : badRequest('request: only available in the desktop app');
     },
-    access: (id, { action }) => runRequest<'access'>(id, () => session.access(action)),
-    lan: (id, { change, listener }) => runRequest<'lan'>(id, () => workstation().lan(change, listener)),
-    channels: (id, action) => runRequest<'channels'>(id, () => workstation().manageChannels(action)),
-    backup: (id, action) =>
-      runRequest<'backup'>(id, () =>
-        runBackupAction(workstation('backups.manage').backups, action, port.choosePath),
-      ),
-    watchFolder: (id, { path }) =>
-      runRequest<'watchFolder'>(id, () =>
-        chooseWatchedFolder(workstation('settings.manage'), path, port.choosePath),
-      ),
-    setConnection: (id, { printer, connection, operator }) =>
-      runRequest<'setConnection'>(id, () =>
-        workstation().printers.setConnection(printer, connection, { operator }),
-      ),
-    testConnection: (id, { printer, connection }) =>
-      runRequest<'testConnection'>(id, () => workstation().printers.test(connection, printer)),
-    plug: (id, { printer, operator, ...action }) =>
-      runRequest<'plug'>(id, () => workstation().printers.managePlug(printer, action, { operator })),
-    control: (id, { printer, operator, ...request }) =>
-      runRequest<'control'>(id, () => workstation().printers.control(printer, request, { operator })),
-    objects: (id, { printer }) => runRequest<'objects'>(id, () => workstation().printers.objects(printer)),
-    temperatures: (id, { printer }) =>
-      runRequest<'temperatures'>(id, () =>
-        enqueueRead(() => Promise.resolve({ samples: workstation().printers.temperatures(printer) })),
-      ),
-    record: (id, { printer, ...action }) =>
-      runRequest<'record'>(id, () => workstation().printers.record(printer, action)),
-    savePrintFile: (id, { print, operator }) =>
-      runRequest<'savePrintFile'>(id, () => workstation().printers.savePrintFile(print, { operator })),
-    discover: (id) =>
-      runRequest<'discover'>(id, async () => ({ printers: await workstation().printers.discover() })),
-    camera: (id, { printer, size, known }) =>
-      runRequest<'camera'>(id, async () => {
-        const { frame, problem } = await workstation().printers.camera(printer, size, CAMERA_WAIT_MS);
-        // A client that is behind skips images, so that they do not delay its changes.
-        if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null, problem };
-        const { jpeg, ...rest } = frame;
-        const base64 = frame.id === known ? null : Buffer.from(jpeg).toString('base64');
-        return { frame: { ...rest, base64 }, problem };
-      }),
-    plan: (id, params) => {
-      if (plans >= MAX_PLANS) fail(id, 'unavailable', 'Too many import previews are in progress.');
-      else
-        runRequest<'plan'>(id, () => {
-          plans += 1;
-          return enqueueRead(() => previewImport(workstation('data.import'), params, closing.signal)).finally(
-            () => (plans -= 1),
-          );
-        });
-    },
-    save: (id, params) => {
+    access: (params) => () => session.access(params.action),
+    backup: (action) => (workstation) => runBackupAction(workstation.backups, action, port.choosePath),
+    watchFolder: (params) => (workstation) => chooseWatchedFolder(workstation, params.path, port.choosePath),
+    camera: (params) => (workstation) => readCamera(workstation, params, port),
+    plan: (params) =>
+      pending.filter((request) => request === 'plan').length >= MAX_PLANS
+        ? unavailable('Too many import previews are in progress.')
+        : (workstation) => previewImport(workstation, params, closing.signal),
+    save(params) {
       const { save } = port;
-      if (save === undefined) fail(id, 'badRequest', 'request: this client cannot show a save dialog');
-      else if (params.kind === 'recording')
-        runRequest<'save'>(id, async () => save(await recordingToSave(workstation(), params.printer)));
-      else
-        runRequest<'save'>(id, () =>
-          save(fileToSave(workstation(params.kind === 'file' ? 'files.download' : 'data.export'), params)),
+      if (save === undefined) return badRequest('request: this client cannot show a save dialog');
+      return async (workstation) =>
+        save(
+          params.kind === 'recording'
+            ? await recordingToSave(workstation, params.printer)
+            : fileToSave(workstation, params),
         );
     },
-    desktop: (id, params) => {
+    desktop(params) {
       const { desktop } = port;
-      if (desktop === undefined) fail(id, 'badRequest', 'request: only available in the desktop app');
-      else runRequest<'desktop'>(id, () => desktop(params));
+      return desktop ? () => desktop(params) : badRequest('request: only available in the desktop app');
     },
   };
-  const dispatch = (id: number, request: AsyncRequest, params: unknown) => {
-    const parsed = BoundedRequests[request].safeParse(params);
-    // TypeScript cannot correlate a request with its parameters across the union.
-    if (parsed.success) (handlers[request] as (id: number, params: unknown) => void)(id, parsed.data);
-    else fail(id, 'badRequest', formatIssues(parsed.error));
+
+  /** Runs a request's work and replies with its result. */
+  const run = async (id: number, request: RequestName, work: () => Promise<Results[RequestName]>) => {
+    pending.push(request);
+    try {
+      reply({ id, result: await (Requests[request].isLarge ? enqueueRead(work) : work()) });
+    } catch (error) {
+      failWith(id, error);
+    } finally {
+      pending.splice(pending.indexOf(request), 1);
+    }
+  };
+
+  /** TypeScript cannot correlate a request with its parameters across the union, hence `never`. */
+  const dispatch = (id: number, request: RequestName, params: never) => {
+    const outcome =
+      request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
+    if (typeof outcome !== 'function') return reply({ id, ...outcome });
+    if (pending.length >= MAX_PENDING)
+      return reply({
+        id,
+        ...unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`),
+      });
+    const { permission } = Requests[request];
+    const needed = typeof permission === 'function' ? permission(params) : permission;
+    void run(id, request, () => outcome((needed === 'none' ? null : requirePermission(needed)) as never));
   };
 
   const handleMessage = (message: unknown) => {
     const envelope = Envelope.safeParse(message);
-    if (!envelope.success) {
-      fail(idOf(message), 'badRequest', formatIssues(envelope.error));
-      return;
-    }
+    if (!envelope.success) return reply({ id: idOf(message), ...badRequest(formatIssues(envelope.error)) });
     const { id, request, params } = envelope.data;
-    if (request === 'hello') {
-      const hello = Requests.hello.safeParse(params);
-      if (!hello.success) {
-        fail(id, 'badRequest', formatIssues(hello.error));
-        return;
-      }
-      handshakeDone = hello.data.protocol === PROTOCOL_VERSION;
-      succeed(id, { protocol: PROTOCOL_VERSION, build, session: session.state() });
-      return;
-    }
-    if (!handshakeDone) {
-      fail(id, 'badRequest', `request: must be hello with protocol ${PROTOCOL_VERSION} first`);
-      return;
-    }
-    if (request !== 'subscribe') {
-      dispatch(id, request, params);
-      return;
-    }
-    const subscribe = Requests.subscribe.safeParse(params);
-    if (!subscribe.success) {
-      fail(id, 'badRequest', formatIssues(subscribe.error));
-      return;
-    }
-    subscription.restart(workstation());
-    isSubscribed = true;
-    succeed(id, {});
+    if (!handshakeDone && request !== 'hello')
+      return reply({ id, ...badRequest(`request: must be hello with protocol ${PROTOCOL_VERSION} first`) });
+    const parsed = SCHEMAS[request].safeParse(params);
+    if (parsed.success) dispatch(id, request, parsed.data as never);
+    else reply({ id, ...badRequest(formatIssues(parsed.error)) });
   };
 
   return {
@@ -289,6 +242,38 @@ export function createClientConnection(
       subscription.end();
     },
   };
+}
+
+/** The work for a request that a service answers. */
+function toService(request: RequestName, { operator, ...params }: z.output<typeof OperatorParams>) {
+  return (workstation: Workstation) =>
+    workstation.request(request as keyof typeof SERVICE_REQUESTS, params, { operator });
+}
+
+/** Rejects with Unavailable if a linearizable read is not possible. */
+async function readRecord(workstation: Workstation, { table, id, consistency }: ValidParams<'read'>) {
+  if (consistency === 'linearizable') await workstation.barrier();
+  const { shop, appliedIndex } = workstation;
+  const record =
+    shop[table].get(id) ?? (table === 'prints' || table === 'jobs' ? shop.archive[table].get(id) : undefined);
+  return { index: appliedIndex, record: record ?? null };
+}
+
+async function readCamera(
+  workstation: Workstation,
+  { printer, size, known }: ValidParams<'camera'>,
+  port: StreamPort,
+) {
+  const { frame, problem } = await workstation.request('cameraView', {
+    printer,
+    size,
+    waitMs: CAMERA_WAIT_MS,
+  });
+  // A client that is behind skips images, so that they do not delay its changes.
+  if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null, problem };
+  const { jpeg, ...rest } = frame;
+  const base64 = frame.id === known ? null : Buffer.from(jpeg).toString('base64');
+  return { frame: { ...rest, base64 }, problem };
 }
 
 /** Created once, because compiling a schema costs as much as parsing 100 messages. */

@@ -86,10 +86,10 @@ export function fileToSave(
 }
 
 export async function recordingToSave(
-  { printers }: Pick<Workstation, 'printers'>,
+  workstation: Pick<Workstation, 'request'>,
   printer: string,
 ): Promise<FileToSave> {
-  const text = await printers.readRecording(printer);
+  const text = await workstation.request('readRecording', { printer });
   if (text === null) throw new Unavailable('No workstation has a finished recording of this printer.');
   return { name: RECORDING_FILE_NAME, parts: [text] };
 }

@@ -11,7 +11,7 @@ import type { PathChooser } from './backups.ts';
  * what the main process reads.
  */
 export async function chooseWatchedFolder(
-  workstation: Pick<Workstation, 'watchFolder'>,
+  workstation: Pick<Workstation, 'request'>,
   typed: string | undefined,
   choosePath?: PathChooser,
 ): Promise<CommandResult> {
@@ -19,6 +19,6 @@ export async function chooseWatchedFolder(
   if (path === null) return accept('');
   const request = WatchRequest.safeParse({ path }).data;
   return request
-    ? workstation.watchFolder(request)
+    ? workstation.request('setFolder', request)
     : refuse({ code: 'badFolder', params: { problem: 'relative' } });
 }

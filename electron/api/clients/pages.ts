@@ -1,8 +1,7 @@
 /** Reads archive pages in slices, so that decompression does not block the event loop. */
 import type { Workstation } from '../workstation-interface.ts';
-import type { Page, Requests } from '#shared/contract/protocol.ts';
+import type { Page, ValidParams } from '#shared/contract/protocol.ts';
 import type { Archive, Archived, ArchiveName } from '#shared/domain/model.ts';
-import type { z } from 'zod';
 import { exclusiveTurn } from './turn-queue.ts';
 
 /** Records read per event loop turn. */
@@ -10,7 +9,7 @@ const SLICE = 40;
 /** A page ends once it reaches this many characters. One activity can list 500 spools. */
 const PAGE_LENGTH = 256 * 1024;
 
-type PageParams = z.output<(typeof Requests)['page']>;
+type PageParams = ValidParams<'page'>;
 
 /**
  * Returns the records before position `before`, newest first. Returns fewer than `limit` if they are large.

@@ -2,8 +2,7 @@
  * Searches archived jobs. Prefilters the raw text and parses only records that may match. Runs in slices and
  * for a limited time, then returns a cursor from which the client can continue.
  */
-import type { z } from 'zod';
-import type { Page, Requests } from '#shared/contract/protocol.ts';
+import type { Page, ValidParams } from '#shared/contract/protocol.ts';
 import {
   filamentText,
   isCompletedWithin,
@@ -27,7 +26,7 @@ const LIMIT_MS = 50;
 /** Records serialised at a time if the archive does not store text. */
 const CHUNK_RECORDS = 64;
 
-type SearchParams = z.output<(typeof Requests)['search']>;
+type SearchParams = ValidParams<'search'>;
 
 /** @returns the matching jobs and a cursor, which is null if there are no older jobs */
 export async function searchJobs(

@@ -1,7 +1,6 @@
 /** Streams the state and all later changes to one client. */
 import type { Logger } from '../../platform/logging/logger.ts';
-import type { ChangeBatch, Workstation } from '../workstation-interface.ts';
-import type { Printers } from '../printers-interface.ts';
+import type { Printers, ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '#shared/contract/protocol.ts';
 import { PUBLIC_TABLES } from '#shared/domain/model.ts';
 import type { Change, Shop } from '#shared/domain/model.ts';

@@ -13,16 +13,18 @@ beforeEach(async () => {
 });
 
 it('connects a printer with a key from stdin', async () => {
-  const save = vi.spyOn(served.solo.printers, 'setConnection').mockResolvedValue({ ok: true, id: 'P1' });
+  const save = vi
+    .spyOn(served.solo.printers.handlers, 'setConnection')
+    .mockResolvedValue({ ok: true, id: 'P1' });
   expect(await cli('connect goliath prusalink xl.local --ask-secret', 'hunter2\n')).toEqual({
     code: 0,
     stdout: 'Saved the connection to Goliath.\n',
     stderr: '',
   });
-  expect(save.mock.lastCall?.slice(0, 2)).toEqual([
-    'P1',
-    { kind: 'prusalink', url: 'xl.local', secret: 'hunter2' },
-  ]);
+  expect(save.mock.lastCall?.[0]).toEqual({
+    printer: 'P1',
+    connection: { kind: 'prusalink', url: 'xl.local', secret: 'hunter2' },
+  });
 });
 
 it("shows the status without the printer's control characters", async () => {
@@ -38,9 +40,9 @@ it.each(['pause', 'resume', 'cancel'])(
   async (action) => {
     expect((await cli(`${action} goliath`)).code).toBe(1);
     served.solo.printers.set('P1', { state: 'printing' });
-    const control = vi.spyOn(served.solo.printers, 'control');
+    const control = vi.spyOn(served.solo.printers.handlers, 'control');
     expect((await cli(`${action} goliath`)).code).toBe(0);
-    expect(control.mock.lastCall?.slice(0, 2)).toEqual(['P1', { action }]);
+    expect(control.mock.lastCall?.[0]).toEqual({ printer: 'P1', action });
   },
 );
 
@@ -50,7 +52,7 @@ it.each([
   ['skip-objects goliath 7 lid', { objects: ['7', 'lid'] }],
 ])('reads the values in "%s"', async (line, values) => {
   served.solo.printers.set('P1', { state: 'printing' });
-  const control = vi.spyOn(served.solo.printers, 'control');
+  const control = vi.spyOn(served.solo.printers.handlers, 'control');
   await cli(line);
-  expect(control.mock.lastCall?.[1]).toEqual({ action: line.split(' ')[0], ...values });
+  expect(control.mock.lastCall?.[0]).toEqual({ printer: 'P1', action: line.split(' ')[0], ...values });
 });

@@ -6,7 +6,7 @@ import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { SHOP_KEY_MISSING, shopKeyId } from '#shared/domain/secrets/handlers.ts';
 import { KeyId, type Secret } from '#shared/domain/secrets/schema.ts';
-import { type ChangeBatch, Unavailable } from '../../api/workstation-interface.ts';
+import { type ChangeBatch, type RequestHandlers, Unavailable } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
@@ -41,6 +41,10 @@ export class SecretStore {
   #candidate: Uint8Array | undefined;
   #timer: NodeJS.Timeout | undefined;
   #stopped = false;
+
+  readonly handlers = {
+    setSecret: ({ name, value }, author) => this.set(name, value, author),
+  } satisfies Partial<RequestHandlers>;
 
   constructor(ports: SecretPorts) {
     this.#ports = ports;
@@ -95,7 +99,7 @@ export class SecretStore {
     return decrypt(key, secret.ciphertext, name).toString();
   }
 
-  /** See `Workstation.setSecret`. */
+  /** Answers the request `setSecret`. */
   set(name: string, value: string, author?: Author): Promise<CommandResult> {
     return this.commit(name, value, (secret) =>
       this.#ports.submit({ type: 'secret.set', ...secret }, author),

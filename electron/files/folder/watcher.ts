@@ -8,7 +8,7 @@ import { refuse } from '#shared/domain/handler.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';
 import { clamp } from '#shared/lib/numbers.ts';
-import { Unavailable } from '../../api/workstation-interface.ts';
+import { type RequestHandlers, Unavailable } from '../../api/workstation-interface.ts';
 import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from './directory.ts';
 import { isShopBusy } from './importer.ts';
 import { Scanner, type ScannerPorts } from './scanner.ts';
@@ -55,6 +55,10 @@ export class FolderWatcher {
   #isReporting = false;
   #isChoosing = false;
 
+  readonly handlers = {
+    setFolder: (request, author) => this.choose(request, author),
+  } satisfies Partial<RequestHandlers>;
+
   constructor(ports: WatcherPorts) {
     this.#ports = ports;
     this.#list = ports.list ?? listFolder;
@@ -91,7 +95,7 @@ export class FolderWatcher {
     }
   }
 
-  /** See `Workstation.watchFolder`. */
+  /** Answers the request `setFolder`. */
   async choose(request: WatchRequest, author?: Author): Promise<CommandResult> {
     if (!isAbsolute(request.path)) return refuse({ code: 'badFolder', params: { problem: 'relative' } });
     // Each attempt at a share that hangs would take another thread.

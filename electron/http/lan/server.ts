@@ -12,9 +12,6 @@ import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from '../app.
 import { registerWebUi } from '../plugins/static-files.ts';
 import { registerAuthentication } from '../plugins/authentication.ts';
 import type { Authenticator } from '../auth/authenticator.ts';
-import type { ClientSession } from '../../api/client-session.ts';
-import { membershipRefusal } from '#shared/contract/membership.ts';
-import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import {
   UI_PATHS,
   requestHeadOf,
@@ -101,7 +98,7 @@ export async function startLanServer(options: LanOptions): Promise<LanServer> {
   const openSession = async (request: IncomingMessage) => {
     const rejection = checkOrigin(request);
     if (rejection !== null) throw rejection;
-    return withoutMembership(await http.openSession(request));
+    return http.openSession(request);
   };
   const closeSockets = serveWebSockets(app.server, openSession, build, log);
   const closeApp = createCloser(app, 'secureConnection');
@@ -188,16 +185,3 @@ function describeEndpoint(
 
 export const formatHost = (host: string): string =>
   host.includes(':') && !host.startsWith('[') ? `[${host}]` : host;
-
-/** Even an admin must be at a workstation to admit another, because a member receives the shop's keys. */
-function withoutMembership(session: ClientSession): ClientSession {
-  const workstation = () => {
-    const authorized = session.workstation();
-    authorized.manage = () => {
-      authorized.require('workstations.manage');
-      return Promise.resolve(membershipRefusal('notFromDevices', membershipMessage('workstationOnly')));
-    };
-    return authorized;
-  };
-  return { ...session, workstation };
-}

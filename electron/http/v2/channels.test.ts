@@ -42,7 +42,7 @@ it('lets only admins manage channels, and never returns a destination', async ()
   expect(await send(200, 'POST', '/a/test')).toMatchObject({ ok: false, problem: { code: 'notFound' } });
   await send(403, 'GET', '', undefined, 'operator');
   const operator = authorize(served.solo, { kind: 'token', id: 'T-0002' });
-  await expect(operator.manageChannels({ action: 'test', id: 'a' })).rejects.toThrow(Forbidden);
+  await expect(operator.request('channels', { action: 'test', id: 'a' })).rejects.toThrow(Forbidden);
   await send(204, 'DELETE', '/a');
   await send(404, 'POST', '/a/test');
 });

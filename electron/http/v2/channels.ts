@@ -2,6 +2,7 @@
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { type ChannelAction, ChannelInput, ChannelView } from '#shared/contract/channels.ts';
+import { SERVICE_ROWS } from '#shared/contract/requests.ts';
 import { pageSchema } from '#shared/contract/v2.ts';
 import { ChannelId, DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -10,12 +11,12 @@ import { refusalToHttpError } from './errors.ts';
 import { problems, ReadQuery } from './schemas.ts';
 
 const PATH = '/api/v2/channels';
-const config = { permission: 'settings.manage' } as const;
+const config = { permission: SERVICE_ROWS.channels.permission };
 const params = z.object({ id: ChannelId });
 const NO_CONTENT = { 204: z.undefined() };
 
 async function run(workstation: FastifyRequest['workstation'], action: ChannelAction) {
-  const result = await workstation.manageChannels(action);
+  const result = await workstation.request('channels', action);
   if (!result.ok) throw refusalToHttpError(result.refusal);
   return result;
 }

@@ -1,5 +1,7 @@
-/** Maps refusals to problem details that include the refusal's code and parameters. */
+/** Maps refusals and printers' problems to problem details that include their code and parameters. */
 import { toReason } from '#shared/contract/preflight.ts';
+import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
+import type { PrinterProblem } from '#shared/contract/printer-status.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { ENGLISH, type Translator, withNames } from '#shared/i18n/translator.ts';
 import type { Shop } from '#shared/domain/model.ts';
@@ -57,4 +59,40 @@ function ownBlockers(refusal: Refusal): readonly Blocker[] | null {
 /** A batch takes the status of the command that was refused. */
 function statusOf(refusal: Refusal): number {
   return refusal.code === 'inBatch' ? statusOf(refusal.params.refusal) : (STATUS[refusal.code] ?? 422);
+}
+
+const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> = {
+  notConnected: 409,
+  notPrinting: 409,
+  controlOff: 409,
+  unsupportedControl: 409,
+  notReady: 409,
+  busy: 409,
+  refused: 409,
+  switchedOff: 409,
+  fileMissing: 409,
+  printing: 409,
+  held: 409,
+  plateNotClear: 409,
+  plateUnknown: 409,
+  lastObject: 409,
+  noPlug: 409,
+  plugChanged: 409,
+  noRelay: 422,
+  plugSwitching: 409,
+  plugLoaded: 409,
+  hot: 409,
+  notKnownIdle: 409,
+  outOfRange: 422,
+  unknownObject: 422,
+  readOnly: 503,
+  timeout: 504,
+  noEffect: 504,
+};
+
+export function problemToHttpError(problem: PrinterProblem): HttpError {
+  const { code, detail } = problem;
+  return new HttpError(PROBLEM_STATUS[code] ?? 502, formatPrinterProblem(ENGLISH, problem), {}, code, {
+    params: { detail },
+  });
 }

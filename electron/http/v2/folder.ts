@@ -1,5 +1,6 @@
 /** `/api/v2/folder`: watched folders. The routes of `folder.*` commands are generated. */
 import { FOLDER_PATH, FolderStatus, WatchRequest } from '#shared/contract/folder.ts';
+import { SERVICE_ROWS } from '#shared/contract/requests.ts';
 import { byId } from '#shared/domain/text.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import { awaitConsistency } from '../consistency.ts';
@@ -25,7 +26,7 @@ export function registerFolder(app: ZodApp): void {
     },
   });
   app.put(FOLDER_PATH, {
-    config: { permission: 'settings.manage' },
+    config: { permission: SERVICE_ROWS.setFolder.permission },
     schema: {
       summary: 'Watch a folder on this workstation, and queue the plates that are saved there.',
       description:
@@ -34,7 +35,7 @@ export function registerFolder(app: ZodApp): void {
       response: { 200: FolderStatus, ...problems(422, 504) },
     },
     handler: async ({ workstation, body }) => {
-      const result = await workstation.watchFolder(body);
+      const result = await workstation.request('setFolder', body);
       if (!result.ok) throw refusalToHttpError(result.refusal);
       return statusOf(workstation);
     },

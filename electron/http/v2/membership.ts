@@ -3,6 +3,7 @@
  * loopback only.
  */
 import { MembershipAction, type MembershipResult } from '#shared/contract/membership.ts';
+import { SERVICE_ROWS } from '#shared/contract/requests.ts';
 import { type MembershipResponse, toMembershipResponse } from '#shared/contract/membership-rest.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { OperatorHeaders } from './schemas.ts';
@@ -20,7 +21,7 @@ export function registerMembership(app: ZodApp): void {
   const schema = { headers: OperatorHeaders, body: MembershipAction };
   app.post(
     PATH,
-    { config: { permission: 'workstations.manage' }, schema },
+    { config: { permission: SERVICE_ROWS.manage.permission }, schema },
     async (request, reply): Promise<MembershipResult> => {
       const result = await request.workstation.manage(request.body, request.headers.operator);
       if (!result.ok) throw new HttpError(409, result.message, {}, result.code);

@@ -34,7 +34,7 @@ it.each([
   { kind: 'duet' },
   { traits: { formats: ['3mf'], uniqueIdentity: false } },
 ])('refuses a connection with %j without repeating it', async (fields) => {
-  const save = vi.spyOn(server.solo.printers, 'setConnection');
+  const save = vi.spyOn(server.solo.printers.handlers, 'setConnection');
   const { status, body } = await send('PUT', '/printers/live/connection', {
     kind: 'moonraker',
     url: 'voron',
@@ -48,7 +48,7 @@ it.each([null, { id: 'old', ageMs: 60_000, jpeg: Buffer.of(0xff) }])(
   'answers 502 without a recent picture',
   async (frame) => {
     server.solo.printers.set('live', { camera: true });
-    vi.spyOn(server.solo.printers, 'camera').mockResolvedValueOnce({ frame, problem: null });
+    vi.spyOn(server.solo.printers.handlers, 'cameraView').mockResolvedValueOnce({ frame, problem: null });
     expect(await send('GET', '/printers/live/camera')).toMatchObject({
       status: 502,
       body: { code: 'noPicture' },

@@ -8,6 +8,12 @@ import { HttpError } from '../errors.ts';
 export const IdParams = z.object({ id: Id });
 export const ReadQuery = z.strictObject({ consistency: Consistency });
 
+/** The part of a route's schema for a read that never waits for the leader. */
+export const LOCAL_READ = {
+  description: 'This is always a local read, so it works while the shop is read-only.',
+  querystring: ReadQuery,
+};
+
 const Operator = z
   .string()
   .regex(/^[\x20-\x7e]*$/, 'must be percent-encoded')

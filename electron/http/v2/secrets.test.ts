@@ -57,6 +57,6 @@ it('is for admins only', async () => {
       body: { params: { permission: 'secrets.manage' } },
     });
   const operator = authorize(served.solo, { kind: 'token', id: 'T-0002' });
-  await expect(operator.setSecret('a', 'x')).rejects.toThrow(Forbidden);
+  await expect(operator.request('setSecret', { name: 'a', value: 'x' })).rejects.toThrow(Forbidden);
   expect(() => operator.secretNames()).toThrow(Forbidden);
 });

@@ -38,7 +38,7 @@ export function registerSecrets(app: ZodApp): void {
       response: { ...NO_CONTENT, ...problems(409, 504) },
     },
     handler: async ({ workstation, params: { name }, body }, reply) =>
-      respond(reply, await workstation.setSecret(name, body.value)),
+      respond(reply, await workstation.request('setSecret', { name, value: body.value })),
   });
   app.delete(`${PATH}/:name`, {
     config,

@@ -77,12 +77,18 @@ export function addFeatures(
       leader: () => replica.core.leader,
       health,
       hasQuit: (id) => membership.hasQuit(id),
-      photo: async (print) => (await printers.printPhoto(print))?.bytes ?? null,
+      photo: async (print) => (await printers.handlers.printPhoto({ print }))?.bytes ?? null,
       picture: (...args) => printers.picture(...args),
       secrets,
       now,
     }),
   );
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
-  return { library, replicator, secrets, printers, notifications, folder };
+  const handlers = {
+    ...secrets.handlers,
+    ...printers.handlers,
+    ...notifications.handlers,
+    ...folder.handlers,
+  };
+  return { library, replicator, secrets, printers, handlers };
 }

@@ -10,7 +10,12 @@ import type { PrinterService } from '../../printers/service.ts';
 import { restoreOrBootstrap } from '../bootstrap-log.ts';
 import { RollingRestart } from '../../cluster/service/rolling-restart.ts';
 import type { PrepareRestart } from '../../api/restart-interface.ts';
-import type { Watcher, Workstation } from '../../api/workstation-interface.ts';
+import {
+  type RequestHandlers,
+  serveRequests,
+  type Watcher,
+  type Workstation,
+} from '../../api/workstation-interface.ts';
 import type { BackupSource } from '../backup/capture.ts';
 import { addCore, type Core } from './core.ts';
 import { addFeatures } from './features.ts';
@@ -44,7 +49,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const { replica, membership, recovery, barrier } = core;
   const health = addHealth(services, options, core);
   const watchHealth = addHealthListeners(services, health);
-  const { library, replicator, secrets, printers, notifications, folder } = addFeatures(
+  const { library, replicator, secrets, printers, handlers } = addFeatures(
     services,
     options,
     core,
@@ -78,6 +83,15 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     throw cause;
   }
 
+  const manage: RequestHandlers['manage'] = async ({ action }, author) => {
+    if (action.action !== 'confirmClock')
+      return (await recovery.manage(action, author)) ?? membership.manage(action, author);
+    core.clock.confirm();
+    // The entry carries the confirmed time, so the log no longer contradicts it after a restart.
+    await core.submit({ type: 'clock.confirm' }, author);
+    return DONE;
+  };
+
   return {
     peerAddress,
     backupSource: { state: () => replica.state, barrier, library, shopKey: (id) => secrets.obtainKey(id) },
@@ -87,19 +101,9 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
         : (checkLiveStart(replica.shop, printers.statuses(), command) ?? core.submit(command, meta)),
     library,
     printers,
-    setSecret: (...args) => secrets.set(...args),
-    manageChannels: (...args) => notifications.manage(...args),
-    watchFolder: (...args) => folder.choose(...args),
+    // `runNode` answers `lan`, which also works without a shop.
+    request: serveRequests({ ...handlers, manage } satisfies Omit<RequestHandlers, 'lan'>),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
-    async manage(action, operator, principal) {
-      const author = { operator, principal };
-      if (action.action !== 'confirmClock')
-        return (await recovery.manage(action, author)) ?? membership.manage(action, author);
-      core.clock.confirm();
-      // The entry carries the confirmed time, so the log no longer contradicts it after a restart.
-      await core.submit({ type: 'clock.confirm' }, author);
-      return DONE;
-    },
     prepareRestart: (request) => restart.prepare(request),
     sleep() {
       void printers.sleep();

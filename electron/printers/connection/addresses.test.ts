@@ -78,7 +78,7 @@ function setUp({ expect, onTestFinished }: TestContext) {
   }
   async function add(id: string, kind: DriverKind, { url, secret }: RunningPrinter) {
     await solo.execute({ type: 'printer.create', id, maker: 'Test', model: 'Box' });
-    await service.setConnection(id, { kind, url, secret });
+    await service.handlers.setConnection({ printer: id, connection: { kind, url, secret } }, {});
     await expect.poll(() => record(id)?.connection?.identified, { timeout: 25_000 }).toBe(true);
     await solo.execute({ type: 'printer.clear', id });
   }
@@ -107,8 +107,20 @@ describe.concurrent('addresses', () => {
       await move(kind, b, { name: 'b', port: portOf(a) });
       const problem = { code: 'identityChanged', detail: 'b' };
       await shows('A', { state: 'offline', problem, newAddress: { url: b.url, needsKey: false } });
-      await service.setConnection('A', { kind, url: b.url, samePrinter: true });
-      await service.setConnection('B', { kind, url: a.url, samePrinter: true });
+      await service.handlers.setConnection(
+        {
+          printer: 'A',
+          connection: { kind, url: b.url, samePrinter: true },
+        },
+        {},
+      );
+      await service.handlers.setConnection(
+        {
+          printer: 'B',
+          connection: { kind, url: a.url, samePrinter: true },
+        },
+        {},
+      );
       for (const id of ['A', 'B']) await shows(id, { state: 'idle', stale: false, newAddress: null });
       context.expect(record('A')).toMatchObject({ state: 'ready', connection: { marks: { name: 'a' } } });
     },
@@ -126,7 +138,13 @@ describe.concurrent('addresses', () => {
     await shows('A', { stale: false, problem: { code: 'notReady' } });
     b.server.startKlipper();
     await shows('A', { problem: { code: 'identityChanged' } });
-    await service.setConnection('A', { kind: 'moonraker', url, retrust: true });
+    await service.handlers.setConnection(
+      {
+        printer: 'A',
+        connection: { kind: 'moonraker', url, retrust: true },
+      },
+      {},
+    );
     await shows('A', { state: 'idle', stale: false });
   });
 
@@ -163,13 +181,22 @@ describe.concurrent('addresses', () => {
     announce('bambu', moved, { serial: real.identity });
     await shows('A', { newAddress: { url: moved.url, needsKey: false } });
     expect(
-      await service.setConnection('A', { kind: 'bambu', url: impostor.url, samePrinter: true }),
+      await service.handlers.setConnection(
+        {
+          printer: 'A',
+          connection: { kind: 'bambu', url: impostor.url, samePrinter: true },
+        },
+        {},
+      ),
     ).toMatchObject({ refusal: { code: 'notSamePrinter' } });
 
-    await service.setConnection('A', { kind: 'bambu', url: moved.url });
+    await service.handlers.setConnection({ printer: 'A', connection: { kind: 'bambu', url: moved.url } }, {});
     await shows('A', { state: 'idle', stale: false });
     expect(record('A')).toMatchObject({ state: 'ready', connection: { secretName, fingerprint } });
-    await service.setConnection('A', { kind: 'bambu', url: impostor.url });
+    await service.handlers.setConnection(
+      { printer: 'A', connection: { kind: 'bambu', url: impostor.url } },
+      {},
+    );
     expect(record('A')).toMatchObject({ state: 'plate', connection: { secretName: null } });
   });
 
@@ -187,7 +214,13 @@ describe.concurrent('addresses', () => {
       announce(kind, moved, kind === 'prusalink' ? { name } : { id: old.identity });
       await shows('A', { newAddress: { url: moved.url, needsKey: true } });
       const accept = ({ url }: RunningPrinter, secret?: string) =>
-        service.setConnection('A', { kind, url, secret, samePrinter: true });
+        service.handlers.setConnection(
+          {
+            printer: 'A',
+            connection: { kind, url, secret, samePrinter: true },
+          },
+          {},
+        );
       expect((await accept(moved)).ok).toBe(false);
       expect(dials.filter(({ url }) => url !== old.url)).toEqual([]);
 
@@ -214,7 +247,10 @@ describe.concurrent('addresses', () => {
       announce(kind, one, { serial: kind === 'creality' ? null : one.identity });
     await shows('A', { newAddress: { url: moved.url, needsKey } });
     const accept = ({ url, secret }: RunningPrinter) =>
-      service.setConnection('A', { kind, url, secret, samePrinter: true });
+      service.handlers.setConnection(
+        { printer: 'A', connection: { kind, url, secret, samePrinter: true } },
+        {},
+      );
     context.expect((await accept(other)).ok).toBe(false);
     await accept(moved);
     await shows('A', { state: 'idle', stale: false });

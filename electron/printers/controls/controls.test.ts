@@ -122,7 +122,10 @@ async function setUp() {
   const b = launch('b');
   const c = launch('c');
   await solo.execute({ type: 'printer.create', id: ID, maker: 'Voron', model: '2.4' });
-  await c.setConnection(ID, { kind: 'moonraker', url: 'voron.local:7125' });
+  await c.handlers.setConnection(
+    { printer: ID, connection: { kind: 'moonraker', url: 'voron.local:7125' } },
+    {},
+  );
   await pass(1_500);
   await solo.execute({ type: 'printer.clear', id: ID });
   expect(c.statuses().get(ID)).toMatchObject({ owner: 'a', state: 'idle', webUrl: 'http://voron.local' });
@@ -146,7 +149,9 @@ async function setUp() {
     /** Resolves with `ok` or the problem's code, or `late` if there is no answer in time. */
     send: async (request: ControlRequest, waitMs = 100) => {
       let answer = 'late';
-      void c.control(ID, request).then((result) => (answer = result.ok ? 'ok' : result.problem.code));
+      void c.handlers
+        .control({ printer: ID, ...request }, {})
+        .then((result) => (answer = result.ok ? 'ok' : result.problem.code));
       await pass(waitMs);
       return answer;
     },

@@ -6,7 +6,7 @@ import {
   type TemperatureSample,
 } from '#shared/contract/printer-control.ts';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
-import type { StatusListener } from '../../api/printers-interface.ts';
+import type { StatusListener } from '../../api/workstation-interface.ts';
 import { isLive, type Reading } from './telemetry.ts';
 
 const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;

@@ -1,10 +1,9 @@
 /** Serves the pictures and files of outside prints, through whichever workstation is connected to the printer. */
 import { z } from 'zod';
-import { SavedPrintFile } from '#shared/contract/print-files.ts';
+import { type Picture, SavedPrintFile } from '#shared/contract/print-files.ts';
 import { type Author, Principal } from '#shared/domain/access/permissions.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { type Library, LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
-import type { Picture } from '../../api/printers-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import type { ShopAccess } from '../journal/journal.ts';
 import { type Session, toFailure } from '../connection/supervisor.ts';

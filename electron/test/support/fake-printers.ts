@@ -1,11 +1,12 @@
-/** Printers whose statuses a test sets by hand. Use `vi.spyOn` to observe or change the other methods. */
+/** Printers whose statuses a test sets by hand. Use `vi.spyOn` to observe or change the handlers. */
 import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
-import type { Printers, StatusListener } from '../../api/printers-interface.ts';
+import type { Printers, RequestHandlers, StatusListener } from '../../api/workstation-interface.ts';
 
 export type FakePrinters = Printers &
   Readonly<{
     /** Changes some fields of a status, or removes it. */
     set: (id: string, fields: Partial<PrinterStatus> | null) => void;
+    handlers: Partial<RequestHandlers> & Pick<RequestHandlers, 'setConnection' | 'control' | 'cameraView'>;
   }>;
 
 const IDLE: Omit<PrinterStatus, 'printer' | 'updatedAt'> = {
@@ -21,6 +22,8 @@ const IDLE: Omit<PrinterStatus, 'printer' | 'updatedAt'> = {
   controls: ['pause', 'resume', 'cancel'],
 };
 
+const NOT_CONNECTED = { ok: false, problem: { code: 'notConnected', detail: '' } } as const;
+
 export function createFakePrinters(): FakePrinters {
   const statuses = new Map<string, PrinterStatus>();
   const listeners = new Set<StatusListener>();
@@ -35,22 +38,23 @@ export function createFakePrinters(): FakePrinters {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    temperatures: () => [],
-    discover: () => Promise.resolve([]),
-    camera: () => Promise.resolve({ frame: null, problem: null }),
-    record: () => Promise.resolve({ ok: true, recording: null }),
-    objects: () => Promise.resolve({ ok: false, problem: { code: 'notConnected', detail: '' } }),
-    readRecording: () => Promise.resolve(null),
-    printPhoto: () => Promise.resolve(null),
-    printThumbnail: () => Promise.resolve(null),
-    savePrintFile: () => Promise.resolve({ ok: false, problem: { code: 'notConnected', detail: '' } }),
-    setConnection: (id) =>
-      Promise.resolve({ ok: false, refusal: { code: 'notFound', params: { kind: 'printer', id } } }),
-    test: () => Promise.resolve({ ok: false, problem: { code: 'unreachable', detail: '' } }),
-    managePlug: () => Promise.resolve({ ok: false, problem: { code: 'plugUnreachable', detail: '' } }),
-    control: (id) =>
-      Promise.resolve(
-        statuses.has(id) ? { ok: true } : { ok: false, problem: { code: 'notConnected', detail: '' } },
-      ),
+    handlers: {
+      temperatures: () => ({ samples: [] }),
+      discover: () => ({ printers: [] }),
+      cameraView: () => ({ frame: null, problem: null }),
+      record: () => ({ ok: true, recording: null }),
+      objects: () => NOT_CONNECTED,
+      readRecording: () => null,
+      printPhoto: () => null,
+      printThumbnail: () => null,
+      savePrintFile: () => NOT_CONNECTED,
+      setConnection: ({ printer: id }) => ({
+        ok: false,
+        refusal: { code: 'notFound', params: { kind: 'printer', id } },
+      }),
+      testConnection: () => ({ ok: false, problem: { code: 'unreachable', detail: '' } }),
+      plug: () => ({ ok: false, problem: { code: 'plugUnreachable', detail: '' } }),
+      control: ({ printer }) => (statuses.has(printer) ? { ok: true } : NOT_CONNECTED),
+    },
   };
 }

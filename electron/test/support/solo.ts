@@ -10,7 +10,12 @@ import type { Library } from '../../api/library-interface.ts';
 import { encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import { keyIdOf } from '../../cluster/secrets/key-files.ts';
 import { type MembershipAction, DONE, type MembershipResult } from '#shared/contract/membership.ts';
-import { KeyReused, Unavailable } from '../../api/workstation-interface.ts';
+import {
+  KeyReused,
+  type RequestHandlers,
+  serveRequests,
+  Unavailable,
+} from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
 import { apply } from '#shared/domain/apply.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
@@ -160,7 +165,25 @@ export function createSolo(): Solo {
   const getLibrary = () => (library ??= loadLibrary());
   const shopKey = randomBytes(KEY_BYTES);
 
-  return {
+  const handlers: Partial<RequestHandlers> = {
+    manage({ action }) {
+      managed.push(action);
+      return manageHandler(action);
+    },
+    setSecret({ name: id, value }, author) {
+      const ciphertext = encrypt(shopKey, Buffer.from(value), id);
+      return run({ type: 'secret.set', id, keyId: keyIdOf(shopKey), ciphertext }, undefined, author);
+    },
+    async channels(action, author) {
+      const { createTestService } = await import('../../notifications/testing/service.ts');
+      return createTestService(tables, (command, by) => run(command, undefined, by)).manage(action, author);
+    },
+    // Nothing is read or watched.
+    setFolder: ({ path, includeExisting = false }, author) =>
+      run({ type: 'folder.watch', workstation: self.id, path, includeExisting }, undefined, author),
+  };
+
+  const solo: Solo = {
     execute: (command, options) =>
       new Promise((resolve) => {
         resolve(run(command, options?.key, options));
@@ -172,20 +195,8 @@ export function createSolo(): Solo {
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
     printers: createFakePrinters(),
-    setSecret: (id, value, author) =>
-      new Promise((resolve) => {
-        const ciphertext = encrypt(shopKey, Buffer.from(value), id);
-        resolve(run({ type: 'secret.set', id, keyId: keyIdOf(shopKey), ciphertext }, undefined, author));
-      }),
-    async manageChannels(action, author) {
-      const { createTestService } = await import('../../notifications/testing/service.ts');
-      return createTestService(tables, (command, by) => run(command, undefined, by)).manage(action, author);
-    },
-    // Nothing is read or watched.
-    watchFolder: ({ path, includeExisting = false }, author) =>
-      Promise.resolve().then(() =>
-        run({ type: 'folder.watch', workstation: self.id, path, includeExisting }, undefined, author),
-      ),
+    request: (name, params, author) =>
+      serveRequests({ ...handlers, ...solo.printers.handlers })(name, params, author),
     report: (command, operator) => run(command, undefined, { operator }),
     resultsByKeyPrefix: (prefix) =>
       new Map(
@@ -193,10 +204,6 @@ export function createSolo(): Solo {
           key.startsWith(prefix) ? [[key.slice(prefix.length), answer] as const] : [],
         ),
       ),
-    manage: async (action) => {
-      managed.push(action);
-      return manageHandler(action);
-    },
     managed,
     onManage(answer) {
       manageHandler = answer;
@@ -240,4 +247,5 @@ export function createSolo(): Solo {
       for (const watcher of watchers) watcher.reset();
     },
   };
+  return solo;
 }

@@ -57,7 +57,9 @@ async function shopWithHistory(changes: number) {
   for (let n = 0; n < changes; n += BATCH_SIZE)
     await Promise.all(Array.from({ length: BATCH_SIZE }, addPrinter));
   expect(office.shop.printers.size).toBe(changes);
-  const result = await office.manage({ action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 });
+  const result = await office.request('manage', {
+    action: { action: 'invite', label: '', kind: 'invitation', uses: 1, hours: 1 },
+  });
   if (!result.ok || result.invitation === null) throw new Error('no invitation was made');
   const restart = async (at?: Address) => {
     await node.stop();
@@ -75,11 +77,13 @@ it('a joiner keeps the current roster while replaying history, then follows the 
   const record = () => void seen.add(memberNames(joiner).join(', '));
   joiner.watch({ changes: record, reset: record });
 
-  await joiner.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await joiner.request('manage', { action: { action: 'joinWith', name: 'CNC-PC', invitation } });
   await until('the node to catch up', () => joiner.appliedIndex >= office.appliedIndex);
   expect([...seen]).toEqual(['Office, CNC-PC']);
 
-  await office.manage({ action: 'rename', id: office.health().details.node, name: 'Front desk' });
+  await office.request('manage', {
+    action: { action: 'rename', id: office.health().details.node, name: 'Front desk' },
+  });
   await expect.poll(() => memberNames(joiner)).toEqual(['Front desk', 'CNC-PC']);
 });
 
@@ -94,7 +98,7 @@ it('stopping a joiner waits for its pending shop.json write', async () => {
   });
   onTestFinished(() => slow.mockRestore());
 
-  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await joiner.workstation.request('manage', { action: { action: 'joinWith', name: 'CNC-PC', invitation } });
   await until('the shop.json write', () => slow.mock.calls.some(([, { started }]) => started));
   await joiner.stop();
   expect(await shopFile.readShopFile(directory)).toMatchObject({ started: true });
@@ -103,7 +107,7 @@ it('stopping a joiner waits for its pending shop.json write', async () => {
 it('a leader that is still replaying does not remove members that joined later', async () => {
   const { office, invitation, restart } = await shopWithHistory(MANY_CHANGES);
   const joiner = await start({ kind: 'resume' }, await createTempDir());
-  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await joiner.workstation.request('manage', { action: { action: 'joinWith', name: 'CNC-PC', invitation } });
   await until('replication to start', () => joiner.workstation.shop.printers.size > 0);
   await joiner.stop();
   const reconfigure = vi.spyOn(Replica.prototype, 'reconfigure');
@@ -162,7 +166,7 @@ async function shopWithStolenDisk() {
   const { office, invitation } = shop;
   const dataDir = await createTempDir();
   const joiner = await start({ kind: 'resume' }, dataDir);
-  await joiner.workstation.manage({ action: 'joinWith', name: 'CNC-PC', invitation });
+  await joiner.workstation.request('manage', { action: { action: 'joinWith', name: 'CNC-PC', invitation } });
   await until('the node to catch up', () => joiner.workstation.appliedIndex >= office.appliedIndex);
   const officeId = office.health().details.node;
   const id = joiner.workstation.health().details.node;
@@ -175,7 +179,7 @@ async function shopWithStolenDisk() {
         type === 'roster.rotateAuthority' && submit.mock.settledResults[n]?.type === 'fulfilled',
     );
   const remove = async () => {
-    await office.manage({ action: 'remove', id });
+    await office.request('manage', { action: { action: 'remove', id } });
     await until('the shop has a new key', hasNewKey);
   };
   return { ...shop, remove, greet: await impersonate(dataDir, officeId) };

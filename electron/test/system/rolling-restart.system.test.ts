@@ -19,21 +19,25 @@ const self = (node: Node) => node.workstation.health().members.find((member) => 
 async function openShop(size: number): Promise<Node[]> {
   const first = await start(await createTempDir(), { kind: 'create', shop: 'Northside', name: 'PC 0' });
   await until('a leader', () => first.workstation.health().mode === 'standalone');
-  const result = await first.workstation.manage({
-    action: 'invite',
-    label: '',
-    kind: 'invitation',
-    uses: size,
-    hours: 1,
+  const result = await first.workstation.request('manage', {
+    action: {
+      action: 'invite',
+      label: '',
+      kind: 'invitation',
+      uses: size,
+      hours: 1,
+    },
   });
   if (!result.ok || result.invitation === null) throw new Error('no invitation was made');
   const nodes = [first];
   while (nodes.length < size) {
     const node = await start(await createTempDir());
-    await node.workstation.manage({
-      action: 'joinWith',
-      name: `PC ${nodes.length}`,
-      invitation: result.invitation.text,
+    await node.workstation.request('manage', {
+      action: {
+        action: 'joinWith',
+        name: `PC ${nodes.length}`,
+        invitation: result.invitation.text,
+      },
     });
     await until('the join', () => node.workstation.appliedIndex > 0);
     nodes.push(node);
@@ -69,10 +73,13 @@ it('restarts three workstations one at a time, and each hands over first', async
     const simulated = await startSimulatedPrinter('moonraker', { printMs: 600_000 });
     onTestFinished(() => simulated.close());
     await workstation.execute(printer(id));
-    await workstation.printers.setConnection(id, {
-      kind: 'moonraker',
-      url: simulated.url,
-      secret: simulated.secret,
+    await workstation.request('setConnection', {
+      printer: id,
+      connection: {
+        kind: 'moonraker',
+        url: simulated.url,
+        secret: simulated.secret,
+      },
     });
   }
   const owners = (node: Node) =>

@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { createResolver, type Values } from '../../components/forms/resolver.ts';
-import type { Answer } from '../../store/access/access-client.ts';
+import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 type AccessFormProps<Body> = Readonly<{

@@ -4,7 +4,7 @@ import { formatLanError, LanChange, type LanListener, type LanStatus } from '#sh
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
-import type { AccessClient } from '../../store/access/access-client.ts';
+import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { SettingsRow, Toggle } from '../settings/settings-controls.tsx';
@@ -13,24 +13,24 @@ import { useClients } from '../../store/clients.ts';
 
 const PortForm = z.object({ port: z.string().transform(Number).pipe(LanChange.shape.port.unwrap()) });
 
-type Lan = Readonly<{ status: LanStatus; change: (next: LanChange) => ReturnType<AccessClient['lan']> }>;
+type Lan = Readonly<{ status: LanStatus; change: (next: LanChange) => Promise<Answer> }>;
 
 /**
  * One of this workstation's LAN listeners, or null until its status is known.
  * @param dialog changes are not pushed, so the status is read again whenever this changes
  */
 export function useLan(listener: LanListener, dialog: unknown): Lan | null {
-  const { lan } = useClients().access;
+  const { ask } = useClients();
   const connected = useReplica(({ connection }) => connection === 'connected');
   const [status, setStatus] = useState<LanStatus | null>(null);
   useEffect(() => {
     if (!connected) return;
-    void lan(undefined, listener).then((answer) => {
+    void ask('lan', { listener }).then((answer) => {
       if (answer.ok) setStatus(answer.status);
     });
-  }, [lan, listener, connected, dialog]);
+  }, [ask, listener, connected, dialog]);
   const change = async (next: LanChange) => {
-    const answer = await lan(next, listener);
+    const answer = await ask('lan', { change: next, listener });
     if (answer.ok) setStatus(answer.status);
     return answer;
   };

@@ -15,7 +15,7 @@ import { formatErrorDetail, formatErrorReport } from '#shared/contract/system-er
 import { poll } from '../../lib/poll.ts';
 import { downloadUrl } from '../../lib/save-file.ts';
 import type { Transport } from '../../net/transport.ts';
-import { type Answer, requestFailed } from '../../store/access/access-client.ts';
+import { type Answer, requestFailed } from '../../store/request-client.ts';
 import { useLanguage } from '../../store/preferences/language-store.ts';
 import { useClients } from '../../store/clients.ts';
 

@@ -17,7 +17,7 @@ import { LANGUAGES } from '#shared/i18n/language.ts';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { Modal } from '../../components/modal.tsx';
-import type { Answer } from '../../store/access/access-client.ts';
+import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { AccessForm } from '../access/access-form.tsx';

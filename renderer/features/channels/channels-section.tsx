@@ -9,8 +9,8 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { poll } from '../../lib/poll.ts';
-import type { Answer } from '../../store/access/access-client.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { Answer } from '../../store/request-client.ts';
+import { useLanguage, useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ChannelDialog } from './channel-dialog.tsx';
@@ -22,16 +22,22 @@ const POLL_MS = 2_000;
 /** Lists and manages the shop's notification channels. */
 export function ChannelsSection() {
   const { t } = useTranslator();
-  const client = useClients().access;
+  const { ask } = useClients();
   const [channels, setChannels] = useState<readonly ChannelView[]>([]);
   const [adding, setAdding] = useState(false);
   const send = useCallback(
-    async (action: ChannelAction) => {
-      const answer = await client.channels(action);
-      if (answer.ok) setChannels(answer.channels);
+    async (action: ChannelAction): Promise<Answer> => {
+      const answer = await ask('channels', action);
+      if (!answer.ok) return answer;
+      if (answer.problem !== null)
+        return {
+          ok: false,
+          message: formatDeliveryProblem(useLanguage.getState().translator, answer.problem),
+        };
+      setChannels(answer.channels);
       return answer;
     },
-    [client],
+    [ask],
   );
   useEffect(() => poll(() => send({ action: 'list' }).then(() => undefined), POLL_MS), [send]);
   return (

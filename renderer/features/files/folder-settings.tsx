@@ -19,7 +19,7 @@ const PathForm = z.object({ path: FolderPath });
 /** Chooses this workstation's watched folder, and shows those of all workstations. */
 export function FolderSettings() {
   const { t } = useTranslator();
-  const { access, desktop } = useClients();
+  const { ask, desktop } = useClients();
   const folders = useReplica(({ tables }) => tables.watchedFolders);
   const own = useReplica(({ health }) => folders.get(health?.members.find(({ self }) => self)?.id ?? ''));
   const [step, setStep] = useState<'typing' | 'picking' | null>(null);
@@ -28,7 +28,7 @@ export function FolderSettings() {
   const pick = async () => {
     setFailure(null);
     setStep('picking');
-    const answer = await access.watchFolder();
+    const answer = await ask('watchFolder', {});
     if (!answer.ok) setFailure(answer.message);
     close();
   };
@@ -54,7 +54,7 @@ export function FolderSettings() {
             submit={t('folder.submit')}
             schema={PathForm}
             defaults={{ path: own?.path ?? '' }}
-            send={({ path }) => access.watchFolder(path)}
+            send={({ path }) => ask('watchFolder', { path })}
             onClose={close}
           >
             <TextField name="path" label={t('folder.path')} />

@@ -21,7 +21,7 @@ import { useClients } from '../../store/clients.ts';
 export function AddPrinter() {
   const { t } = useTranslator();
   const { printerCreate, decimal } = useSchemas();
-  const client = useClients().devices;
+  const { ask } = useClients();
   const form = useConnectionForm();
   const connection = useRef<ConnectionInput | null>(null);
   const [dialog] = useState(() => useUiStore.getState().dialog);
@@ -33,7 +33,7 @@ export function AddPrinter() {
   };
   const send = async (id: string) => {
     if (connection.current === null) return true;
-    const answer = await client.connect(id, connection.current);
+    const answer = await ask('setConnection', { printer: id, connection: connection.current });
     if (answer.ok) return true;
     const error = t('connect.notSaved', { reason: answer.message });
     if (useUiStore.getState().dialog === dialog) {

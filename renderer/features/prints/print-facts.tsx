@@ -6,6 +6,7 @@ import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useClients } from '../../store/clients.ts';
+import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -47,14 +48,14 @@ export function PrintFacts({ print }: Props) {
 /** Copies the file from the printer, and then links to it. */
 function AddToLibrary({ print }: Props) {
   const { t } = useTranslator();
-  const { devices } = useClients();
+  const { ask } = useClients();
   const [busy, setBusy] = useState(false);
-  const [answer, setAnswer] = useState<Awaited<ReturnType<typeof devices.savePrintFile>> | null>(null);
+  const [answer, setAnswer] = useState<Answer<{ fileId: string }> | null>(null);
   const fileId = answer?.ok ? answer.fileId : (print.fileId ?? '');
   const isInLibrary = useReplica(({ tables }) => tables.files.has(fileId));
   const save = async () => {
     setBusy(true);
-    setAnswer(await devices.savePrintFile(print.id));
+    setAnswer(await ask('savePrintFile', { print: print.id }));
     setBusy(false);
   };
   return (

@@ -6,15 +6,9 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { browserSession, parseSignInLink, whenSignedIn } from '../../net/browser-session.ts';
 import type { OpenChannel } from '../../net/channel.ts';
 import type { Transport } from '../../net/transport.ts';
-import { errorToOutcome } from '../commands/command-client.ts';
-import { formatOutcome } from '../commands/format-outcome.ts';
 import { useLanguage } from '../preferences/language-store.ts';
+import { type Answer, requestFailed } from '../request-client.ts';
 import { acceptSession, endSession, useAuth } from './auth-store.ts';
-import { formatLanError, type LanChange, type LanListener, type LanStatus } from '#shared/contract/lan.ts';
-import { type ChannelAction, type ChannelView, formatDeliveryProblem } from '#shared/contract/channels.ts';
-
-/** A result, or the reason for a failure in the user's language. */
-export type Answer<T = unknown> = (Readonly<{ ok: true }> & T) | Readonly<{ ok: false; message: string }>;
 
 /** No method rejects. Signing in or out reloads the page. */
 export type AccessClient = Readonly<{
@@ -23,12 +17,6 @@ export type AccessClient = Readonly<{
   unlock: (params: Extract<SessionParams, { action: 'signIn' }>) => Promise<Answer>;
   signOut: () => Promise<Answer>;
   manage: (action: AccessAction) => Promise<Answer<Readonly<{ token?: string }>>>;
-  /** Changes or reads this workstation's LAN access. */
-  lan: (change?: LanChange, listener?: LanListener) => Promise<Answer<Readonly<{ status: LanStatus }>>>;
-  /** Chooses this workstation's watched folder. The desktop app asks for the path itself. */
-  watchFolder: (path?: string) => Promise<Answer>;
-  /** Manages notification channels, and returns them all. */
-  channels: (action: ChannelAction) => Promise<Answer<Readonly<{ channels: readonly ChannelView[] }>>>;
 }>;
 
 const translator = (): Translator => useLanguage.getState().translator;
@@ -42,15 +30,6 @@ function formatFailure(failure: AuthFailure | null): string {
   return retryAfterSeconds > 0
     ? t('account.retryIn', { count: Math.ceil(retryAfterSeconds / 60) })
     : formatAuthError(translator(), error);
-}
-
-export function requestFailed(error: unknown): Answer<never> {
-  const outcome = errorToOutcome(error);
-  return failed(
-    outcome.kind === 'unknown'
-      ? translator().t('account.outcomeUnknown')
-      : formatOutcome(translator(), outcome),
-  );
 }
 
 async function changeIdentity(
@@ -75,25 +54,6 @@ export function createAccessClient(transport: Pick<Transport, 'request'>, inApp:
           'refusal' in result ? formatRefusal(translator(), result.refusal) : formatFailure(result),
         );
       }, requestFailed),
-    channels: (action) =>
-      transport.request('channels', action).then((result) => {
-        if (!result.ok) return failed(formatRefusal(translator(), result.refusal));
-        return result.problem === null ? result : failed(formatDeliveryProblem(translator(), result.problem));
-      }, requestFailed),
-    watchFolder: (path) =>
-      transport
-        .request('watchFolder', { path })
-        .then(
-          (result) => (result.ok ? result : failed(formatRefusal(translator(), result.refusal))),
-          requestFailed,
-        ),
-    lan: (change, listener) =>
-      transport
-        .request('lan', { change, listener })
-        .then(
-          (result) => (result.ok ? result : failed(formatLanError(translator(), result.error))),
-          requestFailed,
-        ),
   };
 }
 

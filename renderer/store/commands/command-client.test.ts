@@ -121,5 +121,5 @@ describe('pendingFor', () => {
 it('generates unique keys that the protocol accepts', () => {
   const keys = new Set(Array.from({ length: 1_000 }, newKey));
   expect(keys.size).toBe(1_000);
-  for (const key of keys) expect(Requests.execute.shape.key.safeParse(key).success).toBe(true);
+  for (const key of keys) expect(Requests.execute.params.shape.key.safeParse(key).success).toBe(true);
 });

@@ -1,6 +1,7 @@
-/** Requests to connected printers. They are not commands, so they also work while the shop is read-only. */
+/** Controls printers and reads their cameras. Neither is a command, so both work while the shop is read-only. */
+import type { CameraReply, CameraSize } from '#shared/contract/camera.ts';
 import type { ControlAction } from '#shared/contract/controls.ts';
-import type { ControlRequest, ObjectsResult, TemperatureSample } from '#shared/contract/printer-control.ts';
+import type { ControlRequest } from '#shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { RequestFailure, type Transport } from '../../net/transport.ts';
@@ -17,11 +18,23 @@ type Target = Pick<ControlTarget, 'printer' | 'file'>;
 export type PrinterClient = Readonly<{
   /** Resolves with whether the printer accepted. Shows any failure at `scope`; never rejects. */
   control: (target: Target, input: ControlInput, scope: string) => Promise<boolean>;
-  objects: (printer: string) => Promise<ObjectsResult>;
-  temperatures: (printer: string) => Promise<readonly TemperatureSample[]>;
+  /**
+   * Resolves with null if the workstation did not answer.
+   * @param known the id of the frame that is already shown
+   */
+  frame: (
+    printer: string,
+    size: CameraSize,
+    known: string | undefined,
+    signal: AbortSignal,
+  ) => Promise<CameraReply | null>;
 }>;
 
+/** A wall of cameras must leave room on the connection for commands. */
+const MAX_FRAME_REQUESTS = 4;
+
 export function createPrinterClient(transport: Pick<Transport, 'request'>): PrinterClient {
+  const queues = Array.from({ length: MAX_FRAME_REQUESTS }, (): Promise<unknown> => Promise.resolve());
   /** Returns the failure in words, or null. */
   const send = async ({ printer, file }: Target, { action, params }: ControlInput) => {
     const { translator } = useLanguage.getState();
@@ -43,7 +56,12 @@ export function createPrinterClient(transport: Pick<Transport, 'request'>): Prin
       if (text !== null) notify(scope, { text, unconfirmed: null });
       return text === null;
     },
-    objects: (printer) => transport.request('objects', { printer }),
-    temperatures: async (printer) => (await transport.request('temperatures', { printer })).samples,
+    frame(printer, size, known, signal) {
+      const reply = Promise.resolve(queues.shift())
+        .then(async () => (signal.aborted ? null : transport.request('camera', { printer, size, known })))
+        .catch(() => null);
+      queues.push(reply);
+      return reply;
+    },
   };
 }

@@ -10,7 +10,7 @@ export function useCamera(
   intervalMs: number,
   element: RefObject<Element | null>,
 ) {
-  const client = useClients().devices;
+  const client = useClients().printers;
   const [source, setSource] = useState<string | null>(null);
   const [isStale, setIsStale] = useState(false);
   const [problem, setProblem] = useState<CameraProblem | null>(null);

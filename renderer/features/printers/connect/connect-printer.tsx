@@ -21,7 +21,7 @@ type ConnectionDialogProps = Readonly<{ id: string; form: ConnectionForm; error?
 
 export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
   const { t } = useTranslator();
-  const client = useClients().devices;
+  const { ask } = useClients();
   const printer = useReplica(({ tables }) => tables.printers.get(id));
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState(error ?? null);
@@ -33,7 +33,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
     const { dialog } = useUiStore.getState();
     setBusy(true);
     setMessage(null);
-    const answer = await client.connect(id, connection);
+    const answer = await ask('setConnection', { printer: id, connection });
     setBusy(false);
     const isOpen = useUiStore.getState().dialog === dialog;
     if (answer.ok) {

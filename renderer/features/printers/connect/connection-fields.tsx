@@ -83,7 +83,7 @@ type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: DriverKind; o
 function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFieldsProps) {
   const { t, language } = useTranslator();
   const { address, fields } = MANIFESTS[kind];
-  const client = useClients().devices;
+  const { request } = useClients();
   const { url = '', retrust } = useWatch({ control: form.control });
   const [busy, setBusy] = useState(false);
   const [tested, setTested] = useState<Readonly<{ input: string; result: ConnectionTest | null }>>();
@@ -96,7 +96,7 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
     const input = currentInput();
     setTested(undefined);
     setBusy(true);
-    const answer = await client.test(connection, printer?.id);
+    const answer = await request('testConnection', { printer: printer?.id, connection }).catch(() => null);
     setBusy(false);
     setTested({ input, result: answer });
     if (answer?.ok === true && input === currentInput()) onInfo?.(answer.info);

@@ -13,10 +13,17 @@ const SEARCH_INTERVAL_MS = 2_000;
 /** Searches while it is shown, and lists the printers that are not connected yet. */
 export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: DiscoveredPrinter) => void }>) {
   const { t } = useTranslator();
-  const client = useClients().devices;
+  const { request } = useClients();
   const printers = [...useReplica(({ tables }) => tables.printers).values()];
   const [found, setFound] = useState<readonly DiscoveredPrinter[] | null>(null);
-  useEffect(() => poll(() => client.discover().then(setFound), SEARCH_INTERVAL_MS), [client]);
+  useEffect(() => {
+    const search = () =>
+      request('discover', {}).then(
+        ({ printers }) => setFound(printers),
+        () => setFound([]),
+      );
+    return poll(search, SEARCH_INTERVAL_MS);
+  }, [request]);
   const choices = (found ?? []).filter(({ url }) => !printers.some((printer) => isAddressOf(printer, url)));
   return (
     <>

@@ -68,7 +68,7 @@ export function LookalikeAlert({ printer }: Props) {
 /** Offers the address at which an unreachable printer was found, or else to trust one that seems to have changed. */
 export function AddressAlert({ printer }: Props) {
   const { t } = useTranslator();
-  const client = useClients().devices;
+  const { ask } = useClients();
   const connection = useConnection(printer, ({ kind, url, traits }) => ({ kind, url, traits }));
   const found = useLive(({ statuses }) => statuses.get(printer)?.newAddress?.url);
   const needsKey = useLive(({ statuses }) => statuses.get(printer)?.newAddress?.needsKey);
@@ -82,7 +82,7 @@ export function AddressAlert({ printer }: Props) {
 
   const save = async (input: Omit<ConnectionInput, 'kind'>) => {
     setBusy(true);
-    const answer = await client.connect(printer, { kind, ...input });
+    const answer = await ask('setConnection', { printer, connection: { kind, ...input } });
     setBusy(false);
     setError(answer.ok ? '' : answer.message);
   };

@@ -19,7 +19,7 @@ const formatClock = (seconds: number) =>
 export function RecordPrinter({ id }: Readonly<{ id: string }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const { devices, files } = useClients();
+  const { ask, files } = useClients();
   const [recording, setRecording] = useState<RecordingStatus | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
@@ -29,10 +29,10 @@ export function RecordPrinter({ id }: Readonly<{ id: string }>) {
     () =>
       poll(async () => {
         const before = actions.current;
-        const answer = await devices.record(id, 'status');
+        const answer = await ask('record', { printer: id, action: 'status' });
         if (answer.ok && actions.current === before) setRecording(answer.recording);
       }, STATUS_INTERVAL_MS),
-    [devices, id],
+    [ask, id],
   );
 
   const run = async (action: 'start' | 'stop' | 'save') => {
@@ -42,7 +42,7 @@ export function RecordPrinter({ id }: Readonly<{ id: string }>) {
       const error = await files.saveRecording(id);
       setFailure(error && formatExportError(translator, error));
     } else {
-      const answer = await devices.record(id, action);
+      const answer = await ask('record', { printer: id, action });
       actions.current += 1;
       if (answer.ok) setRecording(answer.recording);
       else setFailure(answer.message);

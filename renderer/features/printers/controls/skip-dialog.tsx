@@ -12,14 +12,15 @@ type Props = Readonly<{ printer: string; sender: Sender; onClose: () => void }>;
 
 /** Reads the objects once, so that a choice stays bound to the print that the person saw. Null while it waits. */
 function useObjects(printer: string): ObjectsResult | null {
-  const client = useClients().printers;
+  const { request } = useClients();
   const [result, setResult] = useState<ObjectsResult | null>(null);
   useEffect(() => {
     let isOpen = true;
     const read = async (): Promise<void> => {
-      const answer = await client
-        .objects(printer)
-        .catch((): ObjectsResult => ({ ok: false, problem: { code: 'unreachable', detail: '' } }));
+      const answer = await request('objects', { printer }).catch((): ObjectsResult => ({
+        ok: false,
+        problem: { code: 'unreachable', detail: '' },
+      }));
       if (!isOpen) return;
       if (!answer.ok && answer.problem.code === 'timeout') return read();
       setResult(answer);
@@ -28,7 +29,7 @@ function useObjects(printer: string): ObjectsResult | null {
     return () => {
       isOpen = false;
     };
-  }, [client, printer]);
+  }, [request, printer]);
   return result;
 }
 

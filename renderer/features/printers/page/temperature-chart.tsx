@@ -68,14 +68,18 @@ function useWasSeen(element: RefObject<HTMLElement | null>): boolean {
 }
 
 function useSamples(printer: string): readonly TemperatureSample[] {
-  const client = useClients().printers;
+  const { request } = useClients();
   const [samples, setSamples] = useState<readonly TemperatureSample[]>([]);
   useEffect(() => {
     // While the window is disconnected, the last samples stay and are marked as stale.
-    const load = () => void client.temperatures(printer).then(setSamples, () => undefined);
+    const load = () =>
+      void request('temperatures', { printer }).then(
+        (result) => setSamples(result.samples),
+        () => undefined,
+      );
     load();
     const timer = setInterval(load, TEMPERATURE_INTERVAL_MS);
     return () => clearInterval(timer);
-  }, [client, printer]);
+  }, [request, printer]);
   return samples;
 }

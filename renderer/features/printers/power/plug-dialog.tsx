@@ -24,7 +24,7 @@ const placeOf = ({ kind, url }: Readonly<Partial<Record<string, string>>>) => `$
 /** Sets up, tests and removes a connected printer's smart plug. */
 export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
-  const client = useClients().devices;
+  const { ask } = useClients();
   const form = usePlugForm(plugOf(printer));
   const [busy, setBusy] = useState<PlugAction['action'] | null>(null);
   const [failure, setFailure] = useState<Readonly<{ message: string; code?: string | undefined }> | null>(
@@ -32,6 +32,7 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
   );
   const [found, setFound] = useState<Found | null>(null);
   const title = t('power.title', { printer: printer.id });
+  const send = (action: PlugAction) => ask('plug', { printer: printer.id, ...action });
   const run = async (action: PlugAction['action']) => {
     const plug = action === 'remove' ? null : await readPlug(form);
     if (busy !== null || (action !== 'remove' && plug === null)) return;
@@ -39,17 +40,15 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
     const place = placeOf(form.getValues());
     setBusy(action);
     setFailure(null);
-    let answer = await client.plug(
-      printer.id,
-      plug && action !== 'remove' ? { action, plug } : { action: 'remove' },
-    );
+    let answer = await send(plug && action !== 'remove' ? { action, plug } : { action: 'remove' });
     if (!answer.ok) setFailure(answer);
     // A plug with several relays is saved once one has been chosen.
     const mustChoose = !answer.ok && answer.code === 'noRelay' && plug !== null;
-    if (mustChoose) answer = await client.plug(printer.id, { action: 'test', plug });
+    if (mustChoose) answer = await send({ action: 'test', plug });
     setBusy(null);
     const isOpen = useUiStore.getState().dialog === dialog;
-    if (action === 'test' || mustChoose) setFound(answer.ok ? { place, relays: answer.relays } : null);
+    if (action === 'test' || mustChoose)
+      setFound('relays' in answer ? { place, relays: answer.relays } : null);
     else if (answer.ok && isOpen) closeDialog();
     else if (!answer.ok && !isOpen)
       setNotice('page', { text: t('forms.outcome', { title, outcome: answer.message }), unconfirmed: null });
