@@ -26,5 +26,6 @@ export function formatIssues(error: Readonly<{ issues: readonly z.core.$ZodIssue
     const path = issue.path.map(String).join('.');
     return path ? `${path}: ${formatIssue(issue)}` : formatIssue(issue);
   });
-  return messages.join('; ');
+  // Each side of an intersection reports a value that is not an object.
+  return [...new Set(messages)].join('; ');
 }

@@ -1,4 +1,7 @@
-/** The statuses, cameras and recordings of printers. The rows in `shared/contract/requests.ts` declare their other routes. */
+/**
+ * The statuses, cameras and recordings of printers, and the pictures of prints. The rows in `shared/contract/requests.ts`
+ * declare their other routes.
+ */
 import type { FastifyRequest } from 'fastify';
 import { z } from 'zod';
 import { CAMERA_STALE_MS, formatCameraProblem } from '#shared/contract/camera.ts';
@@ -14,7 +17,7 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import { HttpError } from '../errors.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { problemToHttpError } from './errors.ts';
-import { allowEmptyBody, requirePrinter } from './requests.ts';
+import { allowEmptyBody, requirePrint, requirePrinter } from './requests.ts';
 import { Binary, IdParams, LOCAL_READ, mediaResponse, problems, ReadQuery } from './schemas.ts';
 
 const PATH = '/api/v2/printers/:id';
@@ -145,6 +148,38 @@ export function registerRecording(app: ZodApp): void {
           'content-disposition': `attachment; filename="${RECORDING_FILE_NAME}"`,
         })
         .send(text);
+    },
+  });
+}
+
+export function registerPrintPictures(app: ZodApp): void {
+  app.get('/api/v2/prints/:id/thumbnail', {
+    schema: {
+      summary: "Get a print's picture, as PNG or JPEG.",
+      description: 'It comes from the library, or else from the printer while that has the file.',
+      params: IdParams,
+      response: { 200: mediaResponse('image/*', Binary), ...problems(404) },
+    },
+    handler: async ({ workstation, params }, reply) => {
+      await requirePrint(workstation, params.id);
+      const picture = await workstation.request('printThumbnail', { print: params.id });
+      if (picture === null) throw new HttpError(404, 'This print has no picture.', {}, 'noThumbnail');
+      return reply.type(picture.type).header('cache-control', 'private, max-age=3600').send(picture.bytes);
+    },
+  });
+  app.get('/api/v2/prints/:id/photo', {
+    schema: {
+      summary: "Get the photo that the printer's camera took when the print ended.",
+      description:
+        "It exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need its space.",
+      params: IdParams,
+      response: { 200: mediaResponse('image/jpeg', Binary), ...problems(404) },
+    },
+    handler: async ({ workstation, params }, reply) => {
+      await requirePrint(workstation, params.id);
+      const photo = await workstation.request('printPhoto', { print: params.id });
+      if (photo === null) throw new HttpError(404, 'This print has no photo.', {}, 'noPhoto');
+      return reply.type(photo.type).header('cache-control', 'private, max-age=3600').send(photo.bytes);
     },
   });
 }
