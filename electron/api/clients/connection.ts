@@ -74,11 +74,14 @@ const BoundedExecute = Requests.execute.params.extend({
   command: z.preprocess(truncateCommand, CommandSchema),
 });
 
+const withOperator = (params: z.ZodType) =>
+ params instanceof z.ZodObject ? params.extend(OperatorParams.shape) : params.and(OperatorParams);
+
 /** The schemas of the parameters as they are sent. */
 const SCHEMAS = Object.fromEntries(
   Object.entries(Requests).map(([name, row]): [string, z.ZodType] => {
     if (name === 'execute') return [name, BoundedExecute];
-    return [name, 'takesOperator' in row ? row.params.and(OperatorParams) : row.params];
+    return [name, 'takesOperator' in row ? withOperator(row.params) : row.params];
   }),
 ) as Record<RequestName, z.ZodType>;
 
@@ -200,30 +203,27 @@ export function createClientConnection(
     }
   };
 
-  /** TypeScript cannot correlate a request with its parameters across the union, hence `never`. */
-  const dispatch = (id: number, request: RequestName, params: never) => {
-    const outcome =
-      request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
-    if (typeof outcome !== 'function') return reply({ id, ...outcome });
-    if (pending.length >= MAX_PENDING)
-      return reply({
-        id,
-        ...unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`),
-      });
+  /** Returns the reply to a request, or null if it follows once the work is done. */
+  const dispatch = ({ id, request, params: sent }: z.output<typeof Envelope>) => {
+    if (!handshakeDone && request !== 'hello')
+      return badRequest(`request: must be hello with protocol ${PROTOCOL_VERSION} first`);
+    const parsed = SCHEMAS[request].safeParse(sent);
+    if (!parsed.success) return badRequest(formatIssues(parsed.error));
+    // TypeScript cannot correlate a request with its parameters across the union.
+    const params = parsed.data as never;
+    const outcome = request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
+    if (typeof outcome !== 'function') return outcome;
+    if (pending.length >= MAX_PENDING) return unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`);
     const { permission } = Requests[request];
     const needed = typeof permission === 'function' ? permission(params) : permission;
     void run(id, request, () => outcome((needed === 'none' ? null : requirePermission(needed)) as never));
+    return null;
   };
 
   const handleMessage = (message: unknown) => {
     const envelope = Envelope.safeParse(message);
-    if (!envelope.success) return reply({ id: idOf(message), ...badRequest(formatIssues(envelope.error)) });
-    const { id, request, params } = envelope.data;
-    if (!handshakeDone && request !== 'hello')
-      return reply({ id, ...badRequest(`request: must be hello with protocol ${PROTOCOL_VERSION} first`) });
-    const parsed = SCHEMAS[request].safeParse(params);
-    if (parsed.success) dispatch(id, request, parsed.data as never);
-    else reply({ id, ...badRequest(formatIssues(parsed.error)) });
+    const answer = envelope.success ? dispatch(envelope.data) : badRequest(formatIssues(envelope.error));
+    if (answer !== null) reply({ id: idOf(message), ...answer });
   };
 
   return {

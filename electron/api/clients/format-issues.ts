@@ -26,6 +26,5 @@ export function formatIssues(error: Readonly<{ issues: readonly z.core.$ZodIssue
     const path = issue.path.map(String).join('.');
     return path ? `${path}: ${formatIssue(issue)}` : formatIssue(issue);
   });
-  // Each side of an intersection reports a value that is not an object.
-  return [...new Set(messages)].join('; ');
+  return messages.join('; ');
 }

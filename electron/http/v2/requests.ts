@@ -31,6 +31,7 @@ import { IdParams, LOCAL_READ, OperatorHeaders, problems } from './schemas.ts';
  */
 export function createRequestRegistrar(app: ZodApp): (...names: ServiceRequest[]) => void {
   const remaining = new Set(Object.keys(SERVICE_ROWS) as ServiceRequest[]);
+  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- It ties each route to its own request.
   const register = <N extends ServiceRequest>(name: N) => {
     remaining.delete(name);
     SERVICE_ROWS[name].routes?.((route) => registerRoute(app, name, route));
