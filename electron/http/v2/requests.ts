@@ -31,12 +31,14 @@ import { IdParams, LOCAL_READ, OperatorHeaders, problems } from './schemas.ts';
  */
 export function createRequestRegistrar(app: ZodApp): (...names: ServiceRequest[]) => void {
   const remaining = new Set(Object.keys(SERVICE_ROWS) as ServiceRequest[]);
-  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- It ties each route to its own request.
-  const register = <N extends ServiceRequest>(name: N) => {
-    remaining.delete(name);
-    SERVICE_ROWS[name].routes?.((route) => registerRoute(app, name, route));
+  const register = <N extends ServiceRequest>(name: N, { routes }: (typeof SERVICE_ROWS)[N]) =>
+    routes?.((route) => registerRoute(app, name, route));
+  return (...names) => {
+    for (const name of names.length > 0 ? names : [...remaining]) {
+      remaining.delete(name);
+      register(name, SERVICE_ROWS[name]);
+    }
   };
-  return (...names) => (names.length > 0 ? names : remaining).forEach(register);
 }
 
 function registerRoute<N extends ServiceRequest, Body>(
