@@ -1,14 +1,11 @@
 /** Typed wrappers for the REST endpoints that the CLI uses. */
 import {
   FilamentList,
-  type FilamentRow,
   JobList,
-  type JobRow,
   LeaderResponse,
   NodeStatusResponse,
   PeersResponse,
   PrinterList,
-  type PrinterRow,
 } from '#shared/contract/v1.ts';
 import {
   type DateOrder,
@@ -18,7 +15,7 @@ import {
   type FileKind,
 } from '#shared/contract/import-export.ts';
 import { ImportResponse } from '#shared/contract/imports.ts';
-import { type MembershipAction, MembershipResult, type NewInvitation } from '#shared/contract/membership.ts';
+import { type MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
 import { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import { CliError } from './errors.ts';
 import type { RestClient } from './client.ts';
@@ -48,32 +45,7 @@ export type ImportSettings = Readonly<{
   decimal?: DecimalMark;
 }>;
 
-/** All methods reject with CliError. */
-export type ShopApi = Readonly<{
-  printers: () => Promise<PrinterRow[]>;
-  addPrinter: (printer: NewPrinter) => Promise<void>;
-  filaments: () => Promise<FilamentRow[]>;
-  addFilament: (filament: NewFilament) => Promise<void>;
-  /** Optionally filtered by status (case-insensitive). */
-  jobs: (status?: string) => Promise<JobRow[]>;
-  addJob: (job: NewJob) => Promise<void>;
-  setJobStatus: (id: string, status: string) => Promise<void>;
-  status: () => Promise<NodeStatusResponse>;
-  leader: () => Promise<LeaderResponse>;
-  peers: () => Promise<PeersResponse>;
-  /** Returns one table as CSV, or everything as JSON. */
-  exportFile: (name: ExportTarget | 'activity', consistency: 'linearizable' | 'local') => Promise<string>;
-  /** Dry run of `importFile`. */
-  previewImport: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
-  /** Imports a file, or nothing if it has errors. */
-  importFile: (settings: ImportSettings, file: Uint8Array) => Promise<ImportResponse>;
-  /** The shop's members, or the join state if the workstation is not in a shop. */
-  membership: () => Promise<MembershipResponse>;
-  /** Performs a membership action. Resolves with the invitation, if it created one. */
-  manage: (action: MembershipAction) => Promise<NewInvitation | null>;
-  /** Like `manage`, for the recovery actions, which can take minutes in a large shop. */
-  recover: (action: MembershipAction) => Promise<Extract<MembershipResult, { ok: true }>>;
-}>;
+export type ShopApi = ReturnType<typeof createShopApi>;
 
 const MEMBERSHIP = '/api/v2/membership';
 
@@ -89,39 +61,50 @@ function importPath({ kind, map = [], dateOrder, decimal }: ImportSettings, dryR
   return `/api/v2/import/${kind ?? 'auto'}${query.size > 0 ? '?' : ''}${query.toString()}`;
 }
 
-export function createShopApi({
-  read,
-  query,
-  text,
-  write,
-  writeWithResult,
-  writeWithoutRetry,
-}: RestClient): ShopApi {
+/** All methods reject with CliError. */
+export function createShopApi({ read, query, text, write, writeWithResult, writeWithoutRetry }: RestClient) {
+  async function sendAction(body: MembershipAction, hint: string, slow?: true) {
+    const result = await writeWithoutRetry({
+      method: 'POST',
+      path: MEMBERSHIP,
+      body,
+      schema: MembershipResult,
+      hint,
+      slow,
+    });
+    if (!result.ok) throw new CliError('refused', result.message);
+    return result;
+  }
+
   return {
-    exportFile: (name, consistency) =>
+    /** Returns one table as CSV, or everything as JSON. */
+    exportFile: (name: ExportTarget | 'activity', consistency: 'linearizable' | 'local') =>
       text(
         `/api/v2/${exportPath(name)}?consistency=${consistency}`,
         EXPORT_PREFIX[name === 'everything' ? 'json' : 'csv'],
       ),
-    previewImport: (settings, file) =>
+    /** Dry run of `importFile`. */
+    previewImport: (settings: ImportSettings, file: Uint8Array) =>
       query({ method: 'POST', path: importPath(settings, true), file }, ImportResponse),
-    importFile: (settings, file) =>
+    /** Imports a file, or nothing if it has errors. */
+    importFile: (settings: ImportSettings, file: Uint8Array) =>
       writeWithResult({ method: 'POST', path: importPath(settings, false), file }, ImportResponse),
     printers: () => read('/api/v1/printers', PrinterList),
-    addPrinter: (printer) => write('POST', '/api/v1/printers', printer),
+    addPrinter: (printer: NewPrinter) => write('POST', '/api/v1/printers', printer),
     filaments: () => read('/api/v1/filaments', FilamentList),
-    addFilament: ({ total, remaining, ...filament }) =>
+    addFilament: ({ total, remaining, ...filament }: NewFilament) =>
       write('POST', '/api/v1/filaments', {
         ...filament,
         total_weight_in_grams: total,
         remaining_weight_in_grams: remaining,
       }),
-    jobs: (status) =>
+    /** Optionally filtered by status (case-insensitive). */
+    jobs: (status?: string) =>
       read(
         status === undefined ? '/api/v1/jobs' : `/api/v1/jobs?status=${encodeURIComponent(status)}`,
         JobList,
       ),
-    addJob: ({ id, printer, filament, file, weight }) =>
+    addJob: ({ id, printer, filament, file, weight }: NewJob) =>
       write('POST', '/api/v1/jobs', {
         id,
         printer_id: printer,
@@ -129,36 +112,23 @@ export function createShopApi({
         filepath: file,
         print_weight_in_grams: weight,
       }),
-    setJobStatus: (id, status) => write('PATCH', `/api/v1/jobs/${encodeURIComponent(id)}/status`, { status }),
+    setJobStatus: (id: string, status: string) =>
+      write('PATCH', `/api/v1/jobs/${encodeURIComponent(id)}/status`, { status }),
     status: () => read('/NodeStatus', NodeStatusResponse),
     leader: () => read('/leader', LeaderResponse).catch(noLeader),
     peers: () => read('/peers', PeersResponse),
+    /** The shop's members, or the join state if the workstation is not in a shop. */
     membership: () => read(MEMBERSHIP, MembershipResponse),
-    recover: async (body) => {
-      const hint = 'Check with "printraft status".';
-      const result = await writeWithoutRetry({
-        method: 'POST',
-        path: MEMBERSHIP,
-        body,
-        schema: MembershipResult,
-        hint,
-        slow: true,
-      });
-      if (!result.ok) throw new CliError('refused', result.message);
-      return result;
+    /** Performs a membership action. Resolves with the invitation, if it created one. */
+    manage: async (action: MembershipAction) => {
+      const { invitation } = await sendAction(
+        action,
+        'Check with "printraft members" or "printraft invitations".',
+      );
+      return invitation;
     },
-    manage: async (action) => {
-      const hint = 'Check with "printraft members" or "printraft invitations".';
-      const result = await writeWithoutRetry({
-        method: 'POST',
-        path: MEMBERSHIP,
-        body: action,
-        schema: MembershipResult,
-        hint,
-      });
-      if (!result.ok) throw new CliError('refused', result.message);
-      return result.invitation;
-    },
+    /** Like `manage`, for the recovery actions, which can take minutes in a large shop. */
+    recover: (action: MembershipAction) => sendAction(action, 'Check with "printraft status".', true),
   };
 }
 
