@@ -21,6 +21,7 @@ const ISOLATED = [
   'electron/node/data-dir/new-epoch.test.ts',
   'electron/cluster/replica/next-version.test.ts',
   'electron/test/added-driver.test.ts',
+  'shared/transfer/orders/export.test.ts',
   // Counts timers, which whatever another file left running could add to.
   'electron/cluster/transport/channel.test.ts',
   // Changes the process's time zone, which @internationalized/date caches.

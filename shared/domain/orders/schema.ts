@@ -66,11 +66,10 @@ const OrderItem = Design.extend({
 });
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
-const moment = (description: string) =>
-  managed(z.number().nullable().default(null), { unit: 'epochMs', description });
+const Moment = z.number().nullable().default(null);
 
 export const orderFields = {
-  id: managed(z.string()),
+  id: managed(z.string(), { csv: ['Order ID'], exportOnly: true }),
   customer: input(requiredLine(80), {
     description: 'A name or reference. The log is never erased, so do not add an address.',
     csv: ['Customer'],
@@ -88,21 +87,26 @@ export const orderFields = {
     description: 'The parts that the lines need, with their progress.',
     derived: true,
   }),
-  state: managed(z.enum(ORDER_STATES).default('open')),
+  state: managed(z.enum(ORDER_STATES).default('open'), { csv: ['Status'], exportOnly: true }),
   submittedBy: managed(z.string().nullable().default(null), {
     description: 'The ID of the person or API token that created the order, if any.',
   }),
   needsApproval: managed(z.boolean().default(false), {
     description: "Its sender's jobs wait for approval, even if their SKU becomes known later.",
   }),
-  createdAt: managed(z.number(), { unit: 'epochMs' }),
-  readyAt: managed(z.number().nullable().default(null), {
+  createdAt: managed(z.number(), { unit: 'epochMs', csv: ['Created (UTC)'], exportOnly: true }),
+  readyAt: managed(Moment, {
     unit: 'epochMs',
     description: 'When the last part arrived, in epoch milliseconds. Null while parts are lacking.',
     derived: true,
   }),
-  deliveredAt: moment('In epoch milliseconds. It is kept if rejected parts reopen the order.'),
-  cancelledAt: moment('In epoch milliseconds.'),
+  deliveredAt: managed(Moment, {
+    unit: 'epochMs',
+    description: 'In epoch milliseconds. It is kept if rejected parts reopen the order.',
+    csv: ['Delivered (UTC)'],
+    exportOnly: true,
+  }),
+  cancelledAt: managed(Moment, { unit: 'epochMs', description: 'In epoch milliseconds.' }),
 };
 
 /** What one customer has asked for. Read its figures with `summariseOrder`. */

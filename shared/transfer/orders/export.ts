@@ -4,24 +4,27 @@ import { type Amount, type LineSummary, summariseOrder } from '../../domain/orde
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { byId, type Id } from '../../domain/text.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
-import { formatTimestamp } from '../sheets/dates.ts';
+import type { Column } from '../sheets/sheet.ts';
+import { FIELD_COLUMNS } from './layouts.ts';
 
 type Row = Readonly<{ order: Order; part: LineSummary; totals: ReturnType<typeof summariseOrder> | null }>;
 
 const money = (cents: number | null | undefined) =>
   typeof cents === 'number' ? (cents / 100).toFixed(2) : null;
-const time = (at: number | null) => (at === null ? null : formatTimestamp(at));
 const TOTALS = { price: 'price', cost: 'cost', 'expected cost': 'expectedCost', margin: 'margin' } as const;
 
-function columnsOf(currency: string): Record<string, (row: Row) => string | number | null | undefined> {
+type Cells = Record<string, (row: Row) => string | number | null | undefined>;
+
+/** The fields that come before the line's columns, in this order. All others come last. */
+const LEADING_FIELDS = ['id', 'customer', 'state', 'createdAt', 'dueAt', 'deliveredAt'];
+
+const cellsOf = (columns: readonly Column[]): Cells =>
+  Object.fromEntries(columns.map(({ header, write }) => [header, ({ order }: Row) => write(order)]));
+
+function columnsOf(currency: string): Cells {
   return {
     Order: ({ order }) => order.externalId ?? order.id,
-    'Order ID': ({ order }) => order.id,
-    Customer: ({ order }) => order.customer,
-    Status: ({ order }) => order.state,
-    'Created (UTC)': ({ order }) => time(order.createdAt),
-    'Due (UTC)': ({ order }) => time(order.dueAt),
-    'Delivered (UTC)': ({ order }) => time(order.deliveredAt),
+    ...cellsOf(LEADING_FIELDS.flatMap((name) => FIELD_COLUMNS.filter(({ field }) => field === name))),
     SKU: ({ part }) => part.line.sku,
     Item: ({ part }) => part.line.name,
     Quantity: ({ part }) => part.line.quantity,
@@ -42,7 +45,7 @@ function columnsOf(currency: string): Record<string, (row: Row) => string | numb
       Object.entries(TOTALS)
         .flatMap(([name, key]) => (isIncomplete(totals?.[key]) ? [name] : []))
         .join('; '),
-    Note: ({ order }) => order.note,
+    ...cellsOf(FIELD_COLUMNS.filter(({ field }) => !LEADING_FIELDS.includes(field))),
   };
 }
 

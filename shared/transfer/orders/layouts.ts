@@ -4,11 +4,13 @@
  */
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { OrderPreset } from '../../contract/import-export.ts';
+import { omitFields } from '../../domain/fields.ts';
+import { orderFields } from '../../domain/orders/schema.ts';
 import { fail, ok } from '../sheets/cell-format.ts';
 import { amount, type Codec, nonEmptyText, yesNo } from '../sheets/codecs.ts';
 import { parseDate } from '../sheets/dates.ts';
 import { headerKey } from '../sheets/headers.ts';
-import type { TableLayout } from '../sheets/sheet.ts';
+import { columnsFor, type TableLayout } from '../sheets/sheet.ts';
 
 /** The words for payment and fulfilment, by what they mean for printing. Shopify's are among them. */
 const STATUS_WORDS = {
@@ -112,17 +114,24 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   physical: ['Requires shipping', yesNo],
 };
 
+/** The columns of an order's own fields. `externalId` is in the column Order, and order files have no priority. */
+export const FIELD_COLUMNS = columnsFor(omitFields(orderFields, 'externalId', 'priority'));
+
+/** The columns of the inputs that `OrderRow` does not name. Their values go to the order as they are. */
+export const OTHER_INPUTS = FIELD_COLUMNS.filter(({ field, computed }) => !computed && !(field in COLUMNS));
+
 function layout(headers: Partial<Record<keyof OrderRow, string>>): TableLayout {
+  const columns = Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
+    field,
+    header: headers[field as keyof OrderRow] ?? header,
+    aliases: [],
+    read,
+    quantity,
+    computed: false,
+    write: () => '',
+  }));
   return {
-    columns: Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
-      field,
-      header: headers[field as keyof OrderRow] ?? header,
-      aliases: [],
-      read,
-      quantity,
-      computed: false,
-      write: () => '',
-    })),
+    columns: [...columns, ...OTHER_INPUTS],
     requiredColumns: [
       ['order', 'sku', 'quantity'],
       ['order', 'item', 'quantity'],

@@ -23,8 +23,8 @@ import {
 } from '../import-planner.ts';
 import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
-import type { TableLayout } from '../sheets/sheet.ts';
-import { detectPreset, orderLayout, type OrderRow } from './layouts.ts';
+import type { Fields, TableLayout } from '../sheets/sheet.ts';
+import { detectPreset, orderLayout, type OrderRow, OTHER_INPUTS } from './layouts.ts';
 import { toLine } from './lines.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
@@ -74,6 +74,12 @@ const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d
 /** A further line, or a comma before a house number or a postcode. A shop's own sheet may have it all in one cell. */
 const ADDRESS = /[\r\n]|,(?= ?\d{1,5}[a-z]? \p{L}|.{0,80}\d{4})/iu;
 const withoutAddress = (cell = '') => cell.split(ADDRESS, 1)[0]?.trim() ?? '';
+
+/** Takes each of `OTHER_INPUTS` from the first of an order's rows that has a value. */
+function otherInputsOf(rows: readonly Fields[]): Fields {
+  const firstValue = (field: string) => rows.find((row) => (row[field] ?? '') !== '')?.[field];
+  return Object.fromEntries(OTHER_INPUTS.map(({ field }) => [field, firstValue(field)]));
+}
 
 class OrderPlanner {
   readonly #layout: TableLayout;
@@ -164,6 +170,7 @@ class OrderPlanner {
     const values = order.rows.map(({ given }) => given);
     const externalId = this.#externalId(order.number);
     const result = this.#dryRun.try({
+      ...otherInputsOf(values),
       type: 'order.create',
       externalId,
       customer: this.#customerOf(order),
