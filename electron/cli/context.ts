@@ -3,6 +3,7 @@ import { Option } from 'commander';
 import { UsageError } from '../platform/flags.ts';
 import type { ShopApi } from './api.ts';
 import type { RestClient } from './client.ts';
+import type { Columns } from './format.ts';
 import type { Progress } from './progress.ts';
 import type { RecordsApi } from './records-api.ts';
 
@@ -28,6 +29,8 @@ export type CliContext = Readonly<{
   progress: (label: string, totalBytes: number) => Progress;
   /** Prints `json` with --json, and `text` otherwise. `text` must already be escaped. */
   print: (json: unknown, text: string) => void;
+  /** Prints the rows, as a table unless --json is given. @param plural what the rows are, such as `spools` */
+  printList: <Row>(plural: string, rows: readonly Row[], columns: Columns<NoInfer<Row>>) => void;
   /** Prints `{ success: true, ...details }` with --json, and the escaped message otherwise. */
   printSuccess: (message: string, details?: object) => void;
 }>;

@@ -34,6 +34,15 @@ export class CliError extends Error {
   }
 }
 
+/** Returns an error handler that adds a hint to the refusal with this code. It rethrows every error. */
+export const withHint =
+  (code: string, hint: (params: Problem['params']) => string) =>
+  (cause: unknown): never => {
+    if (!(cause instanceof CliError) || cause.problem?.code !== code) throw cause;
+    const { problem } = cause;
+    throw new CliError('refused', `${cause.message} ${hint(problem.params)}`, { cause, problem });
+  };
+
 /** A validation error and its position in an imported file. */
 export type FileError = NonNullable<Problem['errors']>[number];
 

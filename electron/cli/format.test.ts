@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseGrams, formatTable, escapeText, toSafeJson, displayWidth } from './format.ts';
+import { type Columns, parseGrams, formatTable, escapeText, toSafeJson, displayWidth } from './format.ts';
 
 /** Characters that control the terminal or reorder text. */
 const UNSAFE = /[\u0000-\u001f\u007f-\u009f\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u206f\ufeff]/u;
@@ -53,18 +53,43 @@ describe('escaping', () => {
 });
 
 describe('formatTable', () => {
-  const columns = [
-    { title: 'ID', cell: (row: readonly string[]) => row[0] ?? '' },
-    { title: 'WEIGHT', cell: (row: readonly string[]) => row[1] ?? '', right: true },
-    { title: 'FILE', cell: (row: readonly string[]) => row[2] ?? '' },
-  ];
+  const columns: Columns<readonly string[]> = {
+    ID: (row) => row[0],
+    WEIGHT: { right: (row) => row[1] },
+    FILE: (row) => row[2],
+  };
+
+  it('shows a field according to its type and the unit in its name', () => {
+    const rows = [
+      { netMg: 1_500, priceCents: null, sizeBytes: 2_000, count: 7, isOn: true, tags: ['a', 'b'] },
+      { netMg: 1_000_000, priceCents: null, sizeBytes: 12_000, count: 10, isOn: false, tags: [] },
+    ];
+    expect(
+      formatTable(rows, {
+        NET: 'netMg',
+        PRICE: 'priceCents',
+        SIZE: 'sizeBytes',
+        N: 'count',
+        ON: 'isOn',
+        TAGS: 'tags',
+      }).split('\n'),
+    ).toEqual([
+      '   NET  PRICE   SIZE   N  ON   TAGS',
+      ' 1.5 g      –   2 kB   7  yes  a, b',
+      '1000 g      –  12 kB  10  no   –',
+      '',
+    ]);
+  });
 
   it('aligns columns left or right', () => {
     expect(
-      formatTable(columns, [
-        ['J1', '5 g', 'a'],
-        ['Job 印', '1200 g', 'b'],
-      ]),
+      formatTable(
+        [
+          ['J1', '5 g', 'a'],
+          ['Job 印', '1200 g', 'b'],
+        ],
+        columns,
+      ),
     ).toBe(['ID      WEIGHT  FILE', 'J1         5 g  a', 'Job 印  1200 g  b', ''].join('\n'));
   });
 
@@ -72,7 +97,7 @@ describe('formatTable', () => {
     const row = fc.tuple(hostile, hostile, fc.constant('|'));
     fc.assert(
       fc.property(fc.array(row, { maxLength: 5 }), (rows) => {
-        const lines = formatTable(columns, rows).split('\n');
+        const lines = formatTable(rows, columns).split('\n');
         expect(lines).toHaveLength(rows.length + 2);
         const offsets = lines.slice(1, -1).map((line) => displayWidth(line.slice(0, line.lastIndexOf('|'))));
         expect(new Set(offsets).size).toBeLessThanOrEqual(1);
@@ -84,7 +109,7 @@ describe('formatTable', () => {
     'keeps rows aligned with the combining character %j',
     (cell) => {
       const rows = [[cell, cell, '|'] as const, ['', '', '|'] as const];
-      const [, ...lines] = formatTable(columns, rows).trimEnd().split('\n');
+      const [, ...lines] = formatTable(rows, columns).trimEnd().split('\n');
       const offsets = lines.map((line) => displayWidth(line.slice(0, line.lastIndexOf('|'))));
       expect(new Set(offsets).size).toBe(1);
     },
@@ -92,7 +117,7 @@ describe('formatTable', () => {
 
   it('handles more rows than the argument limit', () => {
     const rows = Array.from({ length: 200_000 }, (_, n) => [String(n), '1', 'x']);
-    expect(formatTable(columns, rows).split('\n')).toHaveLength(200_002);
+    expect(formatTable(rows, columns).split('\n')).toHaveLength(200_002);
   });
 });
 

@@ -51,55 +51,77 @@ function isolateMarks(text: string): string {
 /** Formats epoch seconds as local `YYYY-MM-DD HH:MM`, or as a dash if missing or out of range. */
 export function formatTime(seconds: number | undefined): string {
   const date = new Date((seconds ?? Number.NaN) * 1000);
-  if (Number.isNaN(date.getTime())) return '–';
+  if (Number.isNaN(date.getTime())) return NONE;
   const twoDigits = (part: number) => String(part).padStart(2, '0');
   const day = `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
   return `${day} ${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`;
 }
 
-export type Column<Row> = Readonly<{
-  title: string;
-  cell: (row: Row) => string;
-  /** Aligns the column to the right. */
-  right?: boolean;
-}>;
+/** Fills a cell that has no value. */
+export const NONE = '–';
+
+type Value = string | number | boolean | readonly string[] | null | undefined;
+type FieldName<Row> = string & keyof { [K in keyof Row as Row[K] extends Value ? K : never]: unknown };
+type Cell<Row> = FieldName<Row> | ((row: Row) => Value);
+
+/**
+ * A table's columns by title. Each names a field of the row, or computes a value. A field is shown in the unit that ends
+ * its name. Numbers are aligned to the right, as is a column in `{ right }`.
+ */
+export type Columns<Row> = Readonly<Record<string, Cell<Row> | Readonly<{ right: Cell<Row> }>>>;
 
 const GAP = '  ';
 
 /** Formats a header and one line per row, each ending in a newline. Escapes the cells. */
-export function formatTable<Row>(columns: readonly Column<Row>[], rows: readonly Row[]): string {
-  const lines = [
-    columns.map(({ title }) => title),
-    ...rows.map((row) => columns.map(({ cell }) => isolateMarks(escapeText(cell(row))))),
-  ];
-  // Math.max(...rows) would exceed the argument limit on long lists.
-  const widths = columns.map((_, n) =>
-    lines.reduce((widest, cells) => Math.max(widest, displayWidth(cells[n] ?? '')), 0),
-  );
-  return lines
-    .map((cells) => {
-      const padded = cells.map((cell, n) => pad(cell, widths[n] ?? 0, columns[n]?.right ?? false));
-      return `${padded.join(GAP).trimEnd()}\n`;
-    })
-    .join('');
+export function formatTable<Row>(rows: readonly Row[], columns: Columns<NoInfer<Row>>): string {
+  const padded = Object.entries(columns).map(([title, column]) => formatColumn(rows, title, column));
+  const formatLine = (n: number) => padded.map((cells) => cells[n]).join(GAP);
+  return Array.from({ length: rows.length + 1 }, (_, n) => `${formatLine(n).trimEnd()}\n`).join('');
 }
 
-/** Fills a cell that has no value. */
-export const NONE = '–';
+/** Returns the title and then the cells, all of the same width. */
+function formatColumn<Row>(rows: readonly Row[], title: string, column: Columns<Row>[string]): string[] {
+  const cell = typeof column === 'object' ? column.right : column;
+  const values = rows.map((row) => (typeof cell === 'function' ? cell(row) : (row[cell] as Value)));
+  const formatAmount = typeof cell === 'string' ? unitFormatOf(cell) : undefined;
+  const isRight =
+    typeof column === 'object' ||
+    formatAmount !== undefined ||
+    values.some((value) => typeof value === 'number');
+  const texts = [title, ...values.map((value) => isolateMarks(escapeText(formatValue(value, formatAmount))))];
+  // Math.max(...texts) would exceed the argument limit on long lists.
+  const width = texts.reduce((widest, text) => Math.max(widest, displayWidth(text)), 0);
+  return texts.map((text) => {
+    const space = ' '.repeat(width - displayWidth(text));
+    return isRight ? space + text : text + space;
+  });
+}
+
+function unitFormatOf(field: string): ((amount: number) => string) | undefined {
+  if (field.endsWith('Mg')) return formatGrams;
+  if (field.endsWith('Cents')) return formatPrice;
+  return field.endsWith('Bytes') ? formatSize : undefined;
+}
+
+function formatValue(value: Value, formatAmount: (amount: number) => string = String): string {
+  if (typeof value === 'string') return value;
+  if (typeof value === 'number') return formatAmount(value);
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return value?.join(', ') || NONE;
+}
 
 /** Formats a table, or says that there are no rows. @param plural what the rows are, such as `spools` */
 export function formatList<Row>(
   plural: string,
   rows: readonly Row[],
-  columns: readonly Column<Row>[],
+  columns: Columns<NoInfer<Row>>,
 ): string {
-  return rows.length === 0 ? `No ${plural} found.\n` : formatTable(columns, rows);
+  return rows.length === 0 ? `No ${plural} found.\n` : formatTable(rows, columns);
 }
 
 export const formatGrams = (mg: number): string => `${mg / 1_000} g`;
 
-export const formatPrice = (cents: number | null): string =>
-  cents === null ? NONE : (cents / 100).toFixed(2);
+export const formatPrice = (cents: number): string => (cents / 100).toFixed(2);
 
 export const formatSize = (bytes: number): string =>
   bytes < 1_000_000 ? `${Math.ceil(bytes / 1_000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
@@ -111,11 +133,6 @@ export function formatMaterials(materials: Job['materials']): string {
       [formatGrams(weightMg), spool ?? material, colourRequired && colour].filter(Boolean).join(' '),
     )
     .join(' + ');
-}
-
-function pad(cell: string, width: number, right: boolean): string {
-  const space = ' '.repeat(Math.max(0, width - displayWidth(cell)));
-  return right ? space + cell : cell + space;
 }
 
 const DECIMAL = /^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i;

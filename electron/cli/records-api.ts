@@ -6,7 +6,7 @@ import { DispatchStatus } from '#shared/contract/dispatch.ts';
 import { JobPreflight } from '#shared/contract/preflight.ts';
 import { JobList, type JobRow } from '#shared/contract/v1.ts';
 import { Job, LibraryFile, Printer, Settings } from '#shared/contract/v2.ts';
-import type { SingleInput } from '#shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { printersNamed } from '#shared/domain/printers/names.ts';
 import type { RestClient } from './client.ts';
 import { CliError } from './errors.ts';
@@ -110,7 +110,7 @@ export class RecordsApi {
   }
 
   /** Resolves with the record that the command changed. `ids` is set if it created several. */
-  execute<T>(command: SingleInput, entity: z.ZodType<T>) {
+  execute<T>(command: CommandInput, entity: z.ZodType<T>) {
     const Result = z.object({ id: z.string(), ids: z.array(z.string()).optional(), entity });
     return this.#client.writeWithResult({ method: 'POST', path: '/api/v2/commands', body: command }, Result);
   }

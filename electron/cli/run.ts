@@ -37,7 +37,7 @@ import {
 } from './errors.ts';
 import { createPrompter, runMenu } from './menu.ts';
 import { createShopApi } from './api.ts';
-import { escapeText, toSafeJson } from './format.ts';
+import { escapeText, formatList, toSafeJson } from './format.ts';
 import { createClient } from './client.ts';
 import { readInvitation, readNewPassphrase, readNewPassword, readSecret } from './password.ts';
 import { DEFAULT_HTTP, resolveTarget, type TargetFlags } from './target.ts';
@@ -132,6 +132,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     warn: (message) => void stderr.write(`printraft: ${escapeText(message)}\n`),
     progress: (label, totalBytes) => startProgress(stderr, label, totalBytes),
     print: (json, text) => write(globals().json ? `${toSafeJson(json)}\n` : text),
+    printList: (plural, rows, columns) => context.print(rows, formatList(plural, rows, columns)),
     printSuccess: (message, details) =>
       context.print({ success: true, ...details }, `${escapeText(message)}\n`),
   };

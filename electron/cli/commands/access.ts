@@ -83,16 +83,13 @@ function addUserCommands(program: Command, context: CliContext): void {
     .description('List the people who can sign in.')
     .action(async () => {
       const items = await users.list();
-      const table = formatTable(
-        [
-          { title: 'ID', cell: ({ id }) => id },
-          { title: 'NAME', cell: ({ name }) => name },
-          { title: 'ROLE', cell: ({ role }) => role },
-          { title: 'PASSWORD', cell: ({ hasPassword }) => (hasPassword ? 'yes' : 'no') },
-          { title: 'PIN', cell: ({ hasPin }) => (hasPin ? 'yes' : 'no') },
-        ],
-        items,
-      );
+      const table = formatTable(items, {
+        ID: 'id',
+        NAME: 'name',
+        ROLE: 'role',
+        PASSWORD: 'hasPassword',
+        PIN: 'hasPin',
+      });
       print(items, items.length === 0 ? 'No people found. The app opens without signing in.\n' : table);
     });
 
@@ -137,7 +134,7 @@ function addUserCommands(program: Command, context: CliContext): void {
 }
 
 function addTokenCommands(program: Command, context: CliContext): void {
-  const { client, print, printSuccess } = context;
+  const { client, print, printList, printSuccess } = context;
   const tokens = collection(context, 'token', Token);
   const command = program.command('tokens').description('Manage API tokens for scripts and tablets.');
 
@@ -145,17 +142,12 @@ function addTokenCommands(program: Command, context: CliContext): void {
     .command('list')
     .description("List the shop's tokens.")
     .action(async () => {
-      const items = await tokens.list();
-      const table = formatTable(
-        [
-          { title: 'ID', cell: ({ id }) => id },
-          { title: 'NAME', cell: ({ name }) => name },
-          { title: 'SCOPE', cell: ({ scope }) => scope },
-          { title: 'CREATED', cell: ({ createdAt }) => formatTime(createdAt / 1000) },
-        ],
-        items,
-      );
-      print(items, items.length === 0 ? 'No tokens found.\n' : table);
+      printList('tokens', await tokens.list(), {
+        ID: 'id',
+        NAME: 'name',
+        SCOPE: 'scope',
+        CREATED: ({ createdAt }) => formatTime(createdAt / 1000),
+      });
     });
 
   command

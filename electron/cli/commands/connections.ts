@@ -21,7 +21,8 @@ import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manife
 import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { type CliContext, keyOption } from '../context.ts';
+import type { CliContext } from '../context.ts';
+import { actionsOn, PRINTER } from '../declare.ts';
 import { CliError } from '../errors.ts';
 import { writeExportFile } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
@@ -71,16 +72,8 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
   addOptionsCommand(printers, context);
   addPlugCommands(printers, context);
 
-  printers
-    .command('disconnect <printer>')
-    .description('Remove the connection and its key. A running print is not stopped.')
-    .addOption(keyOption())
-    .action(async (printer: string) => {
-      const shop = writer();
-      const { id, name } = await shop.findPrinter(printer);
-      await shop.execute({ type: 'printer.disconnect', id }, Printer);
-      printSuccess(`Disconnected ${name}.`, { id });
-    });
+  const action = actionsOn(printers, context, PRINTER);
+  action('printer.disconnect', { message: ({ name }) => `Disconnected ${name}.` });
 
   printers
     .command('status [printer]')
@@ -100,7 +93,7 @@ export function addConnectionCommands(printers: Command, context: CliContext): v
     .description('List the objects of the current print.')
     .action((printer: string) => printObjects(context, printer));
 
-  for (const action of CONTROL_ACTIONS) addControlCommand(printers, context, action);
+  for (const control of CONTROL_ACTIONS) addControlCommand(printers, context, control);
 }
 
 type OptionChanges = Readonly<Record<string, string | null>>;
@@ -131,15 +124,12 @@ function addOptionsCommand(printers: Command, context: CliContext): void {
         choice: inEffect[name] ?? NONE,
         ...optionFor(option, printer.model),
       }));
-      context.print(
-        rows,
-        formatList('start options', rows, [
-          { title: 'OPTION', cell: ({ name }) => name },
-          { title: 'CHOICE', cell: ({ choice }) => choice },
-          { title: 'DEFAULT', cell: (row) => row.default },
-          { title: 'CHOICES', cell: ({ choices }) => choices.join(', ') },
-        ]),
-      );
+      context.printList('start options', rows, {
+        OPTION: 'name',
+        CHOICE: 'choice',
+        DEFAULT: 'default',
+        CHOICES: 'choices',
+      });
     });
 }
 
@@ -187,19 +177,16 @@ function addControlCommand(
     });
 }
 
-async function printObjects({ client, reader, print }: CliContext, printer: string): Promise<void> {
+async function printObjects({ client, reader, printList }: CliContext, printer: string): Promise<void> {
   const { id } = await reader().findPrinter(printer);
   const { objects } = await client().read(pathOf(id, 'objects'), PrintObjects);
   const { skipped } = await client().read(pathOf(id, 'status'), PrinterStatus);
   const rows = objects.map((object) => ({ ...object, skipped: skipped.includes(object.id) }));
-  print(
-    rows,
-    formatList('objects', rows, [
-      { title: 'ID', cell: (row) => row.id },
-      { title: 'NAME', cell: ({ name }) => name },
-      { title: 'SKIPPED', cell: (row) => (row.skipped ? 'yes' : NONE) },
-    ]),
-  );
+  printList('objects', rows, {
+    ID: 'id',
+    NAME: 'name',
+    SKIPPED: (row) => (row.skipped ? 'yes' : NONE),
+  });
 }
 
 async function record(
@@ -244,20 +231,14 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
   }
   print(
     only === undefined ? statuses : statuses[0],
-    formatList('connected printers', rows, [
-      { title: 'NAME', cell: ({ name }) => name },
-      {
-        title: 'STATE',
-        cell: ({ state, stale, plug }) => (plug?.on === false ? 'off' : stale ? `${state} (stale)` : state),
-      },
-      {
-        title: 'PROGRESS',
-        cell: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
-      },
-      { title: 'LEFT', cell: ({ remainingSeconds: left }) => (left ? ENGLISH.duration(left * 1_000) : NONE) },
-      { title: 'FILE', cell: ({ file }) => file ?? NONE },
-      { title: 'NOTES', cell: ({ notes }) => notes || NONE },
-    ]),
+    formatList('connected printers', rows, {
+      NAME: 'name',
+      STATE: ({ state, stale, plug }) => (plug?.on === false ? 'off' : stale ? `${state} (stale)` : state),
+      PROGRESS: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
+      LEFT: ({ remainingSeconds: left }) => (left ? ENGLISH.duration(left * 1_000) : NONE),
+      FILE: 'file',
+      NOTES: ({ notes }) => notes || NONE,
+    }),
   );
 }
 

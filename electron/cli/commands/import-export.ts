@@ -140,14 +140,11 @@ function formatRows({ creates, changes, counts, applied }: ImportResponse): stri
   ].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   if (rows.length === 0) return '';
   const hasLines = rows.some(({ line }) => line !== undefined);
-  const text = formatTable(
-    [
-      { title: hasLines ? 'LINE' : 'PATH', cell: ({ line, path = '' }) => String(line ?? path) },
-      { title: 'ACTION', cell: ({ action }) => action },
-      { title: 'ID', cell: ({ id, generated = false }) => (generated ? `${id} (or next free ID)` : id) },
-    ],
-    rows,
-  );
+  const text = formatTable(rows, {
+    [hasLines ? 'LINE' : 'PATH']: ({ line, path = '' }) => String(line ?? path),
+    ACTION: 'action',
+    ID: ({ id, generated = false }) => (generated ? `${id} (or next free ID)` : id),
+  });
   return text + andMore(counts.creates + counts.changes - rows.length);
 }
 

@@ -6,27 +6,20 @@ import { SlicedFileError } from '../../files/slicer/errors.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
 import { rethrowAs } from '../files.ts';
-import { type Column, escapeText, formatTable } from '../format.ts';
+import { type Columns, escapeText, formatTable, NONE } from '../format.ts';
 
-const UNKNOWN = '–';
 const show = <T>(value: T | null, format: (value: T) => string = String) =>
-  value === null ? UNKNOWN : format(value);
+  value === null ? NONE : format(value);
 
-const FILAMENT_COLUMNS: Column<PlateFilament>[] = [
-  { title: 'TOOL', cell: ({ tool }) => `T${tool}` },
-  { title: 'MATERIAL', cell: ({ material }) => show(material) },
-  { title: 'COLOUR', cell: ({ colourHex }) => show(colourHex) },
-  { title: 'WEIGHT', cell: ({ weightMg }) => show(weightMg, ENGLISH.grams), right: true },
-  {
-    title: 'LENGTH',
-    cell: ({ lengthMm }) => show(lengthMm, (mm) => `${(mm / 1000).toFixed(2)} m`),
-    right: true,
-  },
-];
-const FLUSH_COLUMN: Column<PlateFilament> = {
-  title: 'OF WHICH FLUSHED',
-  cell: ({ flushMg = null }) => show(flushMg, ENGLISH.grams),
-  right: true,
+const FILAMENT_COLUMNS: Columns<PlateFilament> = {
+  TOOL: ({ tool }) => `T${tool}`,
+  MATERIAL: 'material',
+  COLOUR: 'colourHex',
+  WEIGHT: { right: ({ weightMg }) => show(weightMg, ENGLISH.grams) },
+  LENGTH: { right: ({ lengthMm }) => show(lengthMm, (mm) => `${(mm / 1000).toFixed(2)} m`) },
+};
+const FLUSH_COLUMN: Columns<PlateFilament> = {
+  'OF WHICH FLUSHED': { right: ({ flushMg = null }) => show(flushMg, ENGLISH.grams) },
 };
 
 const formatFacts = (facts: Record<string, string>) =>
@@ -39,10 +32,10 @@ function formatPlate({ index, estimateSeconds, objectCount, thumbnail, filaments
     Time: show(estimateSeconds, (seconds) => ENGLISH.duration(seconds * 1000)),
     Objects: show(objectCount),
     Thumbnail: thumbnail ? 'yes' : 'no',
-    ...(filaments.length === 0 && { Filament: UNKNOWN }),
+    ...(filaments.length === 0 && { Filament: NONE }),
   });
-  const columns = [...FILAMENT_COLUMNS, ...(filaments.some(({ flushMg }) => flushMg) ? [FLUSH_COLUMN] : [])];
-  return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(columns, filaments) : ''}`;
+  const columns = { ...FILAMENT_COLUMNS, ...(filaments.some(({ flushMg }) => flushMg) && FLUSH_COLUMN) };
+  return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(filaments, columns) : ''}`;
 }
 
 function formatMetadata({ slicer, slicerVersion, printerModel, nozzleUm, plates }: FileMetadata): string {

@@ -2,75 +2,79 @@
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { Job, Print, Printer } from '#shared/contract/v2.ts';
-import type { SingleInput } from '#shared/domain/commands.ts';
 import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type * as model from '#shared/domain/model.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { UsageError } from '../../platform/flags.ts';
 import { type CliContext, keyOption } from '../context.ts';
-import { CliError } from '../errors.ts';
-import { formatGrams, formatList, formatMaterials, NONE } from '../format.ts';
-import { countOption, gramsListOption, gramsOption, splitList } from '../options.ts';
+import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
+import { CliError, withHint } from '../errors.ts';
+import { formatGrams, formatMaterials, NONE } from '../format.ts';
+import { argument, gramsListOption, parsedOption, splitList, textOption } from '../options.ts';
 import type { RecordsApi } from '../records-api.ts';
 import { addJobCreation } from './add-job.ts';
 
 export function addJobCommands(program: Command, context: CliContext): void {
+  const { reader, printList } = context;
   const jobs = program.command('jobs').description('List, add, start and finish jobs.');
-  jobs
-    .command('list')
-    .description('List open and recently finished jobs, oldest first.')
-    .option('--status <status>', 'show only Queued, Printing, Done or Cancelled jobs', toApiStatus)
-    .action(({ status }: { status?: string }) => listJobs(context, status));
-  jobs
-    .command('preflight <id>')
-    .description('Show what keeps a job from starting on each printer.')
-    .action((id: string) => showPreflight(context, id));
+  addCommand(jobs, 'list', {
+    description: 'List open and recently finished jobs, oldest first.',
+    params: {
+      status: parsedOption(
+        '--status <status>',
+        'show only Queued, Printing, Done or Cancelled jobs',
+        toApiStatus,
+      ),
+    },
+    run: async ({ status }) => {
+      const shop = reader();
+      const printerName = printerNames(await shop.table('printers', Printer));
+      const timeZone = await shop.timeZone();
+      const rows = await shop.jobs(status);
+      printList('jobs', rows, {
+        JOB: 'id',
+        STATUS: formatStatus,
+        PRINTER: (job) => printerName(job.printer_id) || NONE,
+        DONE: formatProgress,
+        FILAMENT: ({ materials }) => formatMaterials(materials),
+        DUE: ({ dueAt }) => (dueAt === null ? NONE : formatZonedTime(dueAt, timeZone, 'end')),
+        // Last, since it may be long.
+        FILE: 'file',
+      });
+    },
+  });
+  addCommand(jobs, 'preflight', {
+    description: 'Show what keeps a job from starting on each printer.',
+    params: { id: argument('<id>') },
+    run: async ({ id }) => {
+      const { printers } = await reader().preflight(id);
+      printList('printers', printers, {
+        PRINTER: 'name',
+        START: (row) => (row.canStart ? 'Yes' : row.canStartAnyway ? 'With --anyway' : 'No'),
+        BLOCKERS: ({ blockers }) =>
+          blockers.map(({ message, fix }) => `${message} (${fix})`).join('; ') || NONE,
+      });
+    },
+  });
   addJobCreation(jobs, context);
   addJobActions(jobs, context);
 
-  program
-    .command('queue')
-    .description('Show the queue: where each job can start, or why it is waiting.')
-    .action(() => showQueue(context));
-}
-
-async function listJobs({ reader, print }: CliContext, status: string | undefined): Promise<void> {
-  const shop = reader();
-  const printerName = printerNames(await shop.table('printers', Printer));
-  const timeZone = await shop.timeZone();
-  const rows = await shop.jobs(status);
-  print(
-    rows,
-    formatList('jobs', rows, [
-      { title: 'JOB', cell: ({ id }) => id },
-      { title: 'STATUS', cell: formatStatus },
-      { title: 'PRINTER', cell: (job) => printerName(job.printer_id) || NONE },
-      { title: 'DONE', cell: formatProgress },
-      { title: 'FILAMENT', cell: ({ materials }) => formatMaterials(materials) },
-      {
-        title: 'DUE',
-        cell: ({ dueAt }) => (dueAt === null ? NONE : formatZonedTime(dueAt, timeZone, 'end')),
-      },
-      // Last, since it may be long.
-      { title: 'FILE', cell: ({ file }) => file },
-    ]),
-  );
-}
-
-async function showPreflight({ reader, print }: CliContext, id: string): Promise<void> {
-  const { printers } = await reader().preflight(id);
-  print(
-    printers,
-    formatList('printers', printers, [
-      { title: 'PRINTER', cell: ({ name }) => name },
-      { title: 'START', cell: (row) => (row.canStart ? 'Yes' : row.canStartAnyway ? 'With --anyway' : 'No') },
-      {
-        title: 'BLOCKERS',
-        cell: ({ blockers }) => blockers.map(({ message, fix }) => `${message} (${fix})`).join('; ') || NONE,
-      },
-    ]),
-  );
+  addCommand(program, 'queue', {
+    description: 'Show the queue: where each job can start, or why it is waiting.',
+    run: async () => {
+      const shop = reader();
+      const rows = await shop.list('queue', WaitingJob);
+      const printerName = printerNames(await shop.table('printers', Printer));
+      const files = new Map((await shop.jobs()).map(({ id, file }) => [id, file]));
+      printList('queued jobs', rows, {
+        JOB: 'job',
+        FILE: ({ job }) => files.get(job),
+        PRINTER: ({ printers: [best] }) => (best ? printerName(best.printer) : NONE),
+        STATUS: formatWait,
+      });
+    },
+  });
 }
 
 /** The fields that the table needs. --json prints the others too. */
@@ -81,22 +85,6 @@ const WaitingJob = z.looseObject({
   printers: z.array(z.looseObject({ printer: z.string(), changes: z.int() })),
   shortfalls: z.array(z.looseObject({ material: z.string(), shortMg: z.int() })),
 });
-
-async function showQueue({ reader, print }: CliContext): Promise<void> {
-  const shop = reader();
-  const rows = await shop.list('queue', WaitingJob);
-  const printerName = printerNames(await shop.table('printers', Printer));
-  const files = new Map((await shop.jobs()).map(({ id, file }) => [id, file]));
-  print(
-    rows,
-    formatList('queued jobs', rows, [
-      { title: 'JOB', cell: ({ job }) => job },
-      { title: 'FILE', cell: ({ job }) => files.get(job) ?? NONE },
-      { title: 'PRINTER', cell: ({ printers: [best] }) => (best ? printerName(best.printer) : NONE) },
-      { title: 'STATUS', cell: formatWait },
-    ]),
-  );
-}
 
 function formatWait({ held, waits, printers: [best], shortfalls }: z.output<typeof WaitingJob>): string {
   if (held) return 'On hold';
@@ -109,128 +97,134 @@ function formatWait({ held, waits, printers: [best], shortfalls }: z.output<type
   ].join('; ');
 }
 
-type StartOptions = Readonly<{ printer?: string; spool?: string; cleared?: true; anyway?: true }>;
-type UsageOptions = Readonly<{ printer?: string; grams?: number[] }>;
+const START_PARAMS = {
+  printer: textOption('--printer <printer>', 'printer to use'),
+  spool: textOption(
+    '--spool <ids>',
+    'one spool per material, separated by commas (default: the loaded spools)',
+  ),
+  cleared: 'confirm that the plate is clear',
+  anyway: 'start even if the printer or filament does not match',
+};
 
-function addJobActions(jobs: Command, { api, writer, printSuccess }: CliContext): void {
-  const action = (name: string, description: string) =>
-    jobs.command(`${name} <id>`).description(description).addOption(keyOption());
-  const printAction = (name: string, description: string) =>
-    action(name, description).option(
-      '--printer <printer>',
-      'which printer, if the job is printing on several',
-    );
-  const usedOption = (fallback: string) =>
-    gramsListOption(
-      '--grams <grams>',
-      `filament used, in total or per material as in 80,20 (default: ${fallback})`,
-    );
-  const execute = async (command: SingleInput, message?: string) => {
-    const { id, entity: job } = await writer().execute(command, Job);
-    const progress = job.copies > 1 || job.parts !== null ? ` (${formatProgress(job)} done)` : '';
-    const status = command.type === 'job.cancel' && job.running > 0 ? 'stopping' : formatStatus(job);
-    printSuccess(message ?? `Job ${id} is now ${status}${progress}.`, { id, job });
-  };
+const WHICH_PRINTER = textOption('--printer <printer>', 'which printer, if the job is printing on several');
 
-  action('start', 'Start printing a copy.')
-    .option('--printer <printer>', 'printer to use')
-    .option('--spool <ids>', 'one spool per material, separated by commas (default: the loaded spools)')
-    .option('--cleared', 'confirm that the plate is clear')
-    .option('--anyway', 'start even if the printer or filament does not match')
-    .action(async (id: string, options: StartOptions) =>
-      execute(await toStart(writer(), id, options)).catch(suggestStartOption),
-    );
+const usageParams = (fallback: string) => ({
+  printer: WHICH_PRINTER,
+  grams: gramsListOption(
+    '--grams <grams>',
+    `filament used, in total or per material as in 80,20 (default: ${fallback})`,
+  ),
+});
 
-  printAction('finish', 'Mark a print as done and deduct its filament.')
-    .alias('done')
-    .addOption(usedOption('as planned'))
-    .addOption(countOption('--bad-parts <count>', 'number of unusable parts on the plate', 0))
-    .option('--reason <text>', 'what is wrong with those parts')
-    .action(
-      async (
-        id: string,
-        { badParts, reason, ...usage }: UsageOptions & { badParts?: number; reason?: string },
-      ) => execute({ type: 'job.finish', id, badParts, reason, ...(await toUsage(writer(), id, usage)) }),
-    );
-
-  printAction('fail', 'Mark a print as failed and queue the copy again.')
-    .addOption(usedOption('none'))
-    .option('--no-retry', 'do not queue the copy again')
-    .option('--reason <text>', 'why it failed')
-    .action(
-      async (id: string, { retry, reason, ...usage }: UsageOptions & { retry: boolean; reason?: string }) =>
-        execute({ type: 'job.fail', id, retry, reason, ...(await toUsage(writer(), id, usage)) }),
-    );
-
-  printAction('cancel', 'Cancel a job and all its running prints.')
-    .addOption(usedOption('none'))
-    .action(async (id: string, { printer, grams }: UsageOptions) => {
-      if (grams === undefined && printer !== undefined)
-        throw new UsageError(
-          '--printer only says where --grams were used. To stop one print, use "jobs fail".',
-        );
-      if (grams === undefined) return execute({ type: 'job.cancel', id });
-      const print = await findPrint(writer(), id, printer);
-      return execute({ type: 'job.cancel', id, used: [usageOf(print, grams)] });
-    });
-
-  action('reject', 'Reject finished parts, so that they are printed again.')
-    .requiredOption('--reason <text>', 'what is wrong with them')
-    .addOption(countOption('--parts <count>', 'number of parts (default: the whole plate)'))
-    .option('--print <id>', 'the print they came from (default: the latest)')
-    .action((id: string, options: { reason: string; parts?: number; print?: string }) =>
-      execute({ type: 'job.reject', id, ...options }),
-    );
-
-  printAction('change-spool', 'Continue a print on another spool.')
-    .requiredOption('--spool <id>', 'the new spool')
-    .option('--from <id>', 'the old spool, if the print uses several')
-    .addOption(
-      gramsOption(
-        '--grams <grams>',
-        'filament used from the old spool (default: all that was planned for it)',
-      ),
-    )
-    .action(
-      async (id: string, options: { spool: string; from?: string; printer?: string; grams?: number }) => {
-        const { spool, from, printer, grams: usedMg } = options;
-        const print = (from ?? printer) === undefined ? undefined : await findPrint(writer(), id, printer);
-        // After the change, a retry finds the old spool among the earlier ones.
-        const old = print?.materials.find((material) =>
-          [material, ...material.earlier].some((used) => used.spool === from),
-        );
-        if (from !== undefined && old === undefined)
-          throw new CliError('refused', `Job ${id} is not using spool ${from}.`);
-        await execute(
-          { type: 'job.changeSpool', id, print: print?.id, tool: old?.tool, spool, usedMg },
-          `Job ${id} continues on spool ${spool}.`,
-        );
-      },
-    );
-
-  action('hold', 'Put a job on hold.').action((id: string) => execute({ type: 'job.hold', id, held: true }));
-  action('release', 'Take a job off hold.').action((id: string) =>
-    execute({ type: 'job.hold', id, held: false }),
-  );
-
-  action('approve', 'Approve a submitted job.').action((id: string) =>
-    execute({ type: 'job.approve', id }, `Approved job ${id}.`),
-  );
-  action('decline', 'Decline a submitted job.')
-    .requiredOption('--reason <text>', 'shown to the submitter')
-    .action((id: string, { reason }: { reason: string }) =>
-      execute({ type: 'job.decline', id, reason }, `Declined job ${id}.`),
-    );
-
-  action('set-status', 'Set a job to Printing, Done or Cancelled, as the original Python client does.')
-    .argument('<status>')
-    .action(async (id: string, status: string) => {
-      await api().setJobStatus(id, toApiStatus(status));
-      printSuccess(`Job ${id} is now ${statusLabel(status)}.`);
-    });
+function describeJob(job: model.Job, status = formatStatus(job)): string {
+  const progress = job.copies > 1 || job.parts !== null ? ` (${formatProgress(job)} done)` : '';
+  return `Job ${job.id} is now ${status}${progress}.`;
 }
 
-async function toStart(shop: RecordsApi, id: string, options: StartOptions): Promise<SingleInput> {
+function addJobActions(jobs: Command, context: CliContext): void {
+  const { api, writer, printSuccess } = context;
+  const action = actionsOn(jobs, context, {
+    ...byId(Job),
+    params: { key: keyOption() },
+    json: (job) => ({ job }),
+  });
+  const message = (_: unknown, job: model.Job) => describeJob(job);
+
+  action('job.start', {
+    description: 'Start printing a copy.',
+    params: START_PARAMS,
+    input: (values, { id }) => toStart(writer(), id, values),
+    onError: withHint('choiceRequired', (params) =>
+      params?.['detail'] === 'printer' ? 'Use --printer.' : 'Use --spool, or load one with "spools move".',
+    ),
+    message,
+  });
+  action('job.finish', {
+    description: 'Mark a print as done and deduct its filament.',
+    params: {
+      ...usageParams('as planned'),
+      badParts: 'number of unusable parts on the plate',
+      reason: 'what is wrong with those parts',
+    },
+    input: (values, { id }) => withUsage(writer(), id, values),
+    message,
+  }).alias('done');
+  action('job.fail', {
+    description: 'Mark a print as failed and queue the copy again.',
+    params: { ...usageParams('none'), retry: 'do not queue the copy again', reason: 'why it failed' },
+    input: (values, { id }) => withUsage(writer(), id, values),
+    message,
+  });
+  action('job.cancel', {
+    description: 'Cancel a job and all its running prints.',
+    params: usageParams('none'),
+    input: async ({ printer, grams }, { id }) => {
+      if (grams !== undefined) return { used: [usageOf(await findPrint(writer(), id, printer), grams)] };
+      if (printer === undefined) return {};
+      throw new UsageError(
+        '--printer only says where --grams were used. To stop one print, use "jobs fail".',
+      );
+    },
+    message: (_, job) => describeJob(job, job.running > 0 ? 'stopping' : undefined),
+  });
+  action('job.reject', {
+    description: 'Reject finished parts, so that they are printed again.',
+    params: {
+      reason: 'what is wrong with them',
+      parts: 'number of parts (default: the whole plate)',
+      print: ['--print <id>', 'the print they came from (default: the latest)'],
+    },
+    message,
+  });
+  action('job.changeSpool', {
+    description: 'Continue a print on another spool.',
+    params: {
+      printer: WHICH_PRINTER,
+      spool: ['--spool <id>', 'the new spool'],
+      from: textOption('--from <id>', 'the old spool, if the print uses several'),
+      usedMg: ['--grams <grams>', 'filament used from the old spool (default: all that was planned for it)'],
+    },
+    input: async ({ printer, from, ...fields }, { id }) => {
+      const print = (from ?? printer) === undefined ? undefined : await findPrint(writer(), id, printer);
+      // After the change, a retry finds the old spool among the earlier ones.
+      const old = print?.materials.find((material) =>
+        [material, ...material.earlier].some((used) => used.spool === from),
+      );
+      if (from !== undefined && old === undefined)
+        throw new CliError('refused', `Job ${id} is not using spool ${from}.`);
+      return { ...fields, print: print?.id, tool: old?.tool };
+    },
+    message: ({ id }, _, { spool }) => `Job ${id} continues on spool ${spool}.`,
+  });
+  action('job.hold', { description: 'Put a job on hold.', input: () => ({ held: true }), message });
+  action('job.hold', {
+    name: 'release',
+    description: 'Take a job off hold.',
+    input: () => ({ held: false }),
+    message,
+  });
+  action('job.approve', {
+    description: 'Approve a submitted job.',
+    message: ({ id }) => `Approved job ${id}.`,
+  });
+  action('job.decline', {
+    description: 'Decline a submitted job.',
+    params: { reason: textOption('--reason <text>', 'shown to the submitter').makeOptionMandatory() },
+    message: ({ id }) => `Declined job ${id}.`,
+  });
+
+  addCommand(jobs, 'set-status', {
+    description: 'Set a job to Printing, Done or Cancelled, as the original Python client does.',
+    params: { id: argument('<id>'), status: argument('<status>'), key: keyOption() },
+    run: async ({ id, status }) => {
+      await api().setJobStatus(id, toApiStatus(status));
+      printSuccess(`Job ${id} is now ${statusLabel(status)}.`);
+    },
+  });
+}
+
+async function toStart(shop: RecordsApi, id: string, options: Values<'job.start', typeof START_PARAMS>) {
   const job = await shop.get('jobs', Job, id);
   // Scripts written for the original client assign both printer and spool, and never clear a plate.
   const isLegacy =
@@ -241,8 +235,6 @@ async function toStart(shop: RecordsApi, id: string, options: StartOptions): Pro
   const spools =
     options.spool === undefined ? undefined : perMaterial('--spool', splitList(options.spool), materials);
   return {
-    type: 'job.start',
-    id,
     printer: printer?.id,
     spools: spools?.map(([tool, spool]) => ({ tool, spool })),
     cleared: options.cleared ?? (isLegacy && !printer?.connection),
@@ -250,19 +242,16 @@ async function toStart(shop: RecordsApi, id: string, options: StartOptions): Pro
   };
 }
 
-function suggestStartOption(cause: unknown): never {
-  if (!(cause instanceof CliError) || cause.problem?.code !== 'choiceRequired') throw cause;
-  const { problem } = cause;
-  const hint =
-    problem.params?.['detail'] === 'printer'
-      ? 'Use --printer.'
-      : 'Use --spool, or load one with "spools move".';
-  throw new CliError('refused', `${cause.message} ${hint}`, { cause, problem });
-}
+type UsageValues = Readonly<{ printer?: string; grams?: number[] }>;
 
-async function toUsage(shop: RecordsApi, job: string, { printer, grams = [] }: UsageOptions) {
-  if (printer === undefined && grams.length <= 1) return { usedMg: grams[0] };
-  return usageOf(await findPrint(shop, job, printer), grams);
+/** Replaces --printer and --grams with the fields that say which print used how much. */
+async function withUsage<V extends UsageValues>(
+  shop: RecordsApi,
+  job: string,
+  { printer, grams = [], ...fields }: V,
+) {
+  if (printer === undefined && grams.length <= 1) return { ...fields, usedMg: grams[0] };
+  return { ...fields, ...usageOf(await findPrint(shop, job, printer), grams) };
 }
 
 function usageOf({ id, materials }: model.Print, mg: readonly number[]) {

@@ -5,10 +5,11 @@ import { Argument, type Command } from 'commander';
 import { z } from 'zod';
 import { LibraryFile } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
-import { type CliContext, keyOption } from '../context.ts';
+import type { CliContext } from '../context.ts';
+import { actionsOn, addCommand } from '../declare.ts';
 import { CliError } from '../errors.ts';
 import { openUpload, saveFile } from '../files.ts';
-import { formatList, formatSize, NONE } from '../format.ts';
+import { argument, textOption, withChoices } from '../options.ts';
 
 const shortId = (id: string) => id.slice(0, 12);
 
@@ -37,44 +38,45 @@ export async function uploadFile({ writer, progress }: CliContext, path: string,
 }
 
 export function addLibraryCommands(program: Command, context: CliContext): void {
-  const { reader, writer, progress, print, printSuccess } = context;
+  const { reader, writer, progress, printList, printSuccess } = context;
   const files = program.command('files').description('List, add, download and delete sliced files.');
-  const FILE_HELP = 'name or ID, as shown by "files list"';
+  const target = argument('<file>', 'name or ID, as shown by "files list"');
 
-  files
-    .command('list')
-    .description('List the files in the library.')
-    .option('--tag <tag>', 'show only files with this tag')
-    .action(async (filter: { tag?: string }) => {
+  addCommand(files, 'list', {
+    description: 'List the files in the library.',
+    params: { tag: textOption('--tag <tag>', 'show only files with this tag') },
+    run: async (filter) => {
       const rows = await reader().list('files', LibraryFile, filter);
-      print(
-        rows,
-        formatList('files', rows, [
-          { title: 'ID', cell: ({ id }) => shortId(id) },
-          { title: 'SIZE', cell: ({ sizeBytes }) => formatSize(sizeBytes), right: true },
-          { title: 'PLATES', cell: ({ plates }) => String(plates.length), right: true },
-          { title: 'COMPUTERS', cell: ({ holders }) => String(holders.length), right: true },
-          { title: 'SLICED FOR', cell: ({ printerModel }) => printerModel ?? NONE },
-          { title: 'NAME', cell: ({ name }) => name },
-        ]),
-      );
-    });
+      printList('files', rows, {
+        ID: ({ id }) => shortId(id),
+        SIZE: 'sizeBytes',
+        PLATES: ({ plates }) => plates.length,
+        COMPUTERS: ({ holders }) => holders.length,
+        'SLICED FOR': 'printerModel',
+        NAME: 'name',
+      });
+    },
+  });
 
-  files
-    .command('add <path>')
-    .description('Add a sliced file to the library without queueing a job.')
-    .option('--name <name>', 'name in the library (default: the file name)')
-    .action(async (path: string, options: { name?: string }) => {
-      const { id, name } = await uploadFile(context, path, options.name);
+  addCommand(files, 'add', {
+    description: 'Add a sliced file to the library without queueing a job.',
+    params: {
+      path: argument('<path>'),
+      name: textOption('--name <name>', 'name in the library (default: the file name)'),
+    },
+    run: async (values) => {
+      const { id, name } = await uploadFile(context, values.path, values.name);
       printSuccess(`${name} is in the library with the ID ${shortId(id)}.`, { id });
-    });
+    },
+  });
 
-  files
-    .command('get')
-    .description('Download a file.')
-    .argument('<file>', FILE_HELP)
-    .option('--out <path>', 'file to create or replace (default: its name, in the current folder)')
-    .action(async (file: string, { out }: { out?: string }) => {
+  addCommand(files, 'get', {
+    description: 'Download a file.',
+    params: {
+      file: target,
+      out: textOption('--out <path>', 'file to create or replace (default: its name, in the current folder)'),
+    },
+    run: async ({ file, out }) => {
       const shop = reader();
       const { id, name, sizeBytes } = await shop.findFile(file);
       // Anyone in the shop can edit the name, so it must not choose a folder, hide the file or replace another.
@@ -89,30 +91,22 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
         }),
       ).finally(bar.end);
       printSuccess(`Saved ${path}.`, { id, path });
-    });
+    },
+  });
 
-  files
-    .command('ejects')
-    .description('Mark a file as ejecting its part, for printers that clear their own plate.')
-    .argument('<file>', FILE_HELP)
-    .addArgument(new Argument('<answer>', 'whether it does').choices(['yes', 'no']))
-    .addOption(keyOption())
-    .action(async (file: string, answer: string) => {
-      const shop = writer();
-      const { id, name } = await shop.findFile(file);
-      await shop.execute({ type: 'file.edit', id, ejects: answer === 'yes' }, z.unknown());
-      printSuccess(`${name} is ${answer === 'yes' ? '' : 'not '}marked as ejecting its part.`, { id });
-    });
-
-  files
-    .command('delete')
-    .description('Delete a file from every workstation, unless an open job needs it.')
-    .argument('<file>', FILE_HELP)
-    .addOption(keyOption())
-    .action(async (file: string) => {
-      const shop = writer();
-      const { id, name } = await shop.findFile(file);
-      await shop.execute({ type: 'file.delete', id }, z.unknown());
-      printSuccess(`Deleted ${name}.`, { id });
-    });
+  const action = actionsOn(files, context, {
+    target,
+    find: (_, file) => writer().findFile(file),
+    schema: z.unknown(),
+  });
+  action('file.edit', {
+    name: 'ejects',
+    description: 'Mark a file as ejecting its part, for printers that clear their own plate.',
+    params: { ejects: withChoices(new Argument('<answer>', 'whether it does'), { yes: true, no: false }) },
+    message: ({ name }, _, { ejects }) => `${name} is ${ejects ? '' : 'not '}marked as ejecting its part.`,
+  });
+  action('file.delete', {
+    description: 'Delete a file from every workstation, unless an open job needs it.',
+    message: ({ name }) => `Deleted ${name}.`,
+  });
 }

@@ -285,19 +285,13 @@ function describeFsError(cause: unknown): string {
 }
 
 function formatMembers(members: readonly Member[]): string {
-  return formatTable(
-    [
-      { title: 'WORKSTATION', cell: ({ name }) => name },
-      { title: 'STATE', cell: memberState },
-      { title: 'ALWAYS ON', cell: ({ pinned }) => (pinned ? 'yes' : '–') },
-      {
-        title: 'ADDRESS',
-        cell: ({ peerAddress }) => (peerAddress === null ? '–' : formatAddress(peerAddress)),
-      },
-      { title: 'ID', cell: ({ id }) => id },
-    ],
-    members,
-  );
+  return formatTable(members, {
+    WORKSTATION: 'name',
+    STATE: memberState,
+    'ALWAYS ON': ({ pinned }) => (pinned ? 'yes' : null),
+    ADDRESS: ({ peerAddress }) => peerAddress && formatAddress(peerAddress),
+    ID: 'id',
+  });
 }
 
 function memberState({ self, reachable, leaving, lag, diskStalled }: Member): string {
@@ -319,33 +313,23 @@ function formatVoterChanges({ members, reasons }: Membership): string {
 
 function formatRequests(requests: readonly JoinRequest[]): string {
   if (requests.length === 0) return 'No join requests.\n';
-  return formatTable(
-    [
-      { title: 'NAME', cell: ({ name }) => name },
-      { title: 'CODE', cell: ({ digits }) => digits },
-      { title: 'FROM', cell: ({ host }) => host },
-      { title: 'ID', cell: ({ id }) => id },
-    ],
-    requests,
-  );
+  return formatTable(requests, {
+    NAME: 'name',
+    CODE: 'digits',
+    FROM: 'host',
+    ID: 'id',
+  });
 }
 
 function formatInvitations(invitations: readonly OpenInvitation[]): string {
   if (invitations.length === 0) return 'No open invitations.\n';
-  return formatTable(
-    [
-      { title: 'INVITATION', cell: ({ label }) => (label === '' ? '–' : label) },
-      { title: 'KIND', cell: ({ kind }) => (kind === 'keyFile' ? 'key file' : 'text') },
-      { title: 'USES LEFT', cell: ({ usesLeft }) => String(usesLeft ?? 'any'), right: true },
-      {
-        title: 'HOURS LEFT',
-        cell: ({ leftMs }) => String(Math.floor(leftMs / HOUR_MS) || '<1'),
-        right: true,
-      },
-      { title: 'ID', cell: ({ id }) => id },
-    ],
-    invitations,
-  );
+  return formatTable(invitations, {
+    INVITATION: ({ label }) => label || null,
+    KIND: ({ kind }) => (kind === 'keyFile' ? 'key file' : 'text'),
+    'USES LEFT': { right: ({ usesLeft }) => usesLeft ?? 'any' },
+    'HOURS LEFT': { right: ({ leftMs }) => String(Math.floor(leftMs / HOUR_MS) || '<1') },
+    ID: 'id',
+  });
 }
 
 /** The invitation is alone on the first line, so that it is easy to copy. */

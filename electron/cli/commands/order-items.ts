@@ -16,7 +16,7 @@ export function parseItem(text: string) {
     name,
     plateIndex: plate === undefined ? undefined : Number(plate),
     quantity: integerParser(`The quantity of ${name}`, 1, 1_000_000)(quantity),
-    priceCents: price === undefined ? undefined : parseCents(`The price of ${name}`, price),
+    priceCents: price === undefined ? undefined : parseCents(price, `The price of ${name}`),
   };
 }
 

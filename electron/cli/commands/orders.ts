@@ -1,5 +1,5 @@
 /** `orders`. */
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type { z } from 'zod';
 import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
@@ -7,20 +7,22 @@ import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { type CliContext, keyOption } from '../context.ts';
-import { escapeText, formatList, formatPrice, formatTable, NONE } from '../format.ts';
-import { dueOption, parseDue, PRIORITIES, priorityOption } from '../options.ts';
+import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
+import { escapeText, formatPrice, formatTable, NONE } from '../format.ts';
+import { argument, choiceOption, dueOption, parseDue, priorityOption, textOption } from '../options.ts';
 import { ITEM_HELP, parseItem, resolveFile } from './order-items.ts';
 
 const Order = StoredOrder.extend(OrderFigures.shape);
 type Order = z.output<typeof Order>;
 
-type AddOptions = Readonly<{
-  customer: string;
-  due?: string;
-  externalId?: string;
-  note?: string;
-  priority?: keyof typeof PRIORITIES;
-}>;
+const ADD_PARAMS = {
+  lines: argument('<lines...>', `a SKU, or ${ITEM_HELP}; add @PRICE for one unit`),
+  customer: ['--customer <name>', 'customer; a name or reference, not an address'],
+  due: dueOption(),
+  externalId: textOption('--external-id <id>', 'its ID elsewhere; the same one never makes a second order'),
+  priority: priorityOption(),
+  note: 'note',
+} as const;
 
 const SLICED_FILE = /\.(?:b?gcode|3mf|ufp)$/i;
 
@@ -31,50 +33,37 @@ Examples:
 
 export function addOrderCommands(program: Command, context: CliContext): void {
   const orders = program.command('orders').description('List, add, deliver and cancel orders.');
-  orders
-    .command('list')
-    .description('List open and ready orders, oldest first.')
-    .addOption(
-      new Option('--state <state>', 'show orders in this state instead').choices([...ORDER_STATES, 'all']),
-    )
-    .option('--customer <name>', "show only this customer's orders")
-    .action((options: { state?: string; customer?: string }) => listOrders(context, options));
-  orders
-    .command('show <id>')
-    .description('Show an order with its lines, expected finish, cost and margin.')
-    .action((id: string) => showOrder(context, id));
-  orders
-    .command('add')
-    .description('Add an order, take its parts from stock and queue the rest.')
-    .argument('<lines...>', `a SKU, or ${ITEM_HELP}; add @PRICE for one unit`)
-    .requiredOption('--customer <name>', 'customer; a name or reference, not an address')
-    .addOption(dueOption())
-    .option('--external-id <id>', 'its ID elsewhere; the same one never makes a second order')
-    .addOption(priorityOption())
-    .option('--note <text>', 'note')
-    .addOption(keyOption())
-    .addHelpText('after', EXAMPLES)
-    .action((lines: string[], options: AddOptions) => addOrder(context, lines, options));
-  addOrderActions(orders, context);
-}
+  addCommand(orders, 'list', {
+    description: 'List open and ready orders, oldest first.',
+    params: {
+      state: choiceOption('--state <state>', 'show orders in this state instead', [...ORDER_STATES, 'all']),
+      customer: textOption('--customer <name>', "show only this customer's orders"),
+    },
+    run: ({ state, customer }) => listOrders(context, state, customer),
+  });
+  addCommand(orders, 'show', {
+    description: 'Show an order with its lines, expected finish, cost and margin.',
+    params: { id: argument('<id>') },
+    run: ({ id }) => showOrder(context, id),
+  });
+  addCommand(orders, 'add', {
+    sends: 'order.create',
+    description: 'Add an order, take its parts from stock and queue the rest.',
+    params: ADD_PARAMS,
+    run: (values) => addOrder(context, values),
+  }).addHelpText('after', EXAMPLES);
 
-function addOrderActions(orders: Command, { writer, printSuccess }: CliContext): void {
-  const action = (name: string, description: string) =>
-    orders.command(`${name} <id>`).description(description).addOption(keyOption());
-  action('deliver', 'Mark a ready order as delivered.').action(async (id: string) => {
-    await writer().execute({ type: 'order.deliver', id }, StoredOrder);
-    printSuccess(`Order ${id} is delivered.`, { id });
+  const action = actionsOn(orders, context, byId(StoredOrder));
+  action('order.deliver', { message: ({ id }) => `Order ${id} is delivered.` });
+  action('order.requeue', {
+    description: "Queue an order's missing parts.",
+    message: ({ id }) => `Order ${id} has no missing parts.`,
   });
-  action('requeue', "Queue an order's missing parts.").action(async (id: string) => {
-    await writer().execute({ type: 'order.requeue', id }, StoredOrder);
-    printSuccess(`Order ${id} has no missing parts.`, { id });
+  action('order.cancel', {
+    description: 'Cancel an order and its waiting plates.',
+    params: { key: keyOption(), stopPrints: 'also stop its running prints' },
+    message: ({ id }) => `Order ${id} is cancelled.`,
   });
-  action('cancel', 'Cancel an order and its waiting plates.')
-    .option('--stop-prints', 'also stop its running prints')
-    .action(async (id: string, { stopPrints }: { stopPrints?: true }) => {
-      await writer().execute({ type: 'order.cancel', id, stopPrints }, StoredOrder);
-      printSuccess(`Order ${id} is cancelled.`, { id });
-    });
 }
 
 const formatDate = (at: number | null, timeZone: string) =>
@@ -90,26 +79,22 @@ function formatExpected({ state, expectedAt, late, obstacle }: Order, timeZone: 
 const formatAmount = ({ cents, complete }: Order['cost'], bound = 'at least') =>
   cents === null ? 'unknown' : `${complete ? '' : `${bound} `}${formatPrice(cents)}`;
 
-async function listOrders({ reader, print }: CliContext, options: { state?: string; customer?: string }) {
+async function listOrders({ reader, printList }: CliContext, state?: string, customer?: string) {
   const shop = reader();
-  const { state, customer } = options;
   const rows: Order[] = [];
   for (const one of state === undefined ? ['ready', 'open'] : [state === 'all' ? undefined : state])
     rows.push(...(await shop.list('orders', Order, { state: one, customer })));
   rows.sort((a, b) => a.createdAt - b.createdAt);
   const timeZone = await shop.timeZone();
-  print(
-    rows,
-    formatList('orders', rows, [
-      { title: 'ORDER', cell: ({ id }) => id },
-      { title: 'CUSTOMER', cell: (order) => order.customer },
-      { title: 'STATE', cell: (order) => order.state },
-      { title: 'PARTS', cell: ({ goodParts, wantedParts }) => `${goodParts}/${wantedParts}`, right: true },
-      { title: 'PRICE', cell: ({ price }) => formatAmount(price), right: true },
-      { title: 'DUE', cell: ({ dueAt }) => formatDate(dueAt, timeZone) },
-      { title: 'EXPECTED', cell: (order) => formatExpected(order, timeZone) },
-    ]),
-  );
+  printList('orders', rows, {
+    ORDER: 'id',
+    CUSTOMER: 'customer',
+    STATE: 'state',
+    PARTS: { right: ({ goodParts, wantedParts }) => `${goodParts}/${wantedParts}` },
+    PRICE: { right: ({ price }) => formatAmount(price) },
+    DUE: ({ dueAt }) => formatDate(dueAt, timeZone),
+    EXPECTED: (order) => formatExpected(order, timeZone),
+  });
 }
 
 async function showOrder({ reader, print }: CliContext, id: string): Promise<void> {
@@ -137,23 +122,24 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
           .filter((item) => item.line === line.id)
           .map((item) => `${goodPartsOf(item)}/${item.wanted}`)
           .join(' + ');
-  const lines = formatTable(
-    [
-      { title: 'QUANTITY', cell: ({ quantity }) => String(quantity), right: true },
-      { title: 'SKU', cell: ({ sku }) => sku ?? NONE },
-      { title: 'UNIT PRICE', cell: ({ priceCents }) => formatPrice(priceCents), right: true },
-      { title: 'GOOD PARTS', cell: progressOf },
-      { title: 'NAME', cell: ({ name }) => name },
-    ],
-    order.lines,
-  );
+  const lines = formatTable(order.lines, {
+    QUANTITY: 'quantity',
+    SKU: 'sku',
+    'UNIT PRICE': 'priceCents',
+    'GOOD PARTS': progressOf,
+    NAME: 'name',
+  });
   print(order, `${facts.map(([name, value]) => `${name}: ${escapeText(value)}\n`).join('')}\n${lines}`);
 }
 
-async function addOrder(context: CliContext, texts: readonly string[], options: AddOptions): Promise<void> {
-  const { customer, externalId, note, due, priority } = options;
+async function addOrder(
+  context: CliContext,
+  values: Values<'order.create', typeof ADD_PARAMS>,
+): Promise<void> {
+  const { due, ...fields } = values;
+  const { externalId } = fields;
   // Check as much as possible before a long upload.
-  const items = texts.map(parseItem);
+  const items = values.lines.map(parseItem);
   const shop = context.writer();
   const dueAt = due === undefined ? undefined : parseDue(due, await shop.timeZone());
   const [existing] = externalId === undefined ? [] : await shop.list('orders', StoredOrder, { externalId });
@@ -172,8 +158,10 @@ async function addOrder(context: CliContext, texts: readonly string[], options: 
       ...(isFile ? { fileId: await resolveFile(context, name), plateIndex } : { sku: name }),
     });
   }
-  const fields = { customer, externalId, note, dueAt, priority: priority && PRIORITIES[priority] };
-  const { id, entity: order } = await shop.execute({ type: 'order.create', ...fields, lines }, StoredOrder);
+  const { id, entity: order } = await shop.execute(
+    { type: 'order.create', ...fields, dueAt, lines },
+    StoredOrder,
+  );
   for (const { sku } of order.lines.filter(hasUnknownSku))
     context.warn(`No product has the SKU ${sku}. Nothing is printed for it until one does.`);
   context.printSuccess(`Added order ${id} for ${order.customer}.`, { id, order });

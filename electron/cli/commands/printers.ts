@@ -1,35 +1,36 @@
 /** `printers`. A printer can be given by name or id. */
+import { text } from 'node:stream/consumers';
 import { Argument, type Command, Option } from 'commander';
+import type { z } from 'zod';
 import { Print, Printer } from '#shared/contract/v2.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
-import { type CliContext, keyOption } from '../context.ts';
+import type { CliContext } from '../context.ts';
+import { actionsOn, addCommand, PRINTER } from '../declare.ts';
+import { openUpload } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
-import { aliasOf, countOption, millimetresOption } from '../options.ts';
+import {
+  aliasOf,
+  argument,
+  choiceOption,
+  countOption,
+  millimetresOption,
+  ON_OFF,
+  parsedOption,
+  withChoices,
+} from '../options.ts';
 import { addConnectionCommands } from './connections.ts';
-import { addEjectionCommands } from './ejection.ts';
 
 const STATES = ['idle', 'ready', 'printing', 'plate', 'maintenance', 'retired'];
-
-type AddOptions = Readonly<{
-  maker: string;
-  model: string;
-  name?: string;
-  id?: string;
-  slots?: number;
-  nozzle?: number;
-  group?: string;
-}>;
 
 export function addPrinterCommands(program: Command, context: CliContext): void {
   const { reader, writer, print, printSuccess } = context;
   const printers = program.command('printers').description('List, add, connect and control printers.');
 
-  printers
-    .command('list')
-    .description('List printers and what they are doing.')
-    .addOption(new Option('--state <state>', 'show only printers in this state').choices(STATES))
-    .action(async ({ state }: { state?: string }) => {
+  addCommand(printers, 'list', {
+    description: 'List printers and what they are doing.',
+    params: { state: choiceOption('--state <state>', 'show only printers in this state', STATES) },
+    run: async ({ state }) => {
       const shop = reader();
       const rows = await shop.list('printers', Printer, { state, retired: state === 'retired' });
       const jobs = new Map<string, string>();
@@ -48,91 +49,117 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
       });
       print(
         json,
-        formatList('printers', rows, [
-          { title: 'ID', cell: ({ id }) => id },
-          { title: 'NAME', cell: ({ name }) => name },
-          { title: 'MODEL', cell: ({ maker, model }) => `${maker} ${model}` },
-          {
-            title: 'STATE',
-            cell: (printer) =>
-              printer.fault ? 'On hold' : ENGLISH.t(`components.states.${getPrinterState(printer)}`),
-          },
-          { title: 'JOB', cell: ({ id }) => jobs.get(id) ?? NONE },
-          { title: 'SPOOLS', cell: ({ loaded }) => loaded.map((spool) => spool ?? NONE).join(', ') || NONE },
-        ]),
+        formatList('printers', rows, {
+          ID: 'id',
+          NAME: 'name',
+          MODEL: ({ maker, model }) => `${maker} ${model}`,
+          STATE: (printer) =>
+            printer.fault ? 'On hold' : ENGLISH.t(`components.states.${getPrinterState(printer)}`),
+          JOB: ({ id }) => jobs.get(id),
+          SPOOLS: ({ loaded }) => loaded.map((spool) => spool ?? NONE).join(', ') || NONE,
+        }),
       );
-    });
+    },
+  });
 
-  printers
-    .command('add')
-    .description('Add a printer.')
-    .requiredOption('--maker <name>', 'manufacturer')
-    .addOption(aliasOf('maker', '--company <name>'))
-    .requiredOption('--model <name>', 'model')
-    .option('--name <name>', 'name to show (default: the ID)')
-    .option('--id <id>', 'permanent ID (default: generated)')
-    .addOption(countOption('--slots <count>', 'number of spools it holds (default: 1)'))
-    .addOption(millimetresOption('--nozzle <mm>', 'nozzle diameter'))
-    .option('--group <name>', 'group, such as a room')
-    .addOption(keyOption())
-    .action(async ({ nozzle, ...fields }: AddOptions) => {
+  addCommand(printers, 'add', {
+    sends: 'printer.create',
+    description: 'Add a printer.',
+    params: {
+      maker: ['--maker <name>', 'manufacturer'],
+      company: aliasOf('maker', '--company <name>'),
+      model: ['--model <name>', 'model'],
+      name: ['--name <name>', 'name to show (default: the ID)'],
+      id: ['--id <id>', 'permanent ID (default: generated)'],
+      slots: 'number of spools it holds (default: 1)',
+      nozzle: millimetresOption('--nozzle <mm>', 'nozzle diameter'),
+      group: ['--group <name>', 'group, such as a room'],
+    },
+    run: async ({ nozzle, ...fields }) => {
       const nozzlesUm = nozzle === undefined ? [] : [nozzle];
       const { id, entity } = await writer().execute(
         { type: 'printer.create', ...fields, nozzlesUm },
         Printer,
       );
       printSuccess(`Added printer ${entity.name}.`, { id });
-    });
+    },
+  });
 
-  printers
-    .command('rename <printer> <name>')
-    .description('Rename a printer. Its ID stays the same.')
-    .addOption(keyOption())
-    .action(async (printer: string, name: string) => {
-      const shop = writer();
-      const { id, name: oldName } = await shop.findPrinter(printer);
-      const { entity } = await shop.execute({ type: 'printer.edit', id, name }, Printer);
-      printSuccess(`Renamed ${oldName} to ${entity.name}.`, { id });
-    });
-
-  printers
-    .command('clear <printer>')
-    .alias('clear-plate')
-    .description('Mark the build plate as clear.')
-    .option('--after <print>', 'refuse if another print has followed this one')
-    .option('--resume', 'also end the hold after repeated failures')
-    .addOption(keyOption())
-    .action(async (printer: string, { after, resume }: { after?: string; resume?: true }) => {
-      const shop = writer();
-      const { id, name, autoDispatch, connection } = await shop.findPrinter(printer);
+  const action = actionsOn(printers, context, PRINTER);
+  action('printer.edit', {
+    name: 'rename',
+    description: 'Rename a printer. Its ID stays the same.',
+    params: { name: argument('<name>') },
+    message: (before, after) => `Renamed ${before.name} to ${after.name}.`,
+  });
+  action('printer.clear', {
+    params: {
+      after: ['--after <print>', 'refuse if another print has followed this one'],
+      resume: 'also end the hold after repeated failures',
+    },
+    input: ({ after, resume }, { autoDispatch, connection }) => {
       const lastPrint = autoDispatch ? connection?.lastPrint : undefined;
-      await shop.execute({ type: 'printer.clear', id, after: after ?? lastPrint, resume }, Printer);
-      printSuccess(`The plate on ${name} is clear.`, { id });
-    });
+      return { after: after ?? lastPrint, resume };
+    },
+    message: ({ name }) => `The plate on ${name} is clear.`,
+  }).alias('clear-plate');
+  action('printer.release', {
+    description: 'Release a printer that is on hold after a heater or firmware fault.',
+    message: ({ name, fault }) => (fault ? `Released ${name}.` : `No fault holds ${name}.`),
+  });
+  action('printer.maintain', {
+    name: 'maintenance',
+    params: { on: withChoices(new Argument('<mode>', 'maintenance mode'), ON_OFF) },
+    message: ({ name }, _, { on }) => `Maintenance mode is ${on ? 'on' : 'off'} for ${name}.`,
+  });
+  action('printer.edit', {
+    name: 'self-clearing',
+    description: 'Let a print that ejects its part confirm the plate.',
+    params: {
+      selfClearing: withChoices(new Argument('<mode>', 'whether it clears its own plate'), ON_OFF),
+      height: countOption('--max-height <mm>', 'tallest part that it can eject, or 0 for any', 0),
+      maxCycles: 'prints in a row without a person',
+      stack: countOption('--stack <count>', 'spare plates that its changer holds, or 0 for no changer', 0),
+      gcode: parsedOption(
+        '--gcode <path>',
+        'file with the G-code to add to each print (admins only)',
+        (path): string | false => path,
+      ),
+      // Sets `gcode` to false.
+      noGcode: new Option('--no-gcode', 'remove that G-code'),
+    },
+    input: async ({ selfClearing, height, maxCycles, stack, gcode }) => ({
+      selfClearing,
+      maxEjectHeightMm: height === 0 ? null : height,
+      maxCycles,
+      stackSize: stack === 0 ? null : stack,
+      ...(gcode !== undefined && { ejectSnippet: gcode === false ? '' : await readSnippet(gcode) }),
+    }),
+    message: (_, printer) => describeClearing(printer),
+  });
+  action('printer.refill', {
+    description: 'Record that its stack of plates was refilled, and reset its count of prints in a row.',
+    params: { plates: 'spare plates now (default: a full stack)' },
+    message: (_, printer) => describeClearing(printer),
+  });
 
-  printers
-    .command('release <printer>')
-    .description('Release a printer that is on hold after a heater or firmware fault.')
-    .addOption(keyOption())
-    .action(async (printer: string) => {
-      const shop = writer();
-      const { id, name, fault } = await shop.findPrinter(printer);
-      await shop.execute({ type: 'printer.release', id }, Printer);
-      printSuccess(fault ? `Released ${name}.` : `No fault holds ${name}.`, { id });
-    });
-
-  printers
-    .command('maintenance <printer>')
-    .addArgument(new Argument('<mode>', 'maintenance mode').choices(['on', 'off']))
-    .description('Turn maintenance mode on or off.')
-    .addOption(keyOption())
-    .action(async (printer: string, mode: string) => {
-      const shop = writer();
-      const { id, name } = await shop.findPrinter(printer);
-      await shop.execute({ type: 'printer.maintain', id, on: mode === 'on' }, Printer);
-      printSuccess(`Maintenance mode is ${mode} for ${name}.`, { id });
-    });
-
-  addEjectionCommands(printers, context);
   addConnectionCommands(printers, context);
+}
+
+async function readSnippet(path: string): Promise<string> {
+  const { chunks, close } = await openUpload(path);
+  return text(chunks).finally(close);
+}
+
+function describeClearing({
+  name,
+  selfClearing,
+  cycles,
+  maxCycles,
+  stackSize,
+  platesLeft,
+}: z.output<typeof Printer>): string {
+  if (!selfClearing) return `${name} does not clear its own plate.`;
+  const stack = stackSize === null ? '' : `, ${platesLeft} of ${stackSize} spare plates`;
+  return `${name} clears its own plate: ${cycles} of ${maxCycles} prints in a row${stack}.`;
 }

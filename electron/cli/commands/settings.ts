@@ -1,38 +1,37 @@
 /** `settings`: the settings that all workstations share. */
 import { type Command, Option } from 'commander';
 import { Settings } from '#shared/contract/v2.ts';
-import { type CliContext, keyOption } from '../context.ts';
+import type { CliContext } from '../context.ts';
+import { addCommand, type Body } from '../declare.ts';
 import { escapeText } from '../format.ts';
-
-type Flags = Readonly<{ timeZone?: string; approval?: string; v1?: string; printerControl?: string }>;
+import { ON_OFF, withChoices } from '../options.ts';
 
 const switchOption = (flag: string, description: string) =>
-  new Option(`${flag} <state>`, description).choices(['on', 'off']);
-const parseSwitch = (state: string | undefined) => (state === undefined ? undefined : state === 'on');
+  withChoices(new Option(`${flag} <state>`, description), ON_OFF);
 const formatSwitch = (isOn: boolean) => (isOn ? 'on' : 'off');
 
-export function addSettingsCommand(program: Command, { reader, writer, print }: CliContext): void {
-  program
-    .command('settings')
-    .description("Show or change the shop's settings.")
-    .option('--time-zone <zone>', 'set the time zone for due dates, such as America/Chicago')
-    .addOption(switchOption('--approval', "whether submitters' jobs need approval"))
-    .addOption(switchOption('--v1', 'whether /api/v1 works without a token on loopback'))
-    .addOption(switchOption('--printer-control', 'whether connected printers are sent commands'))
-    .addOption(keyOption())
-    .action(async (flags: Flags) => {
-      const edit = {
-        timeZone: flags.timeZone,
-        approvalRequired: parseSwitch(flags.approval),
-        v1Enabled: parseSwitch(flags.v1),
-        printerControl: parseSwitch(flags.printerControl),
-      };
-      const { timeZone, approvalRequired, v1Enabled, printerControl } = Object.values(edit).some(
-        (value) => value !== undefined,
-      )
-        ? (await writer().execute({ type: 'settings.edit', ...edit }, Settings)).entity
-        : await reader().settings();
-      print(
+/** Applies the changes, if there are any, and resolves with all settings. */
+export async function updateSettings({ reader, writer }: CliContext, changes: Body<'settings.edit'>) {
+  if (Object.keys(changes).length === 0) return reader().settings();
+  return (await writer().execute({ type: 'settings.edit', ...changes }, Settings)).entity;
+}
+
+export function addSettingsCommand(program: Command, context: CliContext): void {
+  addCommand(program, 'settings', {
+    sends: 'settings.edit',
+    description: "Show or change the shop's settings.",
+    params: {
+      timeZone: ['--time-zone <zone>', 'set the time zone for due dates, such as America/Chicago'],
+      approvalRequired: switchOption('--approval', "whether submitters' jobs need approval"),
+      v1Enabled: switchOption('--v1', 'whether /api/v1 works without a token on loopback'),
+      printerControl: switchOption('--printer-control', 'whether connected printers are sent commands'),
+    },
+    run: async (changes) => {
+      const { timeZone, approvalRequired, v1Enabled, printerControl } = await updateSettings(
+        context,
+        changes,
+      );
+      context.print(
         { timeZone, approvalRequired, v1Enabled, printerControl },
         `Time zone: ${escapeText(timeZone)}
 Job approval: ${formatSwitch(approvalRequired)}
@@ -40,5 +39,6 @@ Printer control: ${formatSwitch(printerControl)}
 API v1 without a token: ${formatSwitch(v1Enabled)}
 `,
       );
-    });
+    },
+  });
 }

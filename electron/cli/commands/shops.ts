@@ -192,17 +192,11 @@ function formatJoinState({ shops, joining, former }: UnjoinedState): string {
 
 function formatShops(shops: UnjoinedState['shops']): string {
   if (shops.length === 0) return 'No shops found on this network.\n';
-  return formatTable(
-    [
-      { title: 'SHOP', cell: ({ shop }) => shop },
-      { title: 'WORKSTATIONS', cell: ({ workstations }) => workstations.map(({ name }) => name).join(', ') },
-      {
-        title: 'ADDRESS',
-        cell: ({ workstations: [first] }) => (first === undefined ? '–' : formatAddress(first.address)),
-      },
-    ],
-    shops,
-  );
+  return formatTable(shops, {
+    SHOP: 'shop',
+    WORKSTATIONS: ({ workstations }) => workstations.map(({ name }) => name).join(', '),
+    ADDRESS: ({ workstations: [first] }) => first && formatAddress(first.address),
+  });
 }
 
 function formatProgress(joining: UnjoinedState['joining']): string {

@@ -100,16 +100,10 @@ function toRows(peers: readonly Peer[], leader: Leader | null, details: Details)
 
 function formatRows(rows: readonly Row[]): string {
   if (rows.length === 0) return 'This workstation is not in a shop yet.\n';
-  return formatTable(
-    [
-      { title: 'WORKSTATION', cell: ({ name }) => name },
-      {
-        title: 'STATUS',
-        cell: ({ reachable, leader }) => (reachable ? 'online' : 'offline') + (leader ? ', leader' : ''),
-      },
-    ],
-    rows,
-  );
+  return formatTable(rows, {
+    WORKSTATION: 'name',
+    STATUS: ({ reachable, leader }) => (reachable ? 'online' : 'offline') + (leader ? ', leader' : ''),
+  });
 }
 
 function formatLeader(leader: Leader, details: Details): string {

@@ -13,14 +13,11 @@ export function addTodayCommand(program: Command, { reader, print }: CliContext)
         list,
         list.items.length === 0
           ? 'Nothing needs you.\n'
-          : formatTable<(typeof list.items)[number]>(
-              [
-                { title: 'SEVERITY', cell: ({ severity }) => severity },
-                { title: 'WHAT', cell: ({ title }) => title },
-                { title: 'DETAIL', cell: ({ file, detail }) => [file, detail].filter(Boolean).join(' · ') },
-              ],
-              list.items,
-            ),
+          : formatTable(list.items, {
+              SEVERITY: 'severity',
+              WHAT: 'title',
+              DETAIL: ({ file, detail }) => [file, detail].filter(Boolean).join(' · '),
+            }),
       );
     });
 }
