@@ -114,7 +114,9 @@ it('keeps the activity', async () => {
 
 it('reports the same history', async () => {
   const fields = 'prints done failed cancelled printSeconds usedMg wastedMg materialCost totalCost';
-  const Report = z.object({ total: Fields, rows: Records });
+  // Whether a printer without prints has a row depends on this computer's clock.
+  const Rows = Records.transform((rows) => rows.filter(({ prints }) => prints !== 0));
+  const Report = z.object({ total: Fields, rows: Rows });
   const restored = Report.parse(await get(REPORT));
   const before = Report.parse(answers[REPORT]);
   expect(pick(restored.total, fields)).toEqual(pick(before.total, fields));
