@@ -1,4 +1,5 @@
 /** Starts the program behind an npm script that has subcommands, such as `npm run bench -- launch`. */
+import process from 'node:process';
 
 type Program = () => Promise<unknown>;
 
