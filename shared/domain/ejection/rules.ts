@@ -64,10 +64,10 @@ export function obstacleOf({ outcome, attempt }: Print): Obstacle | null {
   return outcome === 'done' && obstacle !== 'off' ? obstacle : null;
 }
 
-export const needsHeight = (snippet: string): boolean => withoutComments(snippet).search(HEIGHT) >= 0;
+const needsHeight = (snippet: string): boolean => withoutComments(snippet).search(HEIGHT) >= 0;
 
 /** The exact text that is added to an upload. It begins with a line break, in case the file's last line has none. */
-export function snippetText(snippet: string, heightMm: number | null): string {
+function snippetText(snippet: string, heightMm: number | null): string {
   const filled = snippet.replace(HEIGHT, (placeholder, extraMm: string | undefined) =>
     heightMm === null ? placeholder : String(Math.round((heightMm + Number(extraMm ?? 0)) * 1_000) / 1_000),
   );
