@@ -1,23 +1,20 @@
 /** Sorting and row selection for tables. */
 import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
-import { type KeyboardEvent, useEffect, useRef } from 'react';
+import { type ComponentProps, type KeyboardEvent, useEffect, useRef } from 'react';
 import { type Selection, withAll, withoutAll } from '../lib/selection.ts';
+import type { SortOrder } from '../lib/sorting.ts';
 
-type SortHeaderProps<C> = Readonly<{
-  column: C;
-  order: Readonly<{ column: C; descending: boolean }>;
-  onSort: (column: C) => void;
-  children: string;
-}>;
+type SortHeaderProps<C> = ComponentProps<'th'> &
+  Readonly<{ column: C; order: SortOrder<C>; onSort: (column: C) => void }>;
 
-export function SortHeader<C extends string>({ column, order, onSort, children }: SortHeaderProps<C>) {
+export function SortHeader<C>({ column, order, onSort, children, ...attributes }: SortHeaderProps<C>) {
   const sorted = order.column === column;
   const Arrow = !sorted ? ChevronsUpDown : order.descending ? ArrowDown : ArrowUp;
   return (
     <th
       role="columnheader"
       scope="col"
-      className={`list-${column}`}
+      {...attributes}
       aria-sort={sorted ? (order.descending ? 'descending' : 'ascending') : 'none'}
     >
       <button type="button" className="sort" onClick={() => onSort(column)}>
@@ -43,14 +40,15 @@ export function SelectAll({ label, shown, selected, update }: SelectAllProps) {
     if (box.current) box.current.indeterminate = some;
   }, [some]);
   return (
-    <input
-      ref={box}
-      type="checkbox"
-      aria-label={label}
-      title={label}
-      checked={every}
-      onChange={() => update((selection) => (every ? withoutAll : withAll)(selection, shown))}
-    />
+    <label className="select-box" title={label}>
+      <input
+        ref={box}
+        type="checkbox"
+        aria-label={label}
+        checked={every}
+        onChange={() => update((selection) => (every ? withoutAll : withAll)(selection, shown))}
+      />
+    </label>
   );
 }
 
@@ -59,12 +57,14 @@ type SelectRowProps = Readonly<{ label: string; checked: boolean; onToggle: (ran
 
 export function SelectRow({ label, checked, onToggle }: SelectRowProps) {
   return (
-    <input
-      type="checkbox"
-      aria-label={label}
-      checked={checked}
-      onChange={({ nativeEvent }) => onToggle(nativeEvent instanceof MouseEvent && nativeEvent.shiftKey)}
-    />
+    <label className="select-box">
+      <input
+        type="checkbox"
+        aria-label={label}
+        checked={checked}
+        onChange={({ nativeEvent }) => onToggle(nativeEvent instanceof MouseEvent && nativeEvent.shiftKey)}
+      />
+    </label>
   );
 }
 

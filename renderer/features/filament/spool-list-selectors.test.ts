@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aFilament, aSpool, table } from '../../test/support/records.ts';
-import { toggleSort, selectedIds, sortKey, spoolList, unusedColumns } from './spool-list-selectors.ts';
-import type { Column, SpoolFilter } from './spool-list-selectors.ts';
+import { selectedIds, sortKey, spoolList, unusedColumns } from './spool-list-selectors.ts';
+import type { SpoolColumn, SpoolFilter } from './spool-list-selectors.ts';
 
 const filaments = table(
   aFilament({ id: 'F-1', material: 'PLA', colour: 'Galaxy Black', hex: '#2a2a2e' }),
@@ -16,7 +16,7 @@ const spools = table(
 );
 
 const everything: SpoolFilter = { search: '', material: '', place: '', lowStock: false, retired: false };
-const list = (filter: Partial<SpoolFilter>, column: Column = 'product', descending = false) =>
+const list = (filter: Partial<SpoolFilter>, column: SpoolColumn = 'product', descending = false) =>
   spoolList({ spools, filaments }, { ...everything, ...filter }, { column, descending }).map(
     ({ spool }) => spool.id,
   );
@@ -78,12 +78,6 @@ describe('spoolList', () => {
 it('sorts text in natural order, ignoring diacritics', () => {
   const sorted = ['S-10', 'Öl', 'S-9', 'ozean', 's-1'].sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
   expect(sorted).toEqual(['Öl', 'ozean', 's-1', 'S-9', 'S-10']);
-});
-
-it('reverses the order when the same column is chosen again', () => {
-  const first = toggleSort({ column: 'id', descending: true }, 'free');
-  expect(first).toEqual({ column: 'free', descending: false });
-  expect(toggleSort(first, 'free')).toEqual({ column: 'free', descending: true });
 });
 
 it('returns selected ids in list order, with hidden ones last and missing ones dropped', () => {

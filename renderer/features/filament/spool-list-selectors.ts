@@ -4,6 +4,7 @@ import type { Filament, Shop, Spool } from '#shared/domain/model.ts';
 import type { PrinterNames } from '#shared/domain/printers/names.ts';
 import { freeMg } from './selectors.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 import { isLowStock } from '#shared/domain/spools/warning.ts';
 
 /** `filament` is undefined only while the two tables are inconsistent. */
@@ -20,12 +21,12 @@ export const COLUMNS = [
   'dried',
   'note',
 ] as const;
-export type Column = (typeof COLUMNS)[number];
+export type SpoolColumn = (typeof COLUMNS)[number];
 /** Columns that many shops never fill in. */
-const OPTIONAL_COLUMNS = ['lot', 'opened', 'dried'] as const satisfies readonly Column[];
+const OPTIONAL_COLUMNS = ['lot', 'opened', 'dried'] as const satisfies readonly SpoolColumn[];
 
 /** The optional columns that are empty for every spool. */
-export const unusedColumns = weakMemo((spools: Shop['spools']): readonly Column[] => {
+export const unusedColumns = weakMemo((spools: Shop['spools']): readonly SpoolColumn[] => {
   const all = [...spools.values()];
   const hasValue = {
     lot: ({ lot }: Spool) => lot !== '',
@@ -35,7 +36,7 @@ export const unusedColumns = weakMemo((spools: Shop['spools']): readonly Column[
   return OPTIONAL_COLUMNS.filter((column) => !all.some(hasValue[column]));
 });
 
-export type SpoolOrder = Readonly<{ column: Column; descending: boolean }>;
+export type SpoolOrder = SortOrder<SpoolColumn>;
 
 export const PLACES = ['shelf', 'printer'] as const;
 export type SpoolFilter = Readonly<{
@@ -51,7 +52,11 @@ export type SpoolFilter = Readonly<{
 
 /** Search text and sort keys, cached per spool and filament. */
 type IndexedSpool = SpoolEntry &
-  Readonly<{ printer: string | null; text: string; keys: Readonly<Record<Column, string | number | null>> }>;
+  Readonly<{
+    printer: string | null;
+    text: string;
+    keys: Readonly<Record<SpoolColumn, string | number | null>>;
+  }>;
 
 /** Returns a key whose code unit order is natural order: `S-9` before `S-10`, `Ä` with `A`. */
 export function sortKey(text: string): string {
@@ -111,8 +116,6 @@ const inOrder = weakMemo((spools: Shop['spools']) =>
   ),
 );
 
-function compare(a: string | number, b: string | number): number;
-function compare(a: string | number | null, b: string | number | null): number;
 function compare(a: string | number | null, b: string | number | null): number {
   if (a === b || a === null || b === null) return 0;
   return a < b ? -1 : 1;
@@ -128,13 +131,7 @@ export function spoolList(
   printerName = showId,
 ): readonly SpoolEntry[] {
   const found = inOrder(spools)(filaments)(printerName).filter(matchesFilter(filter));
-  const sign = descending ? -1 : 1;
-  return found.sort((left, right) => {
-    const a = left.keys[column];
-    const b = right.keys[column];
-    if (a === null || b === null) return Number(a === null) - Number(b === null);
-    return sign * compare(a, b);
-  });
+  return sortRows(found, ({ keys }) => keys[column], descending, compare);
 }
 
 function matchesFilter({ search, material, place, lowStock, retired }: SpoolFilter) {
@@ -145,11 +142,6 @@ function matchesFilter({ search, material, place, lowStock, retired }: SpoolFilt
     (place === '' || (place === 'printer') === (spool.printer !== null)) &&
     (!lowStock || isLowStock(spool)) &&
     terms.every((word) => text.includes(word));
-}
-
-/** Returns the order after a click on a column. Clicking the current column reverses it. */
-export function toggleSort(order: SpoolOrder, column: Column): SpoolOrder {
-  return order.column === column ? { column, descending: !order.descending } : { column, descending: false };
 }
 
 export type Selected = Readonly<{

@@ -2,8 +2,8 @@
 import { create } from 'zustand';
 import { EMPTY_SELECTION } from '../../lib/selection.ts';
 import type { Selection } from '../../lib/selection.ts';
-import { toggleSort } from './spool-list-selectors.ts';
-import type { Column, SpoolFilter, SpoolOrder } from './spool-list-selectors.ts';
+import { toggleSort } from '../../lib/sorting.ts';
+import type { SpoolColumn, SpoolFilter, SpoolOrder } from './spool-list-selectors.ts';
 
 export const VIEWS = ['products', 'spools'] as const;
 export type View = (typeof VIEWS)[number];
@@ -50,7 +50,7 @@ export function setOrder(order: SpoolOrder): void {
 }
 
 /** Toggles from the latest order, which the list may not have rendered yet. */
-export function sortBy(column: Column): void {
+export function sortBy(column: SpoolColumn): void {
   useSpoolList.setState(({ order }) => ({ order: toggleSort(order, column) }));
 }
 

@@ -10,15 +10,14 @@ import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
 import { Swatch } from '../../components/swatch.tsx';
-import { idOf, VirtualList } from '../../components/virtual-list.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { FinishedJobActions } from '../jobs/archive/archive-section.tsx';
 import { JobActions } from '../jobs/job-actions.tsx';
-import { JOB_ROW_HEIGHT, JobRow } from '../jobs/job-row.tsx';
-import { JobTableHeader } from '../jobs/job-table.tsx';
+import type { JobProps } from '../jobs/job-row.tsx';
+import { JobList } from '../jobs/job-table.tsx';
 import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
 import { FileMenu, QueueButton } from './file-actions.tsx';
@@ -185,6 +184,10 @@ function FileDetails({ file }: FileProps) {
   );
 }
 
+function HistoryActions({ job }: JobProps) {
+  return isOpen(job.status) ? <JobActions job={job} /> : <FinishedJobActions job={job} />;
+}
+
 function PrintHistory({ file: { id } }: FileProps) {
   const { t } = useTranslator();
   const current = useReplica(({ tables }) => tables.jobs);
@@ -196,20 +199,7 @@ function PrintHistory({ file: { id } }: FileProps) {
   return (
     <section aria-label={title}>
       <h2 className="section-title">{title}</h2>
-      {jobs.length > 0 && (
-        <table role="table" className="jobs" aria-label={title} aria-rowcount={jobs.length + 1}>
-          <JobTableHeader status="Running" />
-          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
-            {(job, position) => (
-              <JobRow
-                job={job}
-                actions={isOpen(job.status) ? JobActions : FinishedJobActions}
-                {...position}
-              />
-            )}
-          </VirtualList>
-        </table>
-      )}
+      {jobs.length > 0 && <JobList label={title} jobs={jobs} actions={HistoryActions} />}
       {jobs.length === 0 && isComplete && <p className="muted">{t('files.page.neverPrinted')}</p>}
       <LoadMore
         hasMore={failed || (progress !== null && !isComplete)}

@@ -8,10 +8,10 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, sum } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
+import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
-export const FILE_COLUMNS = ['name', 'printer', 'filament', 'time', 'added'] as const;
-export type FileColumn = (typeof FILE_COLUMNS)[number];
-export type FileOrder = Readonly<{ column: FileColumn; descending: boolean }>;
+export type FileColumn = 'name' | 'printer' | 'filament' | 'time' | 'added';
+export type FileOrder = SortOrder<FileColumn>;
 export type FileFilter = Readonly<{
   search: string;
   /** The folder to show. Null shows all files, and an empty name those in no folder. */
@@ -51,20 +51,13 @@ export function findFiles(
   { search, folder, tag, order }: FileFilter,
 ): readonly LibraryFile[] {
   const terms = splitTerms(normaliseQuery(search));
-  return inNameOrder(files)
-    .filter(
-      (file) =>
-        (folder === null || file.folder === folder) &&
-        (tag === null || file.tags.includes(tag)) &&
-        terms.every((term) => searchText(file).includes(term)),
-    )
-    .sort((left, right) => {
-      const a = sortKeys(left)[order.column];
-      const b = sortKeys(right)[order.column];
-      if (a === null || b === null) return Number(a === null) - Number(b === null);
-      const difference = typeof a === 'number' ? a - Number(b) : collator.compare(a, String(b));
-      return order.descending ? -difference : difference;
-    });
+  const found = inNameOrder(files).filter(
+    (file) =>
+      (folder === null || file.folder === folder) &&
+      (tag === null || file.tags.includes(tag)) &&
+      terms.every((term) => searchText(file).includes(term)),
+  );
+  return sortRows(found, (file) => sortKeys(file)[order.column], order.descending, collator.compare);
 }
 
 /** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */

@@ -1,14 +1,15 @@
+/** The cells of a job's row. */
 import { Box } from 'lucide-react';
-import { type ComponentType, memo, type ReactNode, type Ref } from 'react';
+import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import type { Column } from '../../components/data-table.tsx';
 import { MiddleCut } from '../../components/middle-cut.tsx';
-import { InlineNotice } from '../../components/inline-notice.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
-import type { RowPosition } from '../../components/virtual-list.tsx';
 import { formatJobWeight, formatPriority } from '../../lib/format-job.ts';
 import { routeHref } from '../../shell/route.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
@@ -19,117 +20,120 @@ import { Thumbnail } from '../files/thumbnail.tsx';
 import { formatOwner } from '../orders/job-owner.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
-import { JobActions } from './job-actions.tsx';
 import { JobFinish, JobLateness } from './job-times.tsx';
-import { partsOf, printTimeOf } from './list-selectors.ts';
+import { type JobColumn, partsOf, printTimeOf } from './list-selectors.ts';
 import { MaterialChips } from './material-chips.tsx';
-import { type SortableJob, useSortableJob } from './queue/use-sortable-job.tsx';
 import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
 import { useWaiting } from './use-waiting.ts';
 
-/** The height of a job's row, in pixels. */
-export const JOB_ROW_HEIGHT = 42;
+export type JobProps = Readonly<{ job: Job }>;
 
-type JobProps = Readonly<{ job: Job }>;
-
-type QueuedRowProps = JobProps & Readonly<{ place: number; locked: boolean; checkbox?: ReactNode }>;
-
-/** A draggable row for the queue. A `checkbox` takes the place of its drag handle. */
-export const QueuedRow = memo(function QueuedRow({ locked, ...row }: QueuedRowProps & RowPosition) {
-  return <Row actions={JobActions} sortable={useSortableJob(row.job.id, locked)} {...row} />;
-});
-
-type RowProps = JobProps &
-  Readonly<{
-    actions: ComponentType<JobProps>;
-    sortable?: SortableJob;
-    place?: number;
-    checkbox?: ReactNode;
-  }>;
-
-function Row({ job, actions, sortable, place, checkbox, ...position }: RowProps & RowPosition) {
-  const { t, number } = useTranslator();
-  return (
-    <tr
-      {...position}
-      // The hook's ref is typed for any element.
-      ref={sortable?.ref as Ref<HTMLTableRowElement> | undefined}
-      style={sortable?.style}
-      role="row"
-      aria-label={t('jobs.row', { job: job.file })}
-      data-dragged={sortable?.isDragged}
-    >
-      <td role="cell" className="job-place">
-        {checkbox ? <label className="list-check">{checkbox}</label> : sortable?.handle}
-        {place !== undefined && <span className="muted numeric">{number(place)}</span>}
-      </td>
-      <Cells job={job} actions={actions} />
-    </tr>
-  );
+/**
+ * The columns that follow a job's place in the queue.
+ * @param hasEnded whether the table lists closed jobs, which have an end instead of an expected finish
+ */
+export function jobColumns(
+  translator: Translator,
+  hasEnded: boolean,
+  Actions: ComponentType<JobProps>,
+): Column<Job, JobColumn>[] {
+  const { t, printTime } = translator;
+  const header = (id: Exclude<JobColumn, 'customer'>) => ({
+    id,
+    sortKey: id,
+    label: t(`jobs.columns.${id}`),
+  });
+  const finishLabel = (ended: boolean) => t(ended ? 'jobs.columns.ended' : 'jobs.columns.finish');
+  return [
+    {
+      ...header('name'),
+      width: '5fr',
+      isRowHeader: true,
+      cell: (job) => (
+        <>
+          <JobPicture job={job} />
+          <div>
+            <a href={routeHref('jobs', job.id)}>
+              <MiddleCut text={job.file} />
+            </a>
+            <Byline job={job} />
+          </div>
+        </>
+      ),
+    },
+    { ...header('parts'), width: '4.8rem', cell: (job) => <Parts job={job} /> },
+    {
+      ...header('filament'),
+      width: '2.3fr',
+      cell: (job) => (
+        <>
+          <JobMaterials job={job} />
+          <p className="job-detail">{formatJobWeight(translator, job)}</p>
+        </>
+      ),
+    },
+    {
+      ...header('time'),
+      width: '5.8rem',
+      cell(job) {
+        const time = printTimeOf(job);
+        return time !== null && printTime(time);
+      },
+    },
+    {
+      ...header('finish'),
+      label: finishLabel(hasEnded),
+      width: '7rem',
+      // An order or a file lists open and closed jobs together, so each cell has its own label.
+      cell: (job) => (
+        <p data-label={finishLabel(!isOpen(job.status))}>
+          <JobFinish job={job} />
+        </p>
+      ),
+    },
+    {
+      ...header('due'),
+      width: '6.2rem',
+      labelStyle: 'repeated',
+      cell: (job) => (
+        <>
+          {job.dueAt !== null && (
+            <p>
+              <Deadline at={job.dueAt} short />
+            </p>
+          )}
+          <JobLateness job={job} />
+        </>
+      ),
+    },
+    {
+      ...header('status'),
+      width: 'minmax(17.5rem, 3fr)',
+      cell: (job) => (
+        <>
+          <div>{job.status === 'Queued' ? <WaitingStatus job={job} /> : <PrintStatus job={job} />}</div>
+          <Actions job={job} />
+        </>
+      ),
+    },
+  ];
 }
 
-/** A current or archived job. */
-export const JobRow = memo(Row);
-
-/** Memoised so that dragging does not re-render it. */
-const Cells = memo(function Cells({ job, actions: Actions }: Pick<RowProps, 'job' | 'actions'>) {
-  const translator = useTranslator();
-  const { t, number, printTime } = translator;
-  const { id, failed, rejectedParts, dueAt } = job;
-  const time = printTimeOf(job);
+function Parts({ job }: JobProps) {
+  const { t, number } = useTranslator();
+  const { goodParts, rejectedParts, failed } = job;
   return (
     <>
-      <th role="rowheader" scope="row" className="job-name">
-        <JobPicture job={job} />
-        <div>
-          <a href={routeHref('jobs', id)}>
-            <MiddleCut text={job.file} />
-          </a>
-          <Byline job={job} />
-        </div>
-      </th>
-      <td role="cell" className="job-parts">
-        <p>
-          {t('jobs.copies', {
-            done: number(job.goodParts),
-            copies: number(partsOf(job)),
-          })}
-        </p>
-        <p className="job-detail">
-          {/* A rejected plate also counts as a failed print. */}
-          {rejectedParts > 0
-            ? t('parts.rejected', { parts: number(rejectedParts) })
-            : failed > 0 && t('jobs.failed', { failed: number(failed) })}
-        </p>
-      </td>
-      <td role="cell" className="job-filament">
-        <JobMaterials job={job} />
-        <p className="job-detail">{formatJobWeight(translator, job)}</p>
-      </td>
-      <td role="cell" className="job-time">
-        {time !== null && printTime(time)}
-      </td>
-      <td
-        role="cell"
-        className="job-finish"
-        data-label={t(`jobs.columns.${isOpen(job.status) ? 'finish' : 'ended'}`)}
-      >
-        <JobFinish job={job} />
-      </td>
-      <td role="cell" className="job-due" data-label={t('jobs.columns.due')}>
-        <p>{dueAt !== null && <Deadline at={dueAt} short />}</p>
-        <JobLateness job={job} />
-      </td>
-      <td role="cell" className="job-status">
-        <div>{job.status === 'Queued' ? <WaitingStatus job={job} /> : <PrintStatus job={job} />}</div>
-        <Actions job={job} />
-      </td>
-      <td role="cell" className="row-notice">
-        <InlineNotice scope={`job:${id}`} />
-      </td>
+      <p>{t('jobs.copies', { done: number(goodParts), copies: number(partsOf(job)) })}</p>
+      <p className="job-detail">
+        {/* A rejected plate also counts as a failed print. */}
+        {rejectedParts > 0
+          ? t('parts.rejected', { parts: number(rejectedParts) })
+          : failed > 0 && t('jobs.failed', { failed: number(failed) })}
+      </p>
     </>
   );
-});
+}
 
 /** The slicer's picture, or an icon for a job without a library file. */
 export function JobPicture({

@@ -1,28 +1,36 @@
 import { ListChecks } from 'lucide-react';
-import { memo, type ReactNode, useCallback, useMemo, useState } from 'react';
+import { type ComponentType, memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Job, JobStatus } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { handleArrowKeys, SelectRow, SortHeader } from '../../components/table-controls.tsx';
-import { idOf, VirtualList } from '../../components/virtual-list.tsx';
+import { type Column, DataTable } from '../../components/data-table.tsx';
+import { SelectRow } from '../../components/table-controls.tsx';
+import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, type Selection, selectRange, toggleRow, withAll } from '../../lib/selection.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { JobActions } from './job-actions.tsx';
-import { JOB_ROW_HEIGHT, JobRow, QueuedRow } from './job-row.tsx';
-import { type JobOrder, type ListContext, sortJobs } from './list-selectors.ts';
+import { jobColumns, type JobProps } from './job-row.tsx';
+import { type JobColumn, type JobOrder, type ListContext, sortJobs } from './list-selectors.ts';
 import { useQueueOrder } from './optimistic-queue.ts';
 import { BulkActions } from './queue/bulk-actions.tsx';
 import { SortableQueue } from './queue/sortable-queue.tsx';
-import { type JobSection, queuedJobs } from './selectors.ts';
+import { DragHandle, SortableRow } from './queue/sortable-row.tsx';
+import { isOpen, type JobSection, queuedJobs } from './selectors.ts';
 import { sortJobsBy } from './view-store.ts';
 
 const MAX_ROWS_ON_SCREEN = 40;
+/** The height of a job's row, in pixels. */
+const ROW_HEIGHT = 42;
+
+const STACKED_GRID = `
+  'place name name name name name status'
+  'place parts filament time finish due status' / 3.3rem auto 1fr auto auto auto 17.5rem`;
 
 type ListProps = Readonly<{ order: JobOrder; context: ListContext }>;
 type SectionProps = ListProps & JobSection;
 
-/** Jobs grouped by status. Roles are explicit because the rows are laid out as grids. */
+/** Jobs grouped by status. */
 export const JobTable = memo(function JobTable({
   sections,
   ...list
@@ -58,20 +66,13 @@ function Section({
     observer.observe(placeholder);
     return () => observer.disconnect();
   }, []);
-  if (isFarDown && !wasSeen)
-    return <div ref={watch} style={{ blockSize: (jobs.length + 2) * JOB_ROW_HEIGHT }} />;
-  return (
-    <Frame status={status} length={jobs.length} order={order}>
-      <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
-        {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
-      </VirtualList>
-    </Frame>
-  );
+  if (isFarDown && !wasSeen) return <div ref={watch} style={{ blockSize: (jobs.length + 2) * ROW_HEIGHT }} />;
+  return <Frame status={status} jobs={shown} order={order} />;
 }
 
 /** The queued jobs. Each shows its place in the whole queue, however they are sorted or filtered. */
 function Queue({ status, jobs, order, context }: SectionProps) {
-  const { t } = useTranslator();
+  const { t, number } = useTranslator();
   const queue = useQueueOrder(useReplica(({ tables }) => queuedJobs(tables.jobs)));
   const places = useMemo(() => new Map(queue.map(({ id }, n) => [id, n + 1])), [queue]);
   const shown = useMemo(() => {
@@ -86,16 +87,22 @@ function Queue({ status, jobs, order, context }: SectionProps) {
   // Null while the rows have drag handles instead of checkboxes.
   const [selection, setSelection] = useState<Selection | null>(null);
   const selected = jobs.filter((job) => selection?.ids.has(job.id));
-  const checkbox = ({ id }: Job) =>
-    selection && (
-      <SelectRow
-        label={t('jobs.bulk.select', { job: id })}
-        checked={selection.ids.has(id)}
-        onToggle={(range) =>
-          setSelection(range ? selectRange(selection, id, shown.map(idOf)) : toggleRow(selection, id))
-        }
-      />
-    );
+  const placeCell = ({ id }: Job) => (
+    <>
+      {selection ? (
+        <SelectRow
+          label={t('jobs.bulk.select', { job: id })}
+          checked={selection.ids.has(id)}
+          onToggle={(range) =>
+            setSelection(range ? selectRange(selection, id, shown.map(idOf)) : toggleRow(selection, id))
+          }
+        />
+      ) : (
+        <DragHandle />
+      )}
+      <span className="muted">{number(places.get(id) ?? 0)}</span>
+    </>
+  );
   const tools = (
     <Allowed needs="jobs.manage">
       {selection && (
@@ -118,91 +125,79 @@ function Queue({ status, jobs, order, context }: SectionProps) {
     </Allowed>
   );
   return (
-    <SortableQueue queue={queue} shown={shown}>
-      <Frame
-        status={status}
-        length={shown.length}
-        order={order}
-        tools={tools}
-        footer={selected.length > 0 && <BulkActions jobs={selected} />}
-      >
-        <VirtualList as="tbody" items={shown} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
-          {(job, position) => (
-            <QueuedRow
-              job={job}
-              place={places.get(job.id) ?? 0}
-              locked={locked}
-              checkbox={checkbox(job)}
-              {...position}
-            />
-          )}
-        </VirtualList>
+    <SortableQueue queue={queue} shown={shown} locked={locked}>
+      <Frame status={status} jobs={shown} order={order} placeCell={placeCell} tools={tools}>
+        {selected.length > 0 && <BulkActions jobs={selected} />}
       </Frame>
     </SortableQueue>
   );
 }
 
-type FrameProps = Readonly<{
-  status: JobStatus;
-  length: number;
-  order: JobOrder;
-  tools?: ReactNode;
-  footer?: ReactNode;
-  children: ReactNode;
-}>;
+type FrameProps = Pick<JobListProps, 'jobs' | 'order' | 'placeCell'> &
+  Readonly<{ status: JobStatus; tools?: ReactNode; children?: ReactNode }>;
 
-function Frame({ status, length, order, tools, footer, children }: FrameProps) {
+function Frame({ status, tools, children, ...list }: FrameProps) {
   const { t, number } = useTranslator();
   const name = t(`jobs.sections.${status}.name`);
   return (
     <section aria-label={name}>
       <div className="jobs-heading">
         <h2>
-          {t(`jobs.sections.${status}.title`)} <span className="muted">{number(length)}</span>
+          {t(`jobs.sections.${status}.title`)} <span className="muted">{number(list.jobs.length)}</span>
         </h2>
         {tools}
       </div>
-      <table
-        role="table"
-        className="jobs"
-        aria-label={name}
-        aria-rowcount={length + 1}
-        onKeyDown={handleArrowKeys}
-      >
-        <JobTableHeader status={status} order={order} />
-        {children}
-      </table>
-      {footer}
+      <JobList label={name} hasEnded={!isOpen(status)} {...list} />
+      {children}
     </section>
   );
 }
 
-const COLUMNS = ['place', 'name', 'parts', 'filament', 'time', 'finish', 'due', 'status'] as const;
+type JobListProps = Readonly<{
+  label: string;
+  /** Current or archived jobs. */
+  jobs: readonly Job[];
+  /** Whether all the jobs are closed. */
+  hasEnded?: boolean;
+  actions?: ComponentType<JobProps>;
+  /** With an order, the headers sort the jobs screen. */
+  order?: JobOrder;
+  /** Only for the queue, whose rows can be dragged. */
+  placeCell?: (job: Job) => ReactNode;
+}>;
 
-/** With an `order`, the headers sort the jobs screen. */
-export function JobTableHeader({ status, order }: Readonly<{ status: JobStatus; order?: JobOrder }>) {
-  const { t } = useTranslator();
-  const hasEnded = status === 'Done' || status === 'Cancelled';
+export function JobList({
+  label,
+  jobs,
+  hasEnded = false,
+  actions = JobActions,
+  order,
+  placeCell,
+}: JobListProps) {
+  const translator = useTranslator();
+  const { t } = translator;
+  // Memoised apart from the place, so that selecting or moving a job re-renders only that cell.
+  const others = useMemo(() => jobColumns(translator, hasEnded, actions), [translator, hasEnded, actions]);
+  const columns = useMemo((): Column<Job, JobColumn>[] => {
+    const place = { id: 'place', label: t('jobs.columns.place'), width: '3.3rem' };
+    if (placeCell) return [{ ...place, sortKey: 'place', cell: placeCell }, ...others];
+    return [{ ...place, labelStyle: 'hidden', cell: () => null }, ...others];
+  }, [t, placeCell, others]);
   return (
-    <thead role="rowgroup">
-      <tr role="row">
-        {COLUMNS.map((column) => {
-          const title = t(`jobs.columns.${column === 'finish' && hasEnded ? 'ended' : column}`);
-          const isBlank = column === 'place' && status !== 'Queued';
-          return order && !isBlank ? (
-            <SortHeader key={column} column={column} order={order} onSort={sortJobsBy}>
-              {title}
-            </SortHeader>
-          ) : (
-            <th key={column} role="columnheader" className={`list-${column}`}>
-              <span className={isBlank ? 'sr-only' : undefined}>{title}</span>
-            </th>
-          );
-        })}
-        <th role="columnheader" className="sr-only">
-          {t('jobs.columns.message')}
-        </th>
-      </tr>
-    </thead>
+    <DataTable
+      label={label}
+      className="jobs dense"
+      subject="job"
+      rows={jobs}
+      columns={columns}
+      getKey={idOf}
+      rowLabel={({ file }) => t('jobs.row', { job: file })}
+      rowHeight={ROW_HEIGHT}
+      rowComponent={placeCell && SortableRow}
+      stackAt={68}
+      stackedGrid={STACKED_GRID}
+      order={order}
+      onSort={sortJobsBy}
+    />
   );
 }

@@ -5,6 +5,7 @@ import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
@@ -30,7 +31,8 @@ export const SORT_COLUMNS = [
   'finish',
   'due',
 ] as const;
-export type JobOrder = Readonly<{ column: (typeof SORT_COLUMNS)[number]; descending: boolean }>;
+export type JobColumn = (typeof SORT_COLUMNS)[number];
+export type JobOrder = SortOrder<JobColumn>;
 
 /** `forecast` is null until it has been computed. `self` is the id of the person who is signed in. */
 export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
@@ -69,8 +71,6 @@ export const materialsOf = (job: Job, { spools, filaments }: Pick<Shop, 'spools'
       material ?? filaments.get(spools.get(spool ?? '')?.filament ?? '')?.material ?? [],
   );
 
-const collator = new Intl.Collator(undefined, { numeric: true });
-
 /** A job belongs to a printer if it names it, has printed on it, or is planned for it. */
 export function matchingJobs(
   jobs: readonly Job[],
@@ -96,7 +96,7 @@ export const partsOf = ({ parts, copies, partsPerPlate }: Job): number => parts 
 export const printTimeOf = ({ estimateSeconds, copies }: Job): number | null =>
   estimateSeconds === null ? null : estimateSeconds * copies * 1_000;
 
-function sortValue(job: Job, column: JobOrder['column'], context: ListContext): number | string | null {
+function sortValue(job: Job, column: JobColumn, context: ListContext): number | string | null {
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
   switch (column) {
     case 'status':
@@ -126,13 +126,6 @@ export function sortJobs(
   { column, descending }: JobOrder,
   context: ListContext,
 ): readonly Job[] {
-  const sorted = jobs
-    .map((job) => ({ job, value: sortValue(job, column, context) }))
-    .sort(({ value: a }, { value: b }) => {
-      if (a === null || b === null) return Number(a === null) - Number(b === null);
-      const difference = typeof a === 'string' ? collator.compare(a, String(b)) : a - Number(b);
-      return descending ? -difference : difference;
-    })
-    .map(({ job }) => job);
+  const sorted = sortRows(jobs, (job) => sortValue(job, column, context), descending);
   return column === 'status' ? distinct([...sorted.slice(0, MAX_RAISED), ...jobs]) : sorted;
 }

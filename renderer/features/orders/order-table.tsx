@@ -1,95 +1,115 @@
-import { memo } from 'react';
+import { useMemo } from 'react';
+import type { Shop } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { InlineNotice } from '../../components/inline-notice.tsx';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
 import { Deadline } from '../../components/time.tsx';
-import { idOf, type RowPosition, VirtualList } from '../../components/virtual-list.tsx';
+import { idOf } from '../../components/virtual-list.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderFinish } from './order-times.tsx';
-import { useSummary } from './use-summary.ts';
-import { customerReferenceOf } from './selectors.ts';
+import { customerReferenceOf, type OrderColumn, summariesOf } from './selectors.ts';
 
-const ROW_HEIGHT = 42;
-const COLUMNS = ['order', 'state', 'parts', 'due', 'finish', 'cost', 'price', 'margin'] as const;
+const STACKED_GRID = `
+  'order order price actions'
+  'state parts parts actions'
+  'due finish finish actions' / 7.5rem 1fr auto auto`;
 
-/** Roles are explicit because the rows are laid out as grids. */
 export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
+  const shop = useReplica(({ tables }) => tables);
+  const columns = useMemo(() => orderColumns(translator, shop), [translator, shop]);
   return (
-    <table
-      role="table"
-      className="orders"
-      aria-label={t('shell.screens.orders')}
-      aria-rowcount={orders.length + 1}
-    >
-      <thead role="rowgroup">
-        <tr role="row">
-          {COLUMNS.map((column) => (
-            <th key={column} role="columnheader" className={`orders-${column}`}>
-              {t(`orderScreens.columns.${column}`)}
-            </th>
-          ))}
-          <th role="columnheader">
-            <span className="sr-only">{t('filament.spool.actions')}</span>
-          </th>
-          <th role="columnheader" className="sr-only">
-            {t('jobs.columns.message')}
-          </th>
-        </tr>
-      </thead>
-      <VirtualList as="tbody" items={orders} getKey={idOf} rowHeight={ROW_HEIGHT}>
-        {(order, position) => <OrderRow order={order} {...position} />}
-      </VirtualList>
-    </table>
+    <DataTable
+      label={t('shell.screens.orders')}
+      className="orders dense"
+      subject="order"
+      rows={orders}
+      columns={columns}
+      getKey={idOf}
+      rowLabel={({ id, customer }) => t('orderScreens.row', { id, customer })}
+      rowHeight={42}
+      stackAt={50}
+      stackedGrid={STACKED_GRID}
+    />
   );
 }
 
-const OrderRow = memo(function OrderRow({ order, ...position }: Readonly<{ order: Order }> & RowPosition) {
-  const { t, number } = useTranslator();
-  const summary = useSummary(order);
-  const { id, customer, lines, dueAt } = order;
+function orderColumns(translator: Translator, shop: Shop): Column<Order>[] {
+  const { t, number } = translator;
+  const summaryOf = summariesOf(shop);
+  const header = (id: OrderColumn) => ({ id, label: t(`orderScreens.columns.${id}`) });
+  return [
+    { ...header('order'), width: '2fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
+    { ...header('state'), width: '6.5rem', cell: ({ state }) => <OrderBadge state={state} /> },
+    {
+      ...header('parts'),
+      width: '7rem',
+      tightWidth: '6rem',
+      cell(order) {
+        const { good, wanted } = summaryOf(order);
+        return (
+          <>
+            <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
+            {order.state === 'open' && <PartsBar good={good} wanted={wanted} />}
+          </>
+        );
+      },
+    },
+    {
+      ...header('due'),
+      width: '6rem',
+      tightWidth: '5.5rem',
+      labelStyle: 'repeated',
+      cell: ({ dueAt }) => dueAt !== null && <Deadline at={dueAt} short />,
+    },
+    {
+      ...header('finish'),
+      width: '1fr',
+      tightWidth: '1.4fr',
+      labelStyle: 'repeated',
+      cell: (order) => <OrderFinish order={order} />,
+    },
+    {
+      ...header('cost'),
+      width: '6.4rem',
+      align: 'end',
+      priority: 'low',
+      cell: (order) => <Money amount={summaryOf(order).expectedCost} />,
+    },
+    {
+      ...header('price'),
+      width: '6.4rem',
+      align: 'end',
+      cell: (order) => <Money amount={summaryOf(order).price} />,
+    },
+    {
+      ...header('margin'),
+      width: '6.4rem',
+      align: 'end',
+      priority: 'low',
+      cell: (order) => <Money amount={summaryOf(order).margin} bound="≤" />,
+    },
+    actionsColumn(translator, 1, (order) => <OrderMenu order={order} summary={summaryOf(order)} />),
+  ];
+}
+
+function Customer({ order }: Readonly<{ order: Order }>) {
+  const { id, customer, lines } = order;
   const detail = joinFacts(customerReferenceOf(order) ?? id, lines.map(({ name }) => name).join(', '));
   return (
-    <tr {...position} role="row" aria-label={t('orderScreens.row', { id, customer })}>
-      <th role="rowheader" scope="row" className="orders-order">
-        <a href={routeHref('orders', id)} title={customer}>
-          {customer}
-        </a>
-        <p className="job-detail truncate" title={detail}>
-          {detail}
-        </p>
-      </th>
-      <td role="cell" className="orders-state">
-        <OrderBadge state={order.state} />
-      </td>
-      <td role="cell" className="orders-parts">
-        <p>{t('jobs.copies', { done: number(summary.good), copies: number(summary.wanted) })}</p>
-        {order.state === 'open' && <PartsBar {...summary} />}
-      </td>
-      <td role="cell" className="orders-due" data-label={t('orderScreens.columns.due')}>
-        {dueAt !== null && <Deadline at={dueAt} short />}
-      </td>
-      <td role="cell" className="orders-finish" data-label={t('orderScreens.columns.finish')}>
-        <OrderFinish order={order} />
-      </td>
-      <td role="cell" className="orders-cost">
-        <Money amount={summary.expectedCost} />
-      </td>
-      <td role="cell" className="orders-price">
-        <Money amount={summary.price} />
-      </td>
-      <td role="cell" className="orders-margin">
-        <Money amount={summary.margin} bound="≤" />
-      </td>
-      <td role="cell" className="orders-menu">
-        <OrderMenu order={order} summary={summary} />
-      </td>
-      <td role="cell" className="orders-notice">
-        <InlineNotice scope={`order:${id}`} />
-      </td>
-    </tr>
+    <>
+      <a href={routeHref('orders', id)} className="truncate" title={customer}>
+        {customer}
+      </a>
+      <p className="job-detail truncate" title={detail}>
+        {detail}
+      </p>
+    </>
   );
-});
+}

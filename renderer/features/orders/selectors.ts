@@ -3,18 +3,22 @@ import { ORDER_PRESETS } from '#shared/contract/import-export.ts';
 import { normaliseQuery } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
-import type { OrderSummary } from '#shared/domain/orders/summary.ts';
+import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
+export type OrderColumn = 'order' | 'state' | 'parts' | 'due' | 'finish' | 'cost' | 'price' | 'margin';
 export type OrderFilter = Readonly<{ state: (typeof ORDER_FILTERS)[number]; search: string }>;
 
 const byState = weakMemo((orders: Shop['orders']) => groupBy([...orders.values()], ({ state }) => state));
 
 export const countOrders = (orders: Shop['orders'], state: OrderState) =>
   byState(orders).get(state)?.length ?? 0;
+
+/** Returns a function that summarises each order once for this state of the shop. */
+export const summariesOf = weakMemo((shop: Shop) => weakMemo((order: Order) => summariseOrder(shop, order)));
 
 const RANKS: Readonly<Record<OrderState, number>> = { ready: 0, open: 1, delivered: 2, cancelled: 2 };
 const NEVER = Number.MAX_SAFE_INTEGER;

@@ -1,9 +1,8 @@
-import { useMemo } from 'react';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
+import type { OrderSummary } from '#shared/domain/orders/summary.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { summariesOf } from './selectors.ts';
 
 export function useSummary(order: Order): OrderSummary {
-  const tables = useReplica((replica) => replica.tables);
-  return useMemo(() => summariseOrder(tables, order), [tables, order]);
+  return useReplica(({ tables }) => summariesOf(tables)(order));
 }

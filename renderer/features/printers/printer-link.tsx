@@ -15,7 +15,7 @@ export const openOnClick =
   ({ target, currentTarget }: MouseEvent<HTMLElement>) => {
     // Menus and dialogs pass their clicks on from outside the element.
     const isOwn = target instanceof Element && currentTarget.contains(target);
-    if (isOwn && target.closest('a, button, input, .list-check') === null && getSelection()?.isCollapsed)
+    if (isOwn && target.closest('a, button, input, .column-select') === null && getSelection()?.isCollapsed)
       openPanel(printer);
   };
 

@@ -1,107 +1,110 @@
 import { Archive, ArchiveRestore, ClipboardList, FileSymlink, Pencil } from 'lucide-react';
 import type { Product } from '#shared/domain/orders/schema.ts';
-import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
-import { InlineNotice } from '../../components/inline-notice.tsx';
-import { SortHeader } from '../../components/table-controls.tsx';
-import { type RowPosition, VirtualList } from '../../components/virtual-list.tsx';
+import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
+import { toggleSort } from '../../lib/sorting.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { setFilter } from '../filters-store.ts';
-import { useReportFormats } from '../reports/formats.ts';
-import { PRODUCT_COLUMNS, type ProductColumn, type ProductFilter, type ProductRow } from './selectors.ts';
+import { useMoney } from '../orders/figures.tsx';
+import type { ProductColumn, ProductFilter, ProductRow } from './selectors.ts';
 
-const ROW_HEIGHT = 39;
 const keyOf = ({ product }: ProductRow) => product.id;
 
 type ProductTableProps = Readonly<{ rows: readonly ProductRow[]; order: ProductFilter['order'] }>;
 
 export function ProductTable({ rows, order }: ProductTableProps) {
-  const { t } = useTranslator();
-  const { money } = useReportFormats(useReplica(({ tables }) => settingsOf(tables).currency));
-  const sortBy = (column: ProductColumn) =>
-    setFilter('products', { order: { column, descending: column === order.column && !order.descending } });
+  const translator = useTranslator();
+  const money = useMoney();
   return (
-    <div className="product-list">
-      <table
-        role="table"
-        className="product-table"
-        aria-label={t('shell.screens.products')}
-        aria-rowcount={rows.length + 1}
-      >
-        <thead role="rowgroup">
-          <tr role="row">
-            {PRODUCT_COLUMNS.map((column) => (
-              <SortHeader key={column} column={column} order={order} onSort={sortBy}>
-                {t(`products.columns.${column}`)}
-              </SortHeader>
-            ))}
-            <th role="columnheader" scope="col" className="row-actions">
-              <span className="sr-only">{t('filament.spool.actions')}</span>
-            </th>
-          </tr>
-        </thead>
-        <VirtualList as="tbody" items={rows} getKey={keyOf} rowHeight={ROW_HEIGHT}>
-          {(row, position) => <Row row={row} money={money} {...position} />}
-        </VirtualList>
-      </table>
+    <DataTable
+      label={translator.t('shell.screens.products')}
+      className="product-table"
+      subject="product"
+      rows={rows}
+      columns={productColumns(translator, money)}
+      getKey={keyOf}
+      rowLabel={({ product }) => product.name}
+      rowHeight={39}
+      stackAt={58}
+      order={order}
+      onSort={(column) => setFilter('products', { order: toggleSort(order, column) })}
+    />
+  );
+}
+
+function productColumns(
+  translator: Translator,
+  money: (cents: number) => string,
+): Column<ProductRow, ProductColumn>[] {
+  const { t, number } = translator;
+  const header = (id: ProductColumn) => ({ id, sortKey: id, label: t(`products.columns.${id}`) });
+  const count = { width: '6.7rem', align: 'end', labelStyle: 'repeated' } as const;
+  return [
+    {
+      ...header('sku'),
+      width: '10rem',
+      cell: ({ product: { sku, aliases } }) => (
+        <p className="truncate" title={joinFacts(sku, ...aliases)}>
+          {sku}
+        </p>
+      ),
+    },
+    { ...header('name'), width: '1fr', isRowHeader: true, cell: (row) => <Name {...row} /> },
+    {
+      ...header('price'),
+      width: '6.7rem',
+      align: 'end',
+      cell: ({ product: { priceCents } }) => priceCents !== null && money(priceCents),
+    },
+    { ...header('stock'), ...count, cell: (row) => <Stock {...row} /> },
+    {
+      ...header('minimum'),
+      ...count,
+      cell: ({ product: { minimumStock } }) => minimumStock > 0 && number(minimumStock),
+    },
+    { ...header('coming'), ...count, width: '8.7rem', cell: ({ coming }) => coming > 0 && number(coming) },
+    actionsColumn(translator, 2, ({ product }) => (
+      <Allowed needs="product.edit">
+        <ProductActions product={product} />
+      </Allowed>
+    )),
+  ];
+}
+
+function Name({ product: { name, retired }, parts }: ProductRow) {
+  const { t } = useTranslator();
+  const [first] = parts;
+  const file = useReplica(({ tables }) => tables.files.get(first?.fileId ?? ''));
+  const partCount = sumBy(parts, 'quantity');
+  return (
+    <div className="product-line">
+      {file && <Thumbnail file={file} plateIndex={first?.plateIndex} />}
+      <span className="truncate" title={name}>
+        {name}
+      </span>
+      {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}
+      {retired && <span className="tag">{t('products.retired')}</span>}
     </div>
   );
 }
 
-type RowProps = RowPosition & Readonly<{ row: ProductRow; money: (cents: number) => string }>;
-
-function Row({ row: { product, parts, stock, coming }, money, ...position }: RowProps) {
+function Stock({ product, parts, stock }: ProductRow) {
   const { t, number } = useTranslator();
-  const { id, sku, aliases, name, priceCents, minimumStock, retired } = product;
-  const [first] = parts;
-  const file = useReplica(({ tables }) => tables.files.get(first?.fileId ?? ''));
-  const partCount = sumBy(parts, 'quantity');
   const byPart = parts.map((part) => `${part.name}: ${number(part.stock)}`).join('\n');
-  const isLow = !retired && stock < minimumStock;
+  const isLow = !product.retired && stock < product.minimumStock;
   return (
-    <tr {...position} role="row" aria-label={name}>
-      <td role="cell" className="list-sku truncate" title={joinFacts(sku, ...aliases)}>
-        {sku}
-      </td>
-      <th role="rowheader" scope="row" className="list-name">
-        <div className="product-line">
-          {file && <Thumbnail file={file} plateIndex={first?.plateIndex} />}
-          <span className="truncate" title={name}>
-            {name}
-          </span>
-          {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}
-          {retired && <span className="tag">{t('products.retired')}</span>}
-        </div>
-        <InlineNotice scope={`product:${id}`} />
-      </th>
-      <td role="cell" className="list-price">
-        {priceCents !== null && money(priceCents)}
-      </td>
-      <td role="cell" className="list-stock" data-label={t('products.columns.stock')} title={byPart}>
-        <span className="job-tone" data-tone={isLow ? 'task' : undefined}>
-          {number(stock)}
-          {isLow && <span className="sr-only"> {t('products.low')}</span>}
-        </span>
-      </td>
-      <td role="cell" className="list-minimum" data-label={t('products.columns.minimum')}>
-        {minimumStock > 0 && number(minimumStock)}
-      </td>
-      <td role="cell" className="list-coming" data-label={t('products.columns.coming')}>
-        {coming > 0 && number(coming)}
-      </td>
-      <td role="cell" className="row-actions">
-        <Allowed needs="product.edit">
-          <ProductActions product={product} />
-        </Allowed>
-      </td>
-    </tr>
+    <span className="job-tone" data-tone={isLow ? 'task' : undefined} title={byPart}>
+      {number(stock)}
+      {isLow && <span className="sr-only"> {t('products.low')}</span>}
+    </span>
   );
 }
 

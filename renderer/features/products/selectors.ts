@@ -2,15 +2,11 @@
 import type { Shop } from '#shared/domain/model.ts';
 import type { Part, Product } from '#shared/domain/orders/schema.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import type { SortOrder } from '../../lib/sorting.ts';
 
-export const PRODUCT_COLUMNS = ['sku', 'name', 'price', 'stock', 'minimum', 'coming'] as const;
-export type ProductColumn = (typeof PRODUCT_COLUMNS)[number];
+export type ProductColumn = 'sku' | 'name' | 'price' | 'stock' | 'minimum' | 'coming';
 
-export type ProductFilter = Readonly<{
-  search: string;
-  retired: boolean;
-  order: Readonly<{ column: ProductColumn; descending: boolean }>;
-}>;
+export type ProductFilter = Readonly<{ search: string; retired: boolean; order: SortOrder<ProductColumn> }>;
 
 /** `quantity` is for one product. */
 export type ProductPart = Part & Readonly<{ quantity: number }>;

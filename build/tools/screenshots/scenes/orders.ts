@@ -67,7 +67,12 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
 const onPage = { stage: 'orders', screen: 'orders/O-0003' } as const;
 
 export const ORDERS: readonly Scene[] = [
-  { name: 'orders', stage: 'orders', screen: 'orders', act: ({ see }) => see('.orders-finish .job-tone') },
+  {
+    name: 'orders',
+    stage: 'orders',
+    screen: 'orders',
+    act: ({ see }) => see('.orders .column-finish .job-tone'),
+  },
   { name: 'orders-page', ...onPage, fullPage: true },
   { name: 'orders-today', stage: 'orders', screen: 'today', act: ({ see }) => see('.today-row') },
   { name: 'orders-empty', stage: 'library', screen: 'orders' },

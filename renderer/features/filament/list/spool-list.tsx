@@ -38,7 +38,7 @@ export const SpoolList = memo(function SpoolList({
       }}
     >
       <ListFilters shown={entries.length} />
-      {entries.length === 0 ? <NoResults /> : <SpoolTable entries={entries} shown={shown} order={order} />}
+      {entries.length === 0 ? <NoResults /> : <SpoolTable entries={entries} order={order} />}
       <SelectionBar shown={shown} />
     </section>
   );

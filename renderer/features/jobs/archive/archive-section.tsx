@@ -1,11 +1,9 @@
 import { CopyPlus, PackageX } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Job } from '#shared/domain/model.ts';
-import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
-import { JOB_ROW_HEIGHT, JobRow } from '../job-row.tsx';
-import { JobTableHeader } from '../job-table.tsx';
+import { JobList } from '../job-table.tsx';
 import { Allowed } from '../../../components/allowed.tsx';
 
 type ArchiveSectionProps = Readonly<{
@@ -34,12 +32,7 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
         </p>
       )}
       {jobs.length > 0 && (
-        <table role="table" className="jobs" aria-label={t('jobs.olderJobs')} aria-rowcount={jobs.length + 1}>
-          <JobTableHeader status="Done" />
-          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
-            {(job, position) => <JobRow job={job} actions={FinishedJobActions} {...position} />}
-          </VirtualList>
-        </table>
+        <JobList label={t('jobs.olderJobs')} jobs={jobs} hasEnded actions={FinishedJobActions} />
       )}
       {children}
     </section>

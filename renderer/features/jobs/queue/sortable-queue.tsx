@@ -24,6 +24,8 @@ type SortableQueueProps = Readonly<{
   queue: readonly Job[];
   /** The rows, in which trouble may come first. */
   shown: readonly Job[];
+  /** Disables dragging, since positions in a filtered or sorted queue are ambiguous. */
+  locked: boolean;
   children: ReactNode;
 }>;
 
@@ -42,7 +44,7 @@ function targetOf({ collisions, over }: DragEndEvent): string | null {
 }
 
 /** Drag-and-drop context for reordering the queue by pointer or keyboard, with position announcements. */
-export function SortableQueue({ queue, shown, children }: SortableQueueProps) {
+export function SortableQueue({ queue, shown, locked, children }: SortableQueueProps) {
   const translator = useTranslator();
   const runCommand = useRunCommand();
   const [hint, setHint] = useState('');
@@ -92,7 +94,7 @@ export function SortableQueue({ queue, shown, children }: SortableQueueProps) {
       onDragEnd={drop}
       onDragCancel={() => setHint('')}
     >
-      <SortableContext items={ids} strategy={verticalListSortingStrategy}>
+      <SortableContext items={ids} strategy={verticalListSortingStrategy} disabled={locked}>
         {children}
       </SortableContext>
       {/* Visual only; `DndContext` announces the same text. */}

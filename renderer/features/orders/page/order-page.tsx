@@ -6,14 +6,11 @@ import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { Deadline, Timestamp } from '../../../components/time.tsx';
-import { idOf, VirtualList } from '../../../components/virtual-list.tsx';
 import { formatPriority } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
-import { JobActions } from '../../jobs/job-actions.tsx';
-import { JOB_ROW_HEIGHT, JobRow } from '../../jobs/job-row.tsx';
-import { JobTableHeader } from '../../jobs/job-table.tsx';
+import { JobList } from '../../jobs/job-table.tsx';
 import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
@@ -146,14 +143,7 @@ function Jobs({ order }: OrderProps) {
       <h2 id="order-jobs" className="section-title">
         {t('jobs.title')}
       </h2>
-      {jobs.length > 0 && (
-        <table role="table" className="jobs" aria-labelledby="order-jobs" aria-rowcount={jobs.length + 1}>
-          <JobTableHeader status={isDone ? 'Done' : 'Running'} />
-          <VirtualList as="tbody" items={jobs} getKey={idOf} rowHeight={JOB_ROW_HEIGHT}>
-            {(job, position) => <JobRow job={job} actions={JobActions} {...position} />}
-          </VirtualList>
-        </table>
-      )}
+      {jobs.length > 0 && <JobList label={t('jobs.title')} jobs={jobs} hasEnded={isDone} />}
       {archived.length > 0 && (
         <ul className="order-archived" aria-label={t('jobs.olderJobs')}>
           {archived.map(({ id, name }) => (

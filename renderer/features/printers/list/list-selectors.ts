@@ -4,6 +4,7 @@ import { BUTTON_CONTROLS } from '#shared/contract/printer-control.ts';
 import { needsTrialPrint } from '#shared/domain/machines/confirmation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { byName } from '../../../lib/collections.ts';
+import { type SortOrder, sortRows } from '../../../lib/sorting.ts';
 import {
   canClearPlate,
   type ControlTarget,
@@ -15,8 +16,8 @@ import {
 import { groupNames } from '../group-selectors.ts';
 import { progressOf, reportedProgressOf } from '../progress-selectors.ts';
 
-export type Column = 'name' | 'group' | 'state' | 'left';
-export type PrinterOrder = Readonly<{ column: Column; descending: boolean }>;
+export type PrinterColumn = 'name' | 'group' | 'state' | 'left';
+export type PrinterOrder = SortOrder<PrinterColumn>;
 
 /**
  * Printers without a value come last in either direction. Ties are sorted by name.
@@ -29,20 +30,14 @@ export function sortPrinters(
   now: number,
 ): readonly string[] {
   const { printers } = shop.tables;
-  const keys: Record<Column, (printer: Printer, position: number) => number | null> = {
-    name: (_printer, position) => position,
+  const inNameOrder = ids.flatMap((id) => printers.get(id) ?? []).sort(byName);
+  const values: Record<PrinterColumn, (printer: Printer) => number | null> = {
+    name: (printer) => inNameOrder.indexOf(printer),
     group: ({ group }) => (group === '' ? null : groupNames(printers).indexOf(group)),
     state: ({ id }) => ids.indexOf(id),
     left: (printer) => timeLeftMs(shop, printer, now),
   };
-  return ids
-    .flatMap((id) => printers.get(id) ?? [])
-    .sort(byName)
-    .map((printer, position) => ({ id: printer.id, key: keys[column](printer, position) }))
-    .sort(({ key: a }, { key: b }) =>
-      a === null || b === null ? Number(a === null) - Number(b === null) : descending ? b - a : a - b,
-    )
-    .map(({ id }) => id);
+  return sortRows(inNameOrder, values[column], descending).map(({ id }) => id);
 }
 
 function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | null {

@@ -1,7 +1,8 @@
 /** Whether printers are shown as tiles, a list or their cameras, and the list's order. The browser remembers both. */
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
-import type { Column, PrinterOrder } from './list-selectors.ts';
+import { toggleSort } from '../../../lib/sorting.ts';
+import type { PrinterColumn, PrinterOrder } from './list-selectors.ts';
 
 export const PRINTER_VIEWS = ['cards', 'list', 'cameras'] as const;
 
@@ -13,9 +14,6 @@ export const usePrinterView = create<PrinterView>()(
   }),
 );
 
-/** Sorting by the same column again reverses the order. */
-export function sortBy(column: Column): void {
-  usePrinterView.setState(({ order }) => ({
-    order: { column, descending: order.column === column && !order.descending },
-  }));
+export function sortBy(column: PrinterColumn): void {
+  usePrinterView.setState(({ order }) => ({ order: toggleSort(order, column) }));
 }

@@ -1,9 +1,9 @@
-import { memo, useCallback, useState } from 'react';
-import { InlineNotice } from '../../../components/inline-notice.tsx';
+import { useMemo, useState } from 'react';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { actionsColumn, type Column, DataTable, type RowProps } from '../../../components/data-table.tsx';
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
-import { handleArrowKeys, SelectAll, SelectRow, SortHeader } from '../../../components/table-controls.tsx';
 import { useNow } from '../../../components/time.tsx';
-import { EMPTY_SELECTION, selectRange, toggleRow } from '../../../lib/selection.ts';
+import { EMPTY_SELECTION } from '../../../lib/selection.ts';
 import { useLiveShop } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
@@ -13,79 +13,52 @@ import { Filaments, Lines, ProgressFigures, ProgressLine, StateBand } from '../t
 import { useCondition } from '../use-condition.ts';
 import { useSteadyOrder } from '../use-steady-order.ts';
 import { BulkActions } from './bulk-actions.tsx';
-import { type Column, sortPrinters } from './list-selectors.ts';
+import { type PrinterColumn, sortPrinters } from './list-selectors.ts';
 import { sortBy, usePrinterView } from './list-store.ts';
+
+const STACKED_GRID = `
+  'select name actions'
+  '. state filament'
+  '. job job'
+  '. left left' / auto 1fr auto`;
 
 type PrinterListProps = Readonly<{ ids: readonly string[]; filter: unknown }>;
 
 /** One row per printer. Bulk actions apply only to rows that are shown, because they command machines. */
 export function PrinterList({ ids, filter }: PrinterListProps) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const now = useNow();
   const order = usePrinterView((view) => view.order);
   const sorted = useLiveShop((shop) => sortPrinters(shop, ids, order, now));
   const [shown, handlers] = useSteadyOrder(sorted, JSON.stringify([filter, order]));
   const [selection, setSelection] = useState(EMPTY_SELECTION);
-  const toggle = useCallback(
-    (id: string, range: boolean) =>
-      setSelection((current) => (range ? selectRange(current, id, shown) : toggleRow(current, id))),
-    [shown],
-  );
-  const header = (column: Column) => (
-    <SortHeader column={column} order={order} onSort={sortBy}>
-      {t(`live.list.columns.${column}`)}
-    </SortHeader>
-  );
+  const columns = useMemo(() => printerColumns(translator), [translator]);
   return (
-    <div className="printer-list">
-      <table role="table" className="card printer-table" aria-label={t('printers.title')}>
-        <thead role="rowgroup">
-          <tr role="row">
-            <th role="columnheader" className="list-check">
-              <SelectAll
-                label={t('live.list.selectAll')}
-                shown={shown}
-                selected={selection.ids}
-                update={setSelection}
-              />
-            </th>
-            {header('name')}
-            {header('group')}
-            {header('state')}
-            <th role="columnheader" className="list-job">
-              {t('live.list.columns.job')}
-            </th>
-            {header('left')}
-            <th role="columnheader" className="list-filament">
-              {t('printers.page.filament')}
-            </th>
-            <th role="columnheader" colSpan={2}>
-              <span className="sr-only">{t('filament.spool.actions')}</span>
-            </th>
-          </tr>
-        </thead>
-        <tbody role="rowgroup" onKeyDown={handleArrowKeys} {...handlers}>
-          {shown.map((id) => (
-            <tr
-              key={id}
-              role="row"
-              aria-label={t('printers.card', { printer: id })}
-              data-selected={selection.ids.has(id)}
-              data-drop={id}
-              onClick={openOnClick(id)}
-            >
-              <td role="cell" className="list-check">
-                <SelectRow
-                  label={t('live.list.select', { printer: id })}
-                  checked={selection.ids.has(id)}
-                  onToggle={(range) => toggle(id, range)}
-                />
-              </td>
-              <Cells id={id} />
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <div>
+      <div {...handlers}>
+        <DataTable
+          label={t('printers.title')}
+          className="printer-table"
+          subject="printer"
+          rows={shown}
+          columns={columns}
+          getKey={String}
+          rowLabel={(printer) => t('printers.card', { printer })}
+          rowHeight={40}
+          rowComponent={PrinterRow}
+          stackAt={62}
+          stackedGrid={STACKED_GRID}
+          order={order}
+          onSort={sortBy}
+          selection={{
+            ids: selection.ids,
+            update: setSelection,
+            allLabel: t('live.list.selectAll'),
+            rowLabel: (printer) => t('live.list.select', { printer }),
+          }}
+        />
+      </div>
       <BulkActions
         ids={shown.filter((id) => selection.ids.has(id))}
         onDeselect={() => setSelection(EMPTY_SELECTION)}
@@ -94,38 +67,62 @@ export function PrinterList({ ids, filter }: PrinterListProps) {
   );
 }
 
-const Cells = memo(function Cells({ id }: Readonly<{ id: string }>) {
-  const condition = useCondition(id);
+/** A row opens its printer when it is clicked, and takes dropped files. */
+function PrinterRow({ row: id, ...attributes }: RowProps<string>) {
+  return <tr {...attributes} data-drop={id} onClick={openOnClick(id)} />;
+}
+
+function printerColumns(translator: Translator): Column<string, PrinterColumn>[] {
+  const { t } = translator;
+  const header = (id: PrinterColumn) => ({ id, sortKey: id, label: t(`live.list.columns.${id}`) });
+  return [
+    {
+      ...header('name'),
+      width: '2fr',
+      isRowHeader: true,
+      cell: (id) => (
+        <>
+          <PrinterLink printer={id} />
+          <SavingIndicator subject="printer" id={id} />
+        </>
+      ),
+    },
+    { ...header('group'), width: '1.3fr', priority: 'medium', cell: (id) => <Group id={id} /> },
+    { ...header('state'), width: '13rem', cell: (id) => <State id={id} /> },
+    { id: 'job', label: t('live.list.columns.job'), width: '4fr', cell: (id) => <Job id={id} /> },
+    {
+      ...header('left'),
+      width: '11.5rem',
+      cell: (id) => (
+        <>
+          <ProgressFigures printer={id} />
+          <ProgressLine printer={id} />
+        </>
+      ),
+    },
+    {
+      id: 'filament',
+      label: t('printers.page.filament'),
+      width: '2.3fr',
+      cell: (id) => <Filaments printer={id} />,
+    },
+    actionsColumn(translator, 1, (id) => <PrinterActions id={id} />),
+  ];
+}
+
+type CellProps = Readonly<{ id: string }>;
+
+function Group({ id }: CellProps) {
   const group = useReplica(({ tables }) => tables.printers.get(id)?.group);
-  if (!condition) return null;
-  return (
-    <>
-      <th role="rowheader" className="list-name">
-        <PrinterLink printer={id} />
-        <SavingIndicator subject="printer" id={id} />
-      </th>
-      <td role="cell" className="list-group muted truncate">
-        {group}
-      </td>
-      <td role="cell" className="list-state">
-        <StateBand condition={condition} />
-      </td>
-      <td role="cell" className="list-job printer-lines">
-        <Lines printer={id} condition={condition} />
-      </td>
-      <td role="cell" className="list-left">
-        <ProgressFigures printer={id} />
-        <ProgressLine printer={id} />
-      </td>
-      <td role="cell" className="list-filament">
-        <Filaments printer={id} />
-      </td>
-      <td role="cell" className="list-actions">
-        <PrinterActions id={id} />
-      </td>
-      <td role="cell" className="list-messages">
-        <InlineNotice scope={`printer:${id}`} />
-      </td>
-    </>
-  );
-});
+  return <p className="muted truncate">{group}</p>;
+}
+
+function State({ id }: CellProps) {
+  const condition = useCondition(id);
+  return condition && <StateBand condition={condition} />;
+}
+
+function Job({ id }: CellProps) {
+  const condition = useCondition(id);
+  return condition && <Lines printer={id} condition={condition} />;
+}
