@@ -1,9 +1,10 @@
 /** Each screen's filters, preserved across navigation. */
 import { create } from 'zustand';
+import type { SortOrder } from '../lib/sorting.ts';
 import type { ActivityFilter } from './activity/selectors.ts';
 import type { FilamentFilter } from './filament/selectors.ts';
 import type { JobFilter } from './jobs/selectors.ts';
-import type { OrderFilter } from './orders/selectors.ts';
+import type { OrderColumn, OrderFilter } from './orders/selectors.ts';
 import type { Tone } from './printers/condition.ts';
 import type { PrinterScope } from './printers/group-selectors.ts';
 import type { FileFilter } from './files/selectors.ts';
@@ -15,7 +16,7 @@ export type Filters = Readonly<{
   files: FileFilter;
   products: ProductFilter;
   activity: ActivityFilter;
-  orders: OrderFilter;
+  orders: OrderFilter & Readonly<{ order: SortOrder<OrderColumn> }>;
   jobs: Readonly<{ status: JobFilter; search: string }>;
 }>;
 
@@ -25,7 +26,7 @@ export const useFilters = create<Filters>()(() => ({
   files: { search: '', folder: null, tag: null, order: { column: 'added', descending: true } },
   products: { search: '', retired: false, order: { column: 'sku', descending: false } },
   activity: { search: '', person: '', kind: '', time: '' },
-  orders: { state: 'all', search: '' },
+  orders: { state: 'all', search: '', order: { column: 'state', descending: false } },
   jobs: { status: 'All', search: '' },
 }));
 

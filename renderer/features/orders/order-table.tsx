@@ -6,13 +6,16 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
 import { Deadline } from '../../components/time.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
+import { toggleSort } from '../../lib/sorting.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { useForecast } from '../dispatch/plan-store.ts';
+import { setFilter, useFilters } from '../filters-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { OrderMenu } from './order-actions.tsx';
 import { OrderFinish } from './order-times.tsx';
-import { customerReferenceOf, type OrderColumn, summariesOf } from './selectors.ts';
+import { customerReferenceOf, type OrderColumn, sortOrders, summariesOf } from './selectors.ts';
 
 const STACKED_GRID = `
   'order order price actions'
@@ -23,27 +26,32 @@ export function OrderTable({ orders }: Readonly<{ orders: readonly Order[] }>) {
   const translator = useTranslator();
   const { t } = translator;
   const shop = useReplica(({ tables }) => tables);
+  const order = useFilters((filters) => filters.orders.order);
+  const forecast = useForecast();
+  const rows = useMemo(() => sortOrders(orders, order, shop, forecast), [orders, order, shop, forecast]);
   const columns = useMemo(() => orderColumns(translator, shop), [translator, shop]);
   return (
     <DataTable
       label={t('shell.screens.orders')}
       className="orders dense"
       subject="order"
-      rows={orders}
+      rows={rows}
       columns={columns}
       getKey={idOf}
       rowLabel={({ id, customer }) => t('orderScreens.row', { id, customer })}
       rowHeight={42}
       stackAt={50}
       stackedGrid={STACKED_GRID}
+      order={order}
+      onSort={(column) => setFilter('orders', { order: toggleSort(order, column) })}
     />
   );
 }
 
-function orderColumns(translator: Translator, shop: Shop): Column<Order>[] {
+function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderColumn>[] {
   const { t, number } = translator;
   const summaryOf = summariesOf(shop);
-  const header = (id: OrderColumn) => ({ id, label: t(`orderScreens.columns.${id}`) });
+  const header = (id: OrderColumn) => ({ id, sortKey: id, label: t(`orderScreens.columns.${id}`) });
   return [
     { ...header('order'), width: '2fr', isRowHeader: true, cell: (order) => <Customer order={order} /> },
     { ...header('state'), width: '6.5rem', cell: ({ state }) => <OrderBadge state={state} /> },

@@ -1,7 +1,13 @@
 import { expect, it } from 'vitest';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { customerReferenceOf, findOrders, type OrderFilter } from './selectors.ts';
+import {
+  customerReferenceOf,
+  findOrders,
+  type OrderColumn,
+  type OrderFilter,
+  sortOrders,
+} from './selectors.ts';
 
 const shop = new ShopFixture().do({
   type: 'order.create',
@@ -29,6 +35,32 @@ it('finds orders by every word, within a state', () => {
   expect(find({ search: ' mug-1 ZED ' })).toEqual(['later']);
   expect(find({ search: '1042' })).toEqual(['cancelled']);
   expect(find({ search: '1042', state: 'open' })).toEqual([]);
+});
+
+it('sorts by a column, with unknown values last and ties in the usual order', () => {
+  const usual = findOrders(orders, { state: 'all', search: '' });
+  const sort = (column: OrderColumn, descending: boolean) =>
+    sortOrders(usual, { column, descending }, shop, null).map(({ id }) => id);
+  expect(sort('state', false)).toEqual(find({}));
+  expect(sort('state', true)).toEqual(find({}).toReversed());
+  expect(sort('due', false)).toEqual(['sooner', 'later', 'ready', 'undated', 'cancelled', 'delivered']);
+  expect(sort('due', true)).toEqual(['ready', 'later', 'sooner', 'undated', 'cancelled', 'delivered']);
+  expect(sort('order', true)).toEqual(['later', 'ready', 'sooner', 'undated', 'cancelled', 'delivered']);
+});
+
+it('sorts by the price of the whole order', () => {
+  const priced = new ShopFixture().do(
+    { type: 'order.create', customer: 'Many', lines: [{ sku: 'A', quantity: 10, priceCents: 100 }] },
+    { type: 'order.create', customer: 'Unpriced', lines: [{ sku: 'A', quantity: 1 }] },
+    { type: 'order.create', customer: 'One', lines: [{ sku: 'A', quantity: 1, priceCents: 900 }] },
+  );
+  const sorted = sortOrders(
+    [...priced.orders.values()],
+    { column: 'price', descending: false },
+    priced,
+    null,
+  );
+  expect(sorted.map(({ customer }) => customer)).toEqual(['One', 'Many', 'Unpriced']);
 });
 
 it.each([

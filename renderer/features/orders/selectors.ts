@@ -1,5 +1,6 @@
 /** Counts, sorts and searches orders. */
 import { ORDER_PRESETS } from '#shared/contract/import-export.ts';
+import { type JobOutlooks, orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { normaliseQuery } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
@@ -7,6 +8,7 @@ import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary
 import { sumBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
 export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
 export type OrderColumn = 'order' | 'state' | 'parts' | 'due' | 'finish' | 'cost' | 'price' | 'margin';
@@ -53,6 +55,31 @@ export function findOrders(orders: Shop['orders'], { state, search }: OrderFilte
     (order) =>
       (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
   );
+}
+
+/**
+ * Sorts by a column. Orders without a value come last in either direction.
+ * @param orders as `findOrders` returns them, which is the order of the `state` column and breaks ties in the others
+ * @param forecast null until it has been computed
+ */
+export function sortOrders(
+  orders: readonly Order[],
+  { column, descending }: SortOrder<OrderColumn>,
+  shop: Shop,
+  forecast: JobOutlooks | null,
+): readonly Order[] {
+  if (column === 'state') return descending ? orders.toReversed() : orders;
+  const summaryOf = summariesOf(shop);
+  const values: Record<typeof column, (order: Order) => string | number | null> = {
+    order: ({ customer }) => customer,
+    parts: (order) => summaryOf(order).good,
+    due: ({ dueAt }) => dueAt,
+    finish: (order) => orderOutlook(shop, order, forecast)?.finishAt ?? null,
+    cost: (order) => summaryOf(order).expectedCost.cents,
+    price: (order) => summaryOf(order).price.cents,
+    margin: (order) => summaryOf(order).margin.cents,
+  };
+  return sortRows(orders, values[column], descending);
 }
 
 const SOURCE = new RegExp(`^(?:${ORDER_PRESETS.join('|')}):`);
