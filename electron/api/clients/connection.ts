@@ -13,11 +13,15 @@ import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
 import {
   type CONNECTION_REQUESTS,
   Envelope,
+  type Failure,
   OperatorParams,
   PROTOCOL_VERSION,
+  type Reply,
+  type RequestName,
   Requests,
+  type Results,
+  type ValidParams,
 } from '#shared/contract/protocol.ts';
-import type { Failure, Reply, RequestName, Results, ValidParams } from '#shared/contract/protocol.ts';
 import type { SERVICE_REQUESTS } from '#shared/contract/requests.ts';
 import { MAX_CHANGE_BYTES } from '#shared/contract/limits.ts';
 import { batchBytes } from '#shared/transfer/import-file.ts';
@@ -75,7 +79,7 @@ const BoundedExecute = Requests.execute.params.extend({
 });
 
 const withOperator = (params: z.ZodType) =>
- params instanceof z.ZodObject ? params.extend(OperatorParams.shape) : params.and(OperatorParams);
+  params instanceof z.ZodObject ? params.extend(OperatorParams.shape) : params.and(OperatorParams);
 
 /** The schemas of the parameters as they are sent. */
 const SCHEMAS = Object.fromEntries(
@@ -211,9 +215,11 @@ export function createClientConnection(
     if (!parsed.success) return badRequest(formatIssues(parsed.error));
     // TypeScript cannot correlate a request with its parameters across the union.
     const params = parsed.data as never;
-    const outcome = request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
+    const outcome =
+      request in handlers ? handlers[request as keyof Handlers](params) : toService(request, params);
     if (typeof outcome !== 'function') return outcome;
-    if (pending.length >= MAX_PENDING) return unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`);
+    if (pending.length >= MAX_PENDING)
+      return unavailable(`More than ${MAX_PENDING} requests are pending on this connection.`);
     const { permission } = Requests[request];
     const needed = typeof permission === 'function' ? permission(params) : permission;
     void run(id, request, () => outcome((needed === 'none' ? null : requirePermission(needed)) as never));

@@ -2,8 +2,7 @@
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { Printers, ChangeBatch, Workstation } from '../workstation-interface.ts';
 import type { Push, Reply } from '#shared/contract/protocol.ts';
-import { PUBLIC_TABLES } from '#shared/domain/model.ts';
-import type { Change, Shop } from '#shared/domain/model.ts';
+import { type Change, PUBLIC_TABLES, type Shop } from '#shared/domain/model.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 
 /** The outgoing side of a client connection, with back-pressure. */

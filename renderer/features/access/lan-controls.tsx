@@ -6,7 +6,7 @@ import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
 import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useIsConnected } from '../../store/replica/replica-store.ts';
 import { SettingsRow, Toggle } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
 import { useClients } from '../../store/clients.ts';
@@ -21,7 +21,7 @@ type Lan = Readonly<{ status: LanStatus; change: (next: LanChange) => Promise<An
  */
 export function useLan(listener: LanListener, dialog: unknown): Lan | null {
   const { ask } = useClients();
-  const connected = useReplica(({ connection }) => connection === 'connected');
+  const connected = useIsConnected();
   const [status, setStatus] = useState<LanStatus | null>(null);
   useEffect(() => {
     if (!connected) return;

@@ -34,7 +34,7 @@ export function OldDataOffer({ onRestore }: OfferProps) {
       <p>{t('backups.oldData.others')}</p>
       {backup !== null && (
         <button type="button" className="button primary" onClick={() => onRestore(backup)}>
-          <ArchiveRestore aria-hidden size={15} />
+          <ArchiveRestore size={15} />
           {t('backups.oldData.restore')}
         </button>
       )}

@@ -19,7 +19,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { Modal } from '../../components/modal.tsx';
 import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useShopName } from '../../store/replica/replica-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 
 /** The events that call for a person. */
@@ -90,7 +90,7 @@ type ChannelDialogProps = Readonly<{
 /** Adds or edits a channel. It keeps no draft, because the address is a secret. */
 export function ChannelDialog({ channel, send, onClose }: ChannelDialogProps) {
   const { t, language } = useTranslator();
-  const shop = useReplica(({ health }) => health?.shop ?? '');
+  const shop = useShopName();
   // Chosen once, so that submitting again after a lost response adds no second channel.
   const [id] = useState(() => channel?.id ?? crypto.randomUUID());
   const [defaults] = useState(() => ({

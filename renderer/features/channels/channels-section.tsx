@@ -44,7 +44,7 @@ export function ChannelsSection() {
     <SettingsGroup title={t('channels.title')} description={t('settings.shop.description')}>
       <SettingsRow name={t('channels.name')} description={t('channels.description')}>
         <button type="button" className="button" onClick={() => setAdding(true)}>
-          <Plus aria-hidden size={15} />
+          <Plus size={15} />
           {t('channels.add')}
         </button>
       </SettingsRow>
@@ -91,7 +91,7 @@ function ChannelRow({ channel, send }: ChannelRowProps) {
   const turnOff = backlog > 0 ? 'channels.turnOffAndDiscard' : 'channels.turnOff';
   return (
     <li className="settings-row channel">
-      <Icon aria-hidden size={16} />
+      <Icon size={16} />
       <p className="settings-text">
         <span className="settings-name">{name}</span>
         <DeliveryStatus channel={channel} />
@@ -105,17 +105,17 @@ function ChannelRow({ channel, send }: ChannelRowProps) {
         actions={[
           {
             label: t('components.edit'),
-            icon: <Pencil aria-hidden size={15} />,
+            icon: <Pencil size={15} />,
             run: () => setDialog('edit'),
           },
           {
             label: t(enabled ? turnOff : 'channels.turnOn'),
-            icon: <ToggleIcon aria-hidden size={15} />,
+            icon: <ToggleIcon size={15} />,
             run: () => void toggle(),
           },
           {
             label: t('channels.remove.submit'),
-            icon: <Trash2 aria-hidden size={15} />,
+            icon: <Trash2 size={15} />,
             danger: true,
             run: () => setDialog('remove'),
           },

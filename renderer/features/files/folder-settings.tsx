@@ -10,7 +10,7 @@ import { isOverLan } from '../../lib/browser.ts';
 import { useClients } from '../../store/clients.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 
@@ -20,7 +20,7 @@ const PathForm = z.object({ path: FolderPath });
 export function FolderSettings() {
   const { t } = useTranslator();
   const { ask, desktop } = useClients();
-  const folders = useReplica(({ tables }) => tables.watchedFolders);
+  const folders = useTable('watchedFolders');
   const own = useReplica(({ health }) => folders.get(health?.members.find(({ self }) => self)?.id ?? ''));
   const [step, setStep] = useState<'typing' | 'picking' | null>(null);
   const [failure, setFailure] = useState<string | null>(null);

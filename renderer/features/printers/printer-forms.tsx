@@ -11,7 +11,7 @@ import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { formatNumberListInput } from '../../components/forms/format-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { clearDraftFields } from '../../store/drafts/draft-fields.ts';
-import { setNotice, useUiStore } from '../../store/ui-store.ts';
+import { showMessage, useUiStore } from '../../store/ui-store.ts';
 import { ConnectionDialog } from './connect/connect-printer.tsx';
 import { readConnection, useConnectionForm } from './connect/connection-form.ts';
 import { NewConnection } from './connect/new-connection.tsx';
@@ -39,7 +39,7 @@ export function AddPrinter() {
     if (useUiStore.getState().dialog === dialog) {
       clearDraftFields();
       setFailure({ id, error });
-    } else setNotice('page', { text: error, unconfirmed: null });
+    } else showMessage('page', error);
     return false;
   };
   // The printer exists now, so only its connection is left to retry.

@@ -66,7 +66,7 @@ function AddToLibrary({ print }: Props) {
         </a>
       ) : (
         <Allowed needs="files.upload">
-          <BusyButton busy={busy} icon={<FolderPlus aria-hidden size={14} />} onClick={() => void save()}>
+          <BusyButton busy={busy} icon={<FolderPlus size={14} />} onClick={() => void save()}>
             {t('usage.addToLibrary')}
           </BusyButton>
         </Allowed>

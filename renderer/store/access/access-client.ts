@@ -1,6 +1,11 @@
 /** Requests that may carry a password, PIN or token. Unlike commands, they are never stored or retried. */
-import { formatAuthError } from '#shared/contract/access.ts';
-import type { AccessAction, AuthFailure, BrowserSignIn, SessionParams } from '#shared/contract/access.ts';
+import {
+  type AccessAction,
+  type AuthFailure,
+  type BrowserSignIn,
+  formatAuthError,
+  type SessionParams,
+} from '#shared/contract/access.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { browserSession, parseSignInLink, whenSignedIn } from '../../net/browser-session.ts';

@@ -7,10 +7,10 @@ import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
 import { Modal } from '../../../components/modal.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { closeDialog, openDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { closeDialog, openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { ConnectionFields } from './connection-fields.tsx';
 import { type ConnectionForm, readConnection, useConnectionForm } from './connection-form.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useRecord } from '../../../store/replica/replica-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
 export function ConnectPrinter({ printer, url }: Readonly<{ printer: Printer; url?: string }>) {
@@ -22,7 +22,7 @@ type ConnectionDialogProps = Readonly<{ id: string; form: ConnectionForm; error?
 export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
   const { t } = useTranslator();
   const { ask } = useClients();
-  const printer = useReplica(({ tables }) => tables.printers.get(id));
+  const printer = useRecord('printers', id);
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState(error ?? null);
   const hasChosen = useWatch({ control: form.control, name: 'kind' }) in MANIFESTS;
@@ -39,8 +39,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
     if (answer.ok) {
       if (isOpen) closeDialog();
     } else if (isOpen) setMessage(answer.message);
-    else
-      setNotice('page', { text: t('forms.outcome', { title, outcome: answer.message }), unconfirmed: null });
+    else showMessage('page', t('forms.outcome', { title, outcome: answer.message }));
   };
   return (
     <Modal title={title} onClose={closeDialog}>

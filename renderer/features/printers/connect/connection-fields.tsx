@@ -186,7 +186,7 @@ function TestResult({ result }: Readonly<{ result: ConnectionTest | null }>) {
   const Icon = tone === 'good' ? CircleCheck : CircleAlert;
   return (
     <p className="connection-result" data-result={tone}>
-      <Icon aria-hidden size={15} />
+      <Icon size={15} />
       {text}
     </p>
   );

@@ -3,7 +3,7 @@ import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { poll } from '../../../lib/poll.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useTable } from '../../../store/replica/replica-store.ts';
 import { isAddressOf } from './connection-form.ts';
 import { ExperimentalTag } from './experimental.tsx';
 import { useClients } from '../../../store/clients.ts';
@@ -14,7 +14,7 @@ const SEARCH_INTERVAL_MS = 2_000;
 export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: DiscoveredPrinter) => void }>) {
   const { t } = useTranslator();
   const { request } = useClients();
-  const printers = [...useReplica(({ tables }) => tables.printers).values()];
+  const printers = [...useTable('printers').values()];
   const [found, setFound] = useState<readonly DiscoveredPrinter[] | null>(null);
   useEffect(() => {
     const search = () =>

@@ -41,7 +41,7 @@ export function LookalikeAlert({ printer }: Props) {
   return (
     <div className="identity-alert">
       <p className="printer-alert">
-        <TriangleAlert aria-hidden size={14} />
+        <TriangleAlert size={14} />
         {[
           first && t(`connect.identity.${second ? 'likeSeveral' : 'likeOne'}`, { name: printerName(first) }),
           identityInDoubt && t('connect.identity.check', { address: shortAddress(url) }),
@@ -95,7 +95,7 @@ export function AddressAlert({ printer }: Props) {
     <div className="identity-alert">
       {found !== undefined && (
         <p className="printer-alert">
-          <MapPin aria-hidden size={14} />
+          <MapPin size={14} />
           {t(`connect.identity.${needsKey ? 'maybeAt' : 'foundAt'}`, { address: shortAddress(found) })}
         </p>
       )}

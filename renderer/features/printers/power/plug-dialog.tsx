@@ -12,7 +12,7 @@ import { Modal } from '../../../components/modal.tsx';
 import { useClients } from '../../../store/clients.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { closeDialog, setNotice, useUiStore } from '../../../store/ui-store.ts';
+import { closeDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { formatRelayState } from './format-relay.ts';
 import { type PlugForm, readPlug, usePlugForm } from './plug-form.ts';
 
@@ -51,7 +51,7 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
       setFound('relays' in answer ? { place, relays: answer.relays } : null);
     else if (answer.ok && isOpen) closeDialog();
     else if (!answer.ok && !isOpen)
-      setNotice('page', { text: t('forms.outcome', { title, outcome: answer.message }), unconfirmed: null });
+      showMessage('page', t('forms.outcome', { title, outcome: answer.message }));
   };
   return (
     <Modal title={title} description={t('power.warning')} onClose={closeDialog}>
@@ -178,7 +178,7 @@ function TestResult({ form, found }: Readonly<{ form: PlugForm; found: Found | n
     <div role="status">
       {relays && (
         <p className="connection-result" data-result={relay ? 'good' : 'warning'}>
-          <Icon aria-hidden size={15} />
+          <Icon size={15} />
           {relay
             ? t('power.found', { state: formatRelayState(translator, relay) })
             : t(relays.length === 0 ? 'power.noRelays' : 'power.severalRelays')}
