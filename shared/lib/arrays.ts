@@ -13,7 +13,7 @@ export function sumBy<T extends Record<string, number>>(
   by: string | ((item: T) => number),
 ): number {
   let total = 0;
-  for (const item of items) total += typeof by === 'string' ? item[by]! : by(item);
+  for (const item of items) total += typeof by === 'string' ? (item[by] ?? NaN) : by(item);
   return total;
 }
 
@@ -39,7 +39,8 @@ export function partitionPoint<T>(items: readonly T[], isBefore: (item: T) => bo
   let high = items.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (isBefore(items[middle]!)) low = middle + 1;
+    const item = items[middle];
+    if (item !== undefined && isBefore(item)) low = middle + 1;
     else high = middle;
   }
   return low;

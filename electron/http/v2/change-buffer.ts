@@ -112,7 +112,7 @@ export class ChangeBuffer {
   }
 
   #entryAfter(index: number): BufferEntry | undefined {
-    const position = partitionPoint(this.#frames, (frame) => (frame?.from ?? 0) < index, this.#evicted);
+    const position = partitionPoint(this.#frames, ({ from }) => from < index, this.#evicted);
     const frame = this.#frames[position];
     // A client cannot resume mid-batch, because individual changes carry no index.
     return frame?.from === index ? frame : undefined;

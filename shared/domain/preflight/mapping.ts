@@ -325,7 +325,8 @@ class Mapper {
     const blockers: Blocker[] = [];
     const toLoad = new Set<Id | number>();
     let otherColours = 0;
-    let isLacking = false;
+    // Widened, because TypeScript does not see the assignment in the callback.
+    let isLacking = false as boolean;
     const mapping = tools.map((need): MappedMaterial => {
       const { tool, weightMg, colour, colourRequired } = need.entry;
       const option = this.#optionFor(need);
