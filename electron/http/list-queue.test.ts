@@ -40,7 +40,14 @@ async function slowLists(unreadMs?: number) {
     const answered = new Promise<IncomingMessage>((resolve) => request.once('response', resolve));
     const [, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse];
     await exclusiveTurn();
-    return { request, answered, giveUp: () => (request.destroy(), once(response, 'close')) };
+    return {
+      request,
+      answered,
+      giveUp: () => {
+        request.destroy();
+        return once(response, 'close');
+      },
+    };
   };
   const first = await caller('first');
   for (let n = 1; n < MAX_LISTS; n++) await caller(`${n}`);

@@ -5,7 +5,7 @@ export function copyText(text: string): boolean {
     event.preventDefault();
   };
   document.addEventListener('copy', write);
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- `navigator.clipboard` needs a permission, and the app window has none.
+  // oxlint-disable-next-line typescript/no-deprecated -- `navigator.clipboard` needs a permission, and the app window has none.
   const copied = document.execCommand('copy');
   document.removeEventListener('copy', write);
   return copied;

@@ -98,7 +98,7 @@ export const NewToken = z
   })
   .refine(({ scope, printer }) => printer === undefined || scope === 'spoolman', {
     path: ['printer'],
-    message: 'must go with the scope spoolman',
+    error: 'must go with the scope spoolman',
   });
 
 export const AccessAction = z.discriminatedUnion('type', [

@@ -22,7 +22,7 @@ export const ReportScope = z
   })
   .refine(({ from, to }) => from === undefined || to === undefined || from <= to, {
     path: ['to'],
-    message: 'must not be before from',
+    error: 'must not be before from',
   });
 export type ReportScope = z.output<typeof ReportScope>;
 

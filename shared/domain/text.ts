@@ -20,11 +20,11 @@ export function line(maximum: number) {
     .trim()
     .max(maximum, `must be at most ${maximum} characters`)
     .refine((text) => !controls.test(text), {
-      message: 'must not contain control characters',
+      error: 'must not contain control characters',
       params: { reason: 'controls' },
     })
     .refine((text) => text.isWellFormed(), {
-      message: 'must be well-formed Unicode',
+      error: 'must be well-formed Unicode',
       params: { reason: 'illFormed' },
     });
 }
@@ -36,7 +36,7 @@ export function requiredLine(maximum: number) {
 
 /** 1–64 characters without control characters; chosen by the user or generated; immutable; never reused. */
 export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
-  message: 'is a reserved word',
+  error: 'is a reserved word',
   params: { reason: 'reserved' },
 });
 export type Id = z.infer<typeof Id>;

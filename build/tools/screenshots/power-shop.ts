@@ -20,7 +20,13 @@ export async function setUpPower(url: string, servers: Set<RunningPrinter>): Pro
     const server = await startSimulatedPrinter('prusalink', { tickMs: 1_000 });
     const device = { mac: `A8032AB1234${n}`, relays: [new SimulatedRelay(server.printer)] };
     const plug = await servePlug('shelly2', device);
-    servers.add({ ...server, close: () => (plug.close(), server.close()) });
+    servers.add({
+      ...server,
+      close: () => {
+        plug.close();
+        return server.close();
+      },
+    });
     await connectPrinter(url, id, 'prusalink', server);
     await waitForPrinter(url, id, 'idle');
     await seedAsOwner(url, [{ type: 'printer.clear', id }]);

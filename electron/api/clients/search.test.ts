@@ -157,9 +157,18 @@ describe('searchJobs', () => {
     const costly = <T>(archive: Archive<T>): Archive<T> => ({
       length: archive.length,
       has: (id) => archive.has(id),
-      get: (id) => ((now += 1), archive.get(id)),
-      at: (position) => ((now += 1), archive.at(position)),
-      rawBlockBefore: (end) => ((now += 1), archive.rawBlockBefore!(end)),
+      get: (id) => {
+        now += 1;
+        return archive.get(id);
+      },
+      at: (position) => {
+        now += 1;
+        return archive.at(position);
+      },
+      rawBlockBefore: (end) => {
+        now += 1;
+        return archive.rawBlockBefore!(end);
+      },
     });
     const { jobs, prints, activity } = shop!.archive;
     const archive = { jobs: costly<Job>(jobs), prints: costly(prints), activity };

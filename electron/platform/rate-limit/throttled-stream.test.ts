@@ -100,7 +100,12 @@ it('closes on writing to a disconnected peer even with unread input', async () =
   other.end('unread');
   await once(socket, 'readable');
   other.destroy();
-  await expect.poll(() => (stream.write('more'), stream.destroyed)).toBe(true);
+  await expect
+    .poll(() => {
+      stream.write('more');
+      return stream.destroyed;
+    })
+    .toBe(true);
 });
 
 it('survives a corrupt TLS record right after an empty write', async () => {

@@ -42,10 +42,10 @@ function setUp({ expect, onTestFinished }: TestContext) {
         kind,
         {
           manifest,
-          connect: (options) => (
-            dials.push(options),
-            connect({ ...options, ...(kind === 'elegoo-mqtt' && { pollMs: 100 }) })
-          ),
+          connect: (options) => {
+            dials.push(options);
+            return connect({ ...options, ...(kind === 'elegoo-mqtt' && { pollMs: 100 }) });
+          },
         },
       ]),
     ),

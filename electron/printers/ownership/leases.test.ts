@@ -150,7 +150,10 @@ describe('a person’s Start', () => {
   });
 
   it('is not sent if the printer restarts just after it was committed', async () => {
-    farm.intercept('starting', (commit) => (farm.machine.reboot(), commit()));
+    farm.intercept('starting', (commit) => {
+      farm.machine.reboot();
+      return commit();
+    });
     expect(await outcome()).toMatchObject(lapsed('restarted'));
   });
 });

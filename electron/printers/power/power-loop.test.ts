@@ -121,7 +121,10 @@ describe('switching off', () => {
     const f = await PowerFixture.confirmed();
     const { deliver } = f;
     const late: (() => void)[] = [];
-    f.deliver = (arrive) => Promise.reject((late.push(arrive), new DriverError('plugUnreachable')));
+    f.deliver = (arrive) => {
+      late.push(arrive);
+      return Promise.reject(new DriverError('plugUnreachable'));
+    };
     await f.wait(70);
     f.deliver = deliver;
     f.releaseJob();

@@ -120,6 +120,7 @@ export async function readUpload({ headers, body }: HttpCall, fileField = 'file'
   const message = new Response(new Uint8Array(body), {
     headers: { 'content-type': headers['content-type'] ?? '' },
   });
+  // oxlint-disable-next-line typescript/no-deprecated -- It is discouraged because it buffers the body, which is in memory already.
   const form = await message.formData();
   const file = form.get(fileField);
   if (file === null || typeof file === 'string') throw new Error('The upload has no file.');

@@ -330,7 +330,10 @@ describe('outside prints', () => {
     it('count a run that was over before anyone looked, once', async () => {
       const farm = new UsageFixture(kind);
       await farm.wait(3);
-      await farm.outage(() => (farm.startAtPanel(), farm.wait(200)));
+      await farm.outage(() => {
+        farm.startAtPanel();
+        return farm.wait(200);
+      });
       await farm.outage(() => undefined);
       expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
       expect(farm.shop.printer('P').printedSeconds).toBe(100);
@@ -347,7 +350,10 @@ describe('outside prints', () => {
 
     it('count a run that is under way at the first contact', async () => {
       const farm = new UsageFixture(kind);
-      await farm.outage(() => (farm.startAtPanel(), farm.wait(40)));
+      await farm.outage(() => {
+        farm.startAtPanel();
+        return farm.wait(40);
+      });
       await farm.wait(60);
       expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
     });
@@ -367,7 +373,12 @@ describe('outside prints', () => {
   it('are two if the same file is further back after an outage', async () => {
     const farm = await begin(new UsageFixture('octoprint'));
     await farm.wait(60);
-    await farm.outage(() => farm.wait(50).then(() => (farm.startAtPanel(), farm.wait(10))));
+    await farm.outage(() =>
+      farm.wait(50).then(() => {
+        farm.startAtPanel();
+        return farm.wait(10);
+      }),
+    );
     await farm.wait(90);
     expect([farm.prints.map(({ outcome }) => outcome), farm.grams[0]]).toEqual([['done', 'done'], 200]);
   });

@@ -19,7 +19,10 @@ it('measures a print across a failover, and switches only its own plug while the
   const relay = new SimulatedRelay(simulated.printer);
   const plug = { mac: 'A8032AB12345', relays: [new SimulatedRelay(), relay] };
   const server = await servePlug('shelly2', plug, PASSWORD);
-  onTestFinished(() => (server.close(), simulated.close()));
+  onTestFinished(() => {
+    server.close();
+    return simulated.close();
+  });
   const id = await connect('prusalink', simulated.url, simulated.secret);
   const path = `/printers/${id}`;
   const setPower = (on: boolean) => send('POST', `${path}/set-power`, { on });

@@ -63,6 +63,7 @@ async function fuzzPort(
   count: number,
 ): Promise<void> {
   const session = fc.tuple(fc.constantFrom(...dials), fc.array(payloads, { maxLength: 3 }), tlsFaults);
+  // oxlint-disable-next-line typescript/no-deprecated -- Its replacement is a plugin for properties, and this is a sample.
   const sessions = fc.sample(session, { seed: SEED, numRuns: count, unbiased: true }).entries();
   const before = await socketsOf(shop.pid(1));
   const reached: ReadonlySet<Milestone>[] = [];

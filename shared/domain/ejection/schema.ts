@@ -22,18 +22,18 @@ export const Snippet = z
   .trim()
   .max(MAX_SNIPPET, `must be at most ${MAX_SNIPPET} characters`)
   .refine((text) => !CONTROLS.test(text) && text.isWellFormed(), {
-    message: 'must not contain control characters',
+    error: 'must not contain control characters',
     params: { reason: 'controls' },
   })
   .refine((text) => !PLACEHOLDER.test(withoutComments(text).replace(HEIGHT, '')), {
-    message: 'must not contain a placeholder other than {max_layer_z}',
+    error: 'must not contain a placeholder other than {max_layer_z}',
     params: { reason: 'placeholder' },
   })
   // Bambu Lab printers ignore whatever follows that comment.
   .refine(
     (text) => text === '' || (withoutComments(text).trim() !== '' && !text.includes('EXECUTABLE_BLOCK')),
     {
-      message: 'must contain a command, and no EXECUTABLE_BLOCK comment',
+      error: 'must contain a command, and no EXECUTABLE_BLOCK comment',
       params: { reason: 'noCommand' },
     },
   );

@@ -75,7 +75,7 @@ export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash
 
 /** A file's name, for display and downloads only. Stored copies are named after their hash. */
 export const FileName = requiredLine(255).refine((name) => !/[/\\]|^\.+$/.test(name), {
-  message: 'must be a file name, not a path',
+  error: 'must be a file name, not a path',
   params: { reason: 'path' },
 });
 

@@ -96,7 +96,7 @@ export const ChannelId = z
   .pipe(Id);
 
 const TopicPrefix = requiredLine(200).refine((text) => /^(?!\$)[^/+#]+(\/[^/+#]+)*$/.test(text), {
-  message: 'must be a topic like printraft/berlin',
+  error: 'must be a topic like printraft/berlin',
   params: { reason: 'topic' },
 });
 

@@ -45,7 +45,10 @@ describe('Digest', () => {
     const digest = new Digest();
     const serialised: string[] = [];
     const add = (text: string) => {
-      const item = createDigestItem(() => (serialised.push(text), text));
+      const item = createDigestItem(() => {
+        serialised.push(text);
+        return text;
+      });
       digest.add(item);
       return item;
     };
