@@ -86,5 +86,5 @@ export const TIERS = {
   ),
 } satisfies Record<string, readonly Stage[]>;
 
-/** The shards of the longest files, by `SUITE:FILE`, chosen so that all shards take about as long. */
+/** The shards of the longest files, chosen so that all shards take about as long. */
 export const PINNED_SHARDS: Readonly<Record<string, number>> = {};

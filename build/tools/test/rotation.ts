@@ -12,18 +12,21 @@ export const SHARDS = 5;
 export const shardOfCommit = (count: number): number => (count % SHARDS) + 1;
 
 /** A file's shard depends on no other file, so adding a test never makes another miss its turn. */
-function shardOfFile(suite: string, file: string): number {
-  const key = `${suite}:${file}`;
-  const hash = createHash('sha256').update(key).digest().readUInt32BE();
-  return PINNED_SHARDS[key] ?? (hash % SHARDS) + 1;
+function shardOfFile(file: string): number {
+  const hash = createHash('sha256').update(file).digest().readUInt32BE();
+  return PINNED_SHARDS[file] ?? (hash % SHARDS) + 1;
 }
 
-/** Returns the files of one shard, for each suite of the CI tier. Files that every commit runs are in no shard. */
+/**
+ * Returns the files of one shard, for each suite of the CI tier. Files that every commit runs are in no shard, and a
+ * file that belongs to several suites runs in the first.
+ */
 export function shardStages(shard: number, suites: SuiteFiles): readonly Required<Stage>[] {
   const everyCommit: readonly Stage[] = [...TIERS.quick, ...TIERS.ci];
+  const taken = new Set(everyCommit.flatMap(({ files = [] }) => files));
   return TIERS.ci.map(({ suite }) => {
-    const fixed = everyCommit.filter((stage) => stage.suite === suite).flatMap(({ files = [] }) => files);
-    const rotating = (suites.get(suite) ?? []).filter((file) => !fixed.includes(file));
-    return { suite, files: rotating.filter((file) => shardOfFile(suite, file) === shard) };
+    const rotating = (suites.get(suite) ?? []).filter((file) => !taken.has(file));
+    for (const file of rotating) taken.add(file);
+    return { suite, files: rotating.filter((file) => shardOfFile(file) === shard) };
   });
 }
