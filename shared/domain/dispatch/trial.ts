@@ -4,7 +4,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { needsTrialPrint } from '../machines/confirmation.ts';
 
-/** Counts the printer's last print as a success of its driver. */
+/** Counts the printer's last print as a success of its driver. Ending the print must have set `lastPrint`. */
 function passTrial(draft: Draft, id: Id): void {
   const connection = draft.get('printers', id)?.connection;
   if (!connection?.traits.experimental) return;

@@ -1,7 +1,7 @@
 /**
  * Undoes print activities: a start, an end, a spool change or a cleared plate. Undo corrects a mistaken
  * entry; it does not change what the printer did. The job and its prints are removed from the derived totals,
- * restored, and added back (`../prints/accounting.ts`). Later changes to the job's other copies are kept.
+ * restored, and added back (`accounting.ts`). Later changes to the job's other copies are kept.
  */
 import { getField, type LoggedTable, valuesAfter } from '../activity/activity.ts';
 import type { Activity, ActivityChange, Job, Print } from '../model.ts';
