@@ -61,13 +61,13 @@ function spoolColumns(translator: Translator): Column<SpoolEntry, SpoolColumn>[]
     { ...header('product'), width: 'minmax(8rem, 3fr)', cell: (entry) => <Product {...entry} /> },
     {
       ...header('id'),
-      width: 'minmax(5.6rem, 1.5fr)',
+      width: 'minmax(4.6rem, 1.5fr)',
       isRowHeader: true,
       cell: ({ spool }) => <span className="id">{spool.id}</span>,
     },
     {
       ...header('remaining'),
-      width: 'minmax(11rem, 13.8rem)',
+      width: 'minmax(11rem, 3fr)',
       cell: ({ spool }) => <SpoolBar spool={spool} />,
     },
     {
@@ -79,7 +79,7 @@ function spoolColumns(translator: Translator): Column<SpoolEntry, SpoolColumn>[]
     },
     {
       ...header('place'),
-      width: 'minmax(5.2rem, 2fr)',
+      width: 'minmax(5.2rem, 3fr)',
       cell: ({ spool }) =>
         spool.retired ? <StatusBadge state="retired" /> : formatSpoolLocation(translator, spool),
     },
