@@ -87,4 +87,11 @@ export const TIERS = {
 } satisfies Record<string, readonly Stage[]>;
 
 /** The shards of the longest files, chosen so that all shards take about as long. */
-export const PINNED_SHARDS: Readonly<Record<string, number>> = {};
+export const PINNED_SHARDS: Readonly<Record<string, number>> = {
+  'renderer/test/e2e/recovery.e2e.test.ts': 1,
+  'renderer/test/e2e/drafts.e2e.test.ts': 2,
+  'electron/test/soak/soak.system.test.ts': 4,
+  'electron/test/system/membership-churn.system.test.ts': 4,
+  'build/tools/screenshots/german.browser.test.ts': 5,
+  'electron/test/system/hanging-disk.system.test.ts': 5,
+};
