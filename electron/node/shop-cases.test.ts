@@ -1,7 +1,7 @@
 /** Runs scenarios through `/api/v2` of a real workstation. The case files are not part of the repository. */
 import { randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
@@ -13,6 +13,11 @@ import { fetchAsOwner } from '../test/support/owner.ts';
 const CASES = resolve(import.meta.dirname, '../../../shared/cases');
 const files = existsSync(CASES) ? readdirSync(CASES, { recursive: true, encoding: 'utf8' }) : [];
 const names = files.filter((name) => name.endsWith('.case.json'));
+
+/** The cases in `open/` that pass by now. The others there describe known faults, and are expected to fail. */
+const FIXED: readonly string[] = [];
+const isOpen = (name: string) =>
+  name.startsWith(`open${sep}`) && !FIXED.includes(basename(name, '.case.json'));
 
 const Fields = z.record(z.string(), z.unknown());
 const Case = z.object({
@@ -80,7 +85,7 @@ function matcher(expected: unknown): unknown {
   );
 }
 
-it.each(names)('%s', async (name) => {
+async function runCase(name: string): Promise<void> {
   const { zone, steps } = Case.parse(JSON.parse(readFileSync(join(CASES, name), 'utf8')));
   const { send, list } = await startShop(zone, await createTempDir());
   const write = async (method: string, path: string, body: object, statuses = [200, 201]) => {
@@ -132,7 +137,10 @@ it.each(names)('%s', async (name) => {
       for (const [path, value] of Object.entries(step.has)) expect(body).toHaveProperty(path, value);
     }
   }
-});
+}
+
+it.each(names.filter((name) => !isOpen(name)))('%s', runCase);
+it.fails.each(names.filter(isOpen))('%s still fails; once it passes, add it to FIXED', runCase);
 
 it('a new shop takes the time zone of its computer and keeps it until it is edited', async () => {
   const directory = await createTempDir();
