@@ -13,6 +13,7 @@ const ENGLISH_ONLY = new Set([
   'electron/desktop/diagnostics.ts',
   'shared/contract/controls.ts',
   'shared/contract/imports.ts',
+  'shared/contract/requests.ts',
 ]);
 /** Lists of the CSV headers that other programs use. */
 const HEADER_LISTS = new Set([
@@ -28,7 +29,10 @@ const ERROR_CLASSES = /(Error|Failure)$/;
 /** Schema messages, which `schema-issues.ts` and the forms translate for the UI. */
 const SCHEMA_MESSAGE = /^must /;
 
-/** Three consecutive words, which do not occur in CSS or keys. */
+/** The attributes and constants that hold class names or a CSS grid template. */
+const CSS_VALUES = /^(className|STACKED_GRID)$/;
+
+/** Three consecutive words, which do not occur in other CSS or in keys. */
 const SENTENCE = /(^|[^\w-])[A-Za-z][a-z]+ [a-z]{2,} [a-z]{2,}/;
 
 function sourcesOf(directory: string): readonly string[] {
@@ -47,7 +51,8 @@ function sentencesIn(path: string): readonly string[] {
   const visit = (node: ts.Node) => {
     if (ts.isNewExpression(node) && ERROR_CLASSES.test(node.expression.getText())) return;
     if (ts.isCallExpression(node) && LOGGED.test(node.expression.getText())) return;
-    if (ts.isJsxAttribute(node) && node.name.getText() === 'className') return;
+    if ((ts.isJsxAttribute(node) || ts.isVariableDeclaration(node)) && CSS_VALUES.test(node.name.getText()))
+      return;
     const candidate = textOf(node);
     if (candidate !== null && isSentence(candidate)) found.push(`${path}: ${candidate}`);
     ts.forEachChild(node, visit);
