@@ -59,6 +59,8 @@ export const Plate = z.strictObject({
   /** The filaments that the plate uses, in tool order. */
   filaments: z.array(PlateFilament).max(MAX_TOOLS),
   objectCount: Count.min(1).nullable(),
+  /** How many of one thing its labelled objects make. A box and its lid are one. Absent if the labels do not tell. */
+  partCount: Count.min(1).optional(),
   /** Whether the plate has a picture. */
   thumbnail: z.boolean(),
   /** The build plate that it was sliced for, such as `Textured PEI Plate`. */
