@@ -12,6 +12,8 @@ export const MAX_TOOLS = 32;
 export type SlicedFileProblem =
   'empty' | 'notSliced' | 'unknownFormat' | 'truncated' | 'damaged' | 'unsafeArchive';
 
+export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
+
 /** A filament that a plate uses. */
 export const PlateFilament = z.strictObject({
   /** The slicer's extruder or filament number, counted from 0 as in G-code's `T0`. */
@@ -49,6 +51,11 @@ export const PlateScan = z.strictObject({
     .array(z.tuple([z.number(), z.number()]))
     .length(2)
     .optional(),
+  /**
+   * Equal for two exports of one plate: a hash of its commands, materials and colours, without comments or pictures.
+   * Absent if the moves could not be read, and then the plate equals no other.
+   */
+  digest: Sha256.optional(),
 });
 export type PlateScan = z.output<typeof PlateScan>;
 
@@ -90,8 +97,6 @@ export const FileMetadata = z.strictObject({
   plates: z.array(Plate).max(MAX_PLATES),
 });
 export type FileMetadata = z.output<typeof FileMetadata>;
-
-export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
 
 /** A file's name, for display and downloads only. Stored copies are named after their hash. */
 export const FileName = requiredLine(255).refine((name) => !/[/\\]|^\.+$/.test(name), {
