@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned, type LibraryFile, type Thumbnail } from '#shared/domain/files/schema.ts';
+import { isScanned, lacksPicture, type LibraryFile, type Thumbnail } from '#shared/domain/files/schema.ts';
 import { findPlate } from '#shared/domain/jobs/files.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
@@ -23,7 +23,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
-import { type BlobRef, contentBlob, thumbnailBlob } from './blobs.ts';
+import { type BlobRef, contentBlob, fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { openPackageWithText } from '../slicer/add-text.ts';
 import { readLayout } from '../slicer/plate-layout.ts';
@@ -67,6 +67,8 @@ export class FileLibrary implements Library {
    * One lock for each blob name. The lock on a file's contents also covers the commands about this workstation's copy.
    */
   readonly #locks = new KeyedLock();
+  /** The files scanned since the start. Scanning one again would draw no more pictures. */
+  readonly #scanned = new Set<string>();
   readonly #stopping = new AbortController();
   readonly #signal = this.#stopping.signal;
 
@@ -122,12 +124,16 @@ export class FileLibrary implements Library {
     return { file: await this.#find(id), created };
   }
 
-  /** Scans a file and commits the result, unless that has been done. */
+  /** Scans a file, draws the pictures that it lacks and commits the result, unless that has been done. */
   scan(id: string): Promise<void> {
     return this.#locked(`scan ${id}`, async () => {
       const file = await this.#find(id);
-      if (!isScanned(file))
-        await this.#ports.submit({ type: 'file.scan', id, plates: await this.#profiles.scan(file) });
+      if (isScanned(file) && (this.#scanned.has(id) || !file.plates.some(lacksPicture))) return;
+      const { plates, pictures } = await this.#profiles.scan(file);
+      // Jobs wait for the scan, so a full disk must not hold it up.
+      const thumbnails = await this.#storeThumbnails(id, pictures).catch(() => []);
+      await this.#ports.submit({ type: 'file.scan', id, plates, thumbnails });
+      this.#scanned.add(id);
     });
   }
 
@@ -255,15 +261,17 @@ export class FileLibrary implements Library {
     });
   }
 
-  /** Deletes the blobs of a file that has no record. */
+  /** Deletes the blobs of a file that no record lists. */
   collect(id: string): Promise<void> {
-    const { self: holder, submit, shop } = this.#ports;
-    return this.#locked(id, async () => {
-      if (shop().files.has(id)) return;
-      // A read barrier would not do: only a write settles a `file.add` that timed out or was sent before a crash.
-      await submit({ type: 'file.removeHolder', holder, ids: [id] });
-      if (!shop().files.has(id)) await this.#store.removeAllOf(id);
-    });
+    const { submit, shop } = this.#ports;
+    const collect = async () => {
+      // A read barrier would not do: only a write settles a command that timed out or was sent before a crash.
+      await submit({ type: 'file.scan', id, plates: [] });
+      for (const name of await this.#store.list())
+        if (fileIdOf(name) === id && isOrphan(name, shop().files)) await this.#store.remove(name);
+    };
+    // A scan, like an upload, stores blobs before it commits them.
+    return this.#locked(`scan ${id}`, () => this.#locked(id, collect));
   }
 
   /** Interrupts all transfers. Resolves once no blob is being changed. */
@@ -286,7 +294,7 @@ export class FileLibrary implements Library {
     // An existing copy may belong to an earlier attempt whose outcome is unknown.
     const wasStored = await this.#store.has(id);
     try {
-      const thumbnails = await this.#storeThumbnails(id, sliced);
+      const thumbnails = await this.#storeThumbnails(id, sliced.thumbnails);
       await upload.keep(id);
       const result = await submit(
         InternalCommand.parse({ type: 'file.add', id, name, tags, sizeBytes, metadata, thumbnails, holder }),
@@ -303,9 +311,9 @@ export class FileLibrary implements Library {
     }
   }
 
-  async #storeThumbnails(id: string, sliced: SlicedFile): Promise<Thumbnail[]> {
+  async #storeThumbnails(id: string, pictures: SlicedFile['thumbnails']): Promise<Thumbnail[]> {
     const thumbnails: Thumbnail[] = [];
-    for (const [plateIndex, { type, bytes }] of sliced.thumbnails) {
+    for (const [plateIndex, { type, bytes }] of pictures) {
       await this.#store.withUpload([bytes], async ({ hash, sizeBytes, keep }) => {
         const thumbnail = { plateIndex, type, hash, sizeBytes };
         const { name } = thumbnailBlob(id, thumbnail);

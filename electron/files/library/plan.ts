@@ -1,9 +1,9 @@
 /** Decides what a workstation should fetch and delete. Pure. */
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned } from '#shared/domain/files/schema.ts';
+import { isScanned, lacksPicture } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { fileIdOf, thumbnailBlob } from './blobs.ts';
+import { fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
 
 export type Situation = Readonly<{
   self: string;
@@ -34,8 +34,8 @@ export function plan(situation: Situation): readonly Step[] {
   const { self, members, reachable, needed, stored } = situation;
   const files = [...situation.files.values()];
   const steps: Step[] = [];
-  for (const id of new Set([...stored].map(fileIdOf)))
-    if (!situation.files.has(id)) steps.push({ type: 'collect', id });
+  const orphans = [...stored].filter((name) => isOrphan(name, situation.files));
+  for (const id of new Set(orphans.map(fileIdOf))) steps.push({ type: 'collect', id });
   for (const holder of new Set(files.flatMap(({ holders }) => holders))) {
     if (members.has(holder)) continue;
     const ids = files.filter(({ holders }) => holders.includes(holder)).map(({ id }) => id);
@@ -51,9 +51,10 @@ export function plan(situation: Situation): readonly Step[] {
     .filter(({ id, thumbnails }) => thumbnails.some((one) => !stored.has(thumbnailBlob(id, one).name)))
     .filter(({ holders }) => holders.some((holder) => reachable.has(holder)))
     .map((file): Step => ({ type: 'fetchThumbnails', file }));
-  const scans = (isNeeded: boolean) =>
+  const scans = (isUrgent: boolean) =>
     files
-      .filter((file) => stored.has(file.id) && !isScanned(file) && needed.has(file.id) === isNeeded)
+      .filter((file) => stored.has(file.id) && (!isScanned(file) || file.plates.some(lacksPicture)))
+      .filter((file) => (needed.has(file.id) && !isScanned(file)) === isUrgent)
       .map(({ id }): Step => ({ type: 'scan', id }));
   // Open jobs wait for their files' scans.
   return [...steps, ...scans(true), ...planContents(situation, files), ...thumbnails, ...scans(false)];

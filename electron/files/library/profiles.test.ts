@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { listDirectory } from '../../platform/files.ts';
@@ -9,7 +10,7 @@ import { samplePath } from '../slicer/testing/files.ts';
 import { buildProfile } from '../usage/profile.ts';
 import { Scanner } from '../usage/scanner.ts';
 import { encodeProfile } from '../usage/stored.ts';
-import { profileName } from './blobs.ts';
+import { profileName, thumbnailBlob } from './blobs.ts';
 import { gcode, sha256 } from './testing/gcode.ts';
 import { TestShop } from './testing/test-shop.ts';
 
@@ -106,6 +107,76 @@ describe('scanning', () => {
     const looped = readFileSync(samplePath('spacer.gcode'), 'utf8').repeat(2);
     const { plate } = await a.library.inspect('spacer', Readable.from([Buffer.from(looped)]), null);
     expect(plate?.scan).toMatchObject({ heightMm: 3.9, repeats: 2 });
+  });
+});
+
+describe('drawing', () => {
+  const WALL = Buffer.from('G28\nM83\nG1 X0 Y0 Z0.6\nG1 X20 E1\nG1 Z0.8\nG1 X0 E1\nM84\n');
+  const id = sha256(WALL);
+  const blobs = () => [
+    id,
+    ...(shop.files.get(id)?.thumbnails ?? []).map((one) => thumbnailBlob(id, one).name),
+  ];
+
+  it('gives a plate a picture, which reaches a peer that had the file before', async () => {
+    const b = await shop.start('b');
+    const { submit } = a.ports;
+    a.ports.submit = async (command) => {
+      if (command.type === 'file.scan') await vi.waitFor(() => expect(shop.holdersOf(id)).toContain('b'));
+      return submit(command);
+    };
+    expect((await a.add(WALL)).plates).toMatchObject([{ thumbnail: true }]);
+    const picture = await a.library.openThumbnail(id, 1);
+    await b.replicator.reconcile();
+    shop.network.online.delete('a');
+    expect(await b.library.openThumbnail(id)).toEqual(picture);
+  });
+
+  it('keeps a picture that waits for its commit', async () => {
+    const { submit } = a.ports;
+    let collecting: Promise<unknown> | undefined;
+    a.ports.submit = async (command) => {
+      if (command.type === 'file.scan' && command.thumbnails) {
+        collecting = a.library.collect(id);
+        await Promise.race([collecting, sleep(100)]);
+      }
+      return submit(command);
+    };
+    await a.add(WALL);
+    await collecting;
+    expect(blobs()).toHaveLength(2);
+    expect((await a.names()).sort()).toEqual(blobs());
+  });
+
+  it('deletes a picture that came second', async () => {
+    const first = { plateIndex: 1, type: 'image/png', hash: 'f'.repeat(64), sizeBytes: 1 } as const;
+    const { submit } = a.ports;
+    a.ports.submit = (command) => {
+      if (command.type === 'file.scan') shop.do({ ...command, thumbnails: [first] });
+      return submit(command);
+    };
+    expect((await a.add(WALL)).thumbnails).toEqual([first]);
+    expect(await a.names()).toHaveLength(2);
+    await a.replicator.reconcile();
+    expect(await a.names()).toEqual([id]);
+  });
+
+  it('scans without a picture when the disk is full, and draws it after a restart', async () => {
+    const { submit } = a.ports;
+    a.ports.submit = (command) => {
+      a.disk.freeBytes = 0;
+      return submit(command);
+    };
+    const { plates } = await a.add(WALL);
+    expect(plates).toMatchObject([{ thumbnail: false, scan: { heightMm: 0.8 } }]);
+    const write = vi.spyOn(Scanner.prototype, 'write').mockClear();
+    await a.replicator.reconcile();
+    expect(write).not.toHaveBeenCalled();
+
+    const restarted = await shop.start('a', a.directory);
+    await restarted.replicator.reconcile();
+    expect(shop.files.get(id)?.plates).toEqual([{ ...plates[0], thumbnail: true }]);
+    expect((await a.names()).sort()).toEqual(blobs());
   });
 });
 

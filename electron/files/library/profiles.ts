@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import type { LibraryFile, Plate } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { readTextFile } from '../../platform/files.ts';
+import type { Thumbnail } from '../slicer/thumbnails.ts';
 import { withScan } from '../usage/correct.ts';
 import { type ProfileRequest, type ScannedPlate, scanPlate } from '../usage/read.ts';
 import { scanInWorker } from '../usage/run-worker.ts';
@@ -45,19 +46,23 @@ export class Profiles {
   }
 
   /**
-   * Returns the file's plates with their scans, and stores their profiles. A plate whose scan fails has an unknown
-   * height. Rejects if there is no intact copy, or if the library stops.
+   * Returns the file's plates with their scans and the pictures drawn of them, and stores their profiles. A plate whose
+   * scan fails has an unknown height. Rejects if there is no intact copy, or if the library stops.
    */
-  async scan(file: LibraryFile): Promise<Plate[]> {
+  async scan(file: LibraryFile) {
     await this.#ports.obtain(file);
     const plates: Plate[] = [];
+    const pictures = new Map<number, Thumbnail>();
     for (const plate of file.plates) {
       const name = profileName(file.id, plate.index);
-      const result = await this.#locks.run(name, () => this.#scanAndStore(file, plate)).catch(this.#giveUp);
+      const result = await this.#locks
+        .run(name, () => this.#scanAndStore(file, plate, true))
+        .catch(this.#giveUp);
       this.#ports.signal.throwIfAborted();
       plates.push(result?.plate ?? withScan(plate, null));
+      if (result?.picture) pictures.set(plate.index, result.picture);
     }
-    return plates;
+    return { plates, pictures };
   }
 
   /** Scans a plate of a file outside the library. Nothing is kept. Null if that fails. */
@@ -69,9 +74,9 @@ export class Profiles {
     return this.#locks.idle();
   }
 
-  async #scanAndStore({ id, format }: LibraryFile, plate: Plate): Promise<ScannedPlate> {
+  async #scanAndStore({ id, format }: LibraryFile, plate: Plate, draws = false): Promise<ScannedPlate> {
     const { store, onError } = this.#ports;
-    const result = await this.#compute({ path: store.path(id), format, plate });
+    const result = await this.#compute({ path: store.path(id), format, plate, draws });
     const bytes = Buffer.from(encodeProfile(result.profile));
     await store.withUpload([bytes], ({ keep }) => keep(profileName(id, plate.index))).catch(onError);
     return result;

@@ -52,12 +52,16 @@ function measure(bytes: Buffer) {
   }
 }
 
-async function qoiToPng(bytes: Buffer): Promise<Buffer> {
-  const { width, height, data } = qoi.decode(bytes.buffer, bytes.byteOffset, bytes.length, 4);
+export function encodePng(width: number, height: number, rgba: ArrayLike<number>): Promise<Buffer> {
   // By default, the encoder tries all five filters on every row.
   const png = new PNG({ width, height, filterType: 1 });
-  png.data.set(data);
+  png.data.set(rgba);
   return buffer(png.pack().pipe(new PassThrough()));
+}
+
+async function qoiToPng(bytes: Buffer): Promise<Buffer> {
+  const { width, height, data } = qoi.decode(bytes.buffer, bytes.byteOffset, bytes.length, 4);
+  return encodePng(width, height, data);
 }
 
 /** The largest usable image. A damaged picture is no reason to refuse a file, so this never throws. */

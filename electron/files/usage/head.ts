@@ -4,6 +4,13 @@ export class Head {
   x = NaN;
   y = NaN;
   z = NaN;
+  /** Where the last move began. */
+  fromX = NaN;
+  fromY = NaN;
+  /** 1 if it was an anticlockwise arc, -1 if a clockwise one, else 0. The centre is `i` and `j` from its beginning. */
+  turn = 0;
+  i = 0;
+  j = 0;
   /** `G91`. */
   isRelative = false;
   /** How far `G92` has raised the origin of Z above the plate, in mm. */
@@ -14,7 +21,13 @@ export class Head {
     return this.z + Math.max(this.#originMm, 0);
   }
 
-  move(x: number, y: number, z: number): void {
+  /** `G0` to `G3`, by their `code`. */
+  move(code: number, x: number, y: number, z: number, i: number, j: number): void {
+    this.fromX = this.x;
+    this.fromY = this.y;
+    this.turn = code < 2 ? 0 : code === 2 ? -1 : 1;
+    this.i = i;
+    this.j = j;
     if (!Number.isNaN(x)) this.x = this.isRelative ? this.x + x : x;
     if (!Number.isNaN(y)) this.y = this.isRelative ? this.y + y : y;
     if (!Number.isNaN(z)) this.z = this.isRelative ? this.z + z : z;

@@ -1,26 +1,38 @@
 /** Scans a plate of a file on disk. A large file keeps a thread busy for seconds, so it is left to the worker. */
 import { createReadStream } from 'node:fs';
-import type { FileMetadata, Plate } from '#shared/domain/files/schema.ts';
+import { setImmediate } from 'node:timers/promises';
+import { isMainThread } from 'node:worker_threads';
+import { type FileMetadata, lacksPicture, type Plate } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Archive } from '../slicer/archive.ts';
 import { blameFile, SlicedFileError } from '../slicer/errors.ts';
 import { openBgcodeText } from '../slicer/plate-gcode.ts';
 import { plateEntry, readLayerRanges } from '../slicer/three-mf.ts';
+import type { Thumbnail } from '../slicer/thumbnails.ts';
 import { UFP_GCODE } from '../slicer/ufp.ts';
 import { profileOfLayers, profileOfScan } from './build.ts';
 import { withScan } from './correct.ts';
+import { Drawing } from './drawing.ts';
 import { type Scan, Scanner } from './scanner.ts';
 
 const CHUNK_BYTES = 1024 * 1024;
+/** A few moves can cover much of a picture, so the main thread does other work after this many bytes. */
+const DRAWING_BYTES = 512;
 
 export type ProfileRequest = Readonly<{
   path: string;
   format: FileMetadata['format'];
   plate: Plate;
+  /** Whether to draw a picture if the plate has none. */
+  draws?: boolean;
 }>;
 
-/** A plate with its `scan`, and the profile that goes with its figures. */
-export type ScannedPlate = Readonly<{ plate: Plate; profile: UsageProfile | null }>;
+/** A plate with its `scan`, the profile that goes with its figures, and any picture that was drawn of it. */
+export type ScannedPlate = Readonly<{
+  plate: Plate;
+  profile: UsageProfile | null;
+  picture?: Thumbnail;
+}>;
 
 function nullIfDamaged(cause: unknown): null {
   const error = blameFile(cause, 'damaged');
@@ -28,38 +40,48 @@ function nullIfDamaged(cause: unknown): null {
   throw error;
 }
 
-async function scan(chunks: AsyncIterable<Uint8Array>) {
-  const scanner = new Scanner();
-  for await (const chunk of chunks) scanner.write(chunk);
+async function scan(chunks: AsyncIterable<Uint8Array>, drawing?: Drawing) {
+  const scanner = new Scanner(drawing);
+  const pauses = drawing !== undefined && isMainThread;
+  const step = pauses ? DRAWING_BYTES : Infinity;
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; at += step) {
+      scanner.write(chunk.subarray(at, at + step));
+      if (pauses) await setImmediate();
+    }
+  }
   return scanner.finish();
 }
 
-function resultOf(summary: Plate, moves: Scan | null): ScannedPlate {
+function resultOf(summary: Plate, moves: Scan | null) {
   const plate = withScan(summary, moves);
   return { plate, profile: profileOfScan(moves, plate.filaments) };
 }
 
-async function scanPackage(
-  archive: Archive,
-  { format, plate: summary }: ProfileRequest,
-): Promise<ScannedPlate> {
+async function scanPackage(archive: Archive, { format, plate: summary }: ProfileRequest, drawing?: Drawing) {
   const entry = format === 'ufp' ? UFP_GCODE : plateEntry(summary.index);
-  const { plate, profile } = resultOf(summary, await scan(archive.chunks(entry)).catch(nullIfDamaged));
+  const { plate, profile } = resultOf(
+    summary,
+    await scan(archive.chunks(entry), drawing).catch(nullIfDamaged),
+  );
   const layers = profile === null ? await readLayerRanges(archive, plate.index).catch(nullIfDamaged) : null;
   return { plate, profile: layers ? profileOfLayers(layers, plate.filaments) : profile };
 }
 
-async function scanFile({ path, format, plate }: ProfileRequest): Promise<ScannedPlate> {
+async function scanFile({ path, format, plate }: ProfileRequest, drawing?: Drawing) {
   const text =
     format === 'bgcode' ? openBgcodeText(path) : createReadStream(path, { highWaterMark: CHUNK_BYTES });
-  return resultOf(plate, await scan(text));
+  return resultOf(plate, await scan(text, drawing));
 }
 
 /** Damaged contents give no profile and no height. Rejects with the system's error if the file cannot be read. */
 export async function scanPlate(request: ProfileRequest): Promise<ScannedPlate> {
+  const drawing = request.draws && !request.plate.thumbnail ? new Drawing() : undefined;
   const reading =
     request.format === '3mf' || request.format === 'ufp'
-      ? Archive.open(request.path, (archive) => scanPackage(archive, request))
-      : scanFile(request);
-  return (await reading.catch(nullIfDamaged)) ?? resultOf(request.plate, null);
+      ? Archive.open(request.path, (archive) => scanPackage(archive, request, drawing))
+      : scanFile(request, drawing);
+  const result = (await reading.catch(nullIfDamaged)) ?? resultOf(request.plate, null);
+  if (drawing === undefined || !lacksPicture(result.plate)) return result;
+  return { ...result, picture: await drawing.finish(result.plate.filaments) };
 }

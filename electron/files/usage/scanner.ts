@@ -5,6 +5,7 @@ import { addTo } from '#shared/lib/maps.ts';
 import { duration } from '../slicer/fields.ts';
 import { MAX_M6211_MM } from '../slicer/flush.ts';
 import { Deposits, type Section, type Shape } from './deposits.ts';
+import type { Drawing } from './drawing.ts';
 import { Head } from './head.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 
@@ -30,6 +31,8 @@ const SEMICOLON = 59;
 const LOWER_CASE = 32;
 const E = 101;
 const G = 103;
+const I = 105;
+const J = 106;
 const M = 109;
 const N = 110;
 const T = 116;
@@ -44,7 +47,7 @@ const LABELS = { comment: 0, number: 1, klipper: 2 };
 const LAYER_COMMENTS = [';LAYER_CHANGE', ';LAYER:', '; CHANGE_LAYER', '; layer '];
 const ORCA_PROGRAM = '; EXECUTABLE_BLOCK_START';
 /** The comments that name what follows, or end a layer in Cura's files, after the last of which comes the end code. */
-const SECTION_COMMENTS = [';TYPE:', '; FEATURE:', ';TIME_ELAPSED:'];
+const SECTION_COMMENTS = [';TYPE:', '; FEATURE:', '; feature ', ';TIME_ELAPSED:'];
 /** The comments with which slicers state a plate's printing time. */
 const TIME_COMMENTS = [';TIME:', '; estimated printing time (normal', '; model printing time'];
 const VOLUMES_COMMENT = '; use_volumetric_e = 1';
@@ -126,6 +129,7 @@ export class Scanner {
   readonly #recording = new Recording();
   readonly #head = new Head();
   readonly #deposits = new Deposits();
+  readonly #drawing: Drawing | undefined;
   /** Bambu Lab's printers purge into a chute, above the part, between `M620 S` and `M621 S`. */
   #isChangingFilament = false;
   #size = 0;
@@ -164,7 +168,8 @@ export class Scanner {
   readonly #announcedLayers: number[] = [];
   readonly #percentages = { places: new Array<number>(), values: new Array<number>() };
 
-  constructor() {
+  constructor(drawing?: Drawing) {
+    this.#drawing = drawing;
     this.#recording.selectTool(UNSELECTED, 0);
   }
 
@@ -255,6 +260,8 @@ export class Scanner {
       let y = NaN;
       let z = NaN;
       let e = NaN;
+      let i = 0;
+      let j = 0;
       if (isMove || setsPosition) {
         for (; byte !== NEWLINE && byte !== SEMICOLON; byte = bytes[++at] ?? NEWLINE) {
           if (byte <= NINE) continue;
@@ -263,6 +270,8 @@ export class Scanner {
           else if (axis === Y) y = readNumber(bytes, at + 1);
           else if (axis === Z) z = readNumber(bytes, at + 1);
           else if (axis === E) e = readNumber(bytes, at + 1);
+          else if (axis === I) i = readNumber(bytes, at + 1);
+          else if (axis === J) j = readNumber(bytes, at + 1);
         }
       }
       const namesAxis = !Number.isNaN(x) || !Number.isNaN(y) || !Number.isNaN(z);
@@ -273,7 +282,7 @@ export class Scanner {
         this.#lastCommand = offset + at;
       }
       if (isMove) {
-        this.#head.move(x, y, z);
+        this.#head.move(code, x, y, z, i, j);
         // An arc without an end point is a full circle.
         if (!Number.isNaN(e)) this.#move(e, namesAxis || code >= 2, offset + start, offset + at);
       } else if (setsPosition) {
@@ -293,8 +302,9 @@ export class Scanner {
     const units = this.#head.isRelative || this.#isRelativeE ? e : e - this.#e;
     this.#e += units;
     const mm = this.#extrude(units * (this.#mmPerUnit[this.#tool] ?? 1), start, end);
-    if (units > 0 && travels && !this.#isChangingFilament)
-      this.#deposits.add(this.#head, mm > ROUNDING_MM ? mm : 0, end + 1);
+    if (!(units > 0) || !travels || this.#isChangingFilament) return;
+    this.#deposits.add(this.#head, mm > ROUNDING_MM ? mm : 0, end + 1);
+    if (mm > ROUNDING_MM) this.#drawing?.add(this.#head, this.#deposits.section, this.#tool);
   }
 
   /** Returns the new filament in mm. Undoing a retraction takes none. */
@@ -367,9 +377,10 @@ export class Scanner {
   #readText(line: string, start: number, end: number): void {
     const layerComment = LAYER_COMMENTS.find((prefix) => line.startsWith(prefix));
     if (layerComment !== undefined) this.#readLayer(line, layerComment, start);
-    else if (SECTION_COMMENTS.some((prefix) => line.startsWith(prefix)))
+    else if (SECTION_COMMENTS.some((prefix) => line.startsWith(prefix))) {
       this.#deposits.section = sectionOf(line);
-    else if (TIME_COMMENTS.some((prefix) => line.startsWith(prefix)))
+      this.#drawing?.setFeature(line);
+    } else if (TIME_COMMENTS.some((prefix) => line.startsWith(prefix)))
       this.#statedSeconds.push(secondsOf(line));
     else if (line.startsWith(VOLUMES_COMMENT)) this.#declaresVolumes = true;
     else if (line.startsWith(ORCA_PROGRAM)) this.#ignoresCuraLayers = true;

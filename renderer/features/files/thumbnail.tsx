@@ -10,7 +10,7 @@ type ThumbnailProps = Readonly<{
   plateIndex?: number | null;
 }>;
 
-/** The slicer's picture of a plate, or an icon if there is none. Decorative: pair it with the file's name. */
+/** The picture of a plate, or an icon if there is none. Decorative: pair it with the file's name. */
 export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
   const plate = file.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
   // The record changes when another computer gets a copy, which is a reason to try again.

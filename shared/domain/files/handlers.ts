@@ -8,7 +8,7 @@ import { byFile, byPart } from '../state/keys.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, Tags } from '../text.ts';
-import { fileFields, FileMetadata, FileName, Sha256, Thumbnails } from './schema.ts';
+import { fileFields, FileMetadata, FileName, Sha256, type Thumbnail, Thumbnails } from './schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 
 /** Eviction never leaves fewer copies than this. */
@@ -28,6 +28,17 @@ export function markQueued(draft: Draft, { fileId, plateIndex }: Job): void {
     edit(draft, 'files', file.id, {
       unqueuedPlates: file.unqueuedPlates.filter((one) => one !== plateIndex),
     });
+}
+
+/** Gives a plate a picture, unless it has one. */
+export function addThumbnail(draft: Draft, id: Id, thumbnail: Thumbnail): void {
+  const file = draft.get('files', id);
+  const plate = file?.plates.find(({ index }) => index === thumbnail.plateIndex);
+  if (file === undefined || plate === undefined || plate.thumbnail) return;
+  edit(draft, 'files', id, {
+    plates: file.plates.map((one) => (one === plate ? { ...one, thumbnail: true } : one)),
+    thumbnails: [...file.thumbnails, thumbnail].sort((a, b) => a.plateIndex - b.plateIndex),
+  });
 }
 
 export const editFile = command(

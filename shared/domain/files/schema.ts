@@ -162,3 +162,6 @@ export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);
 
 export const isScanned = ({ plates }: LibraryFile): boolean => plates.every(({ scan }) => scan !== undefined);
+
+/** Whether a plate has no picture, although its scan found moves from which to draw one. */
+export const lacksPicture = ({ thumbnail, scan }: Plate): boolean => !thumbnail && Boolean(scan?.heightMm);

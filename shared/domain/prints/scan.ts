@@ -1,10 +1,10 @@
 /** Records the scan of a library file, and updates the jobs and prints that took their figures from its summary. */
 import { z } from 'zod';
 import { isSameValue } from '../canonical.ts';
-import { FileMetadata, type Plate, Sha256 } from '../files/schema.ts';
+import { FileMetadata, type Plate, Sha256, Thumbnails } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { accept, command, edit, notFound } from '../handler.ts';
-import { fileIdsOf } from '../files/handlers.ts';
+import { addThumbnail, fileIdsOf } from '../files/handlers.ts';
 import { findPlate } from '../jobs/files.ts';
 import { withMaterials } from '../jobs/materials.ts';
 import { releasePrint, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
@@ -15,11 +15,11 @@ import { type Id, inIdOrder } from '../text.ts';
 import { runningPrints } from './lookup.ts';
 import { replan } from './rejects.ts';
 
-/** The first scan of a plate stands, so every workstation that has the file may send one. */
+/** The first scan of a plate stands, and so does its first picture, so every workstation that has the file may send one. */
 export const scanFile = command(
   { permission: null },
-  z.object({ id: Sha256, plates: FileMetadata.shape.plates }),
-  (draft, { id, plates }) => {
+  z.object({ id: Sha256, plates: FileMetadata.shape.plates, thumbnails: Thumbnails.optional() }),
+  (draft, { id, plates, thumbnails = [] }) => {
     draft.event = 'unlogged';
     for (const scanned of plates) {
       const file = draft.get('files', id);
@@ -30,6 +30,7 @@ export const scanFile = command(
       const jobs = [...draft.openJobs()].filter((job) => fileIdsOf(job).includes(id));
       for (const job of jobs.sort(inIdOrder)) updateJob(draft, job, withPlate(job, id, summary, scanned));
     }
+    for (const thumbnail of thumbnails) addThumbnail(draft, id, thumbnail);
     return accept(id);
   },
 );
