@@ -27,10 +27,18 @@ const formatFacts = (facts: Record<string, string>) =>
     .map(([label, value]) => `${label.padEnd(11)}${escapeText(value)}\n`)
     .join('');
 
-function formatPlate({ index, estimateSeconds, objectCount, thumbnail, filaments }: Plate): string {
+function formatPlate({
+  index,
+  estimateSeconds,
+  objectCount,
+  partCount,
+  thumbnail,
+  filaments,
+}: Plate): string {
   const facts = formatFacts({
     Time: show(estimateSeconds, (seconds) => ENGLISH.duration(seconds * 1000)),
     Objects: show(objectCount),
+    Parts: show(partCount ?? null),
     Thumbnail: thumbnail ? 'yes' : 'no',
     ...(filaments.length === 0 && { Filament: NONE }),
   });

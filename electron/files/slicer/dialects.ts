@@ -304,7 +304,7 @@ export const simplify3d: Dialect = {
   read: (fields) => ({
     nozzleMm: positive(fields.first('extruderdiameter', 'nozzlediameter')),
     seconds: duration(fields.last('build time')),
-    objectCount: new Set(fields.all('applytomodels').flatMap((names) => names.split(','))).size || undefined,
+    objectNames: [...new Set(fields.all('applytomodels').flatMap((names) => names.split(',')))],
     bed: bedOf(['x', 'y', 'z'].map((axis) => fields.first(`stroke${axis}override`))),
     profiles: simplify3dProfiles(fields),
     filaments: [

@@ -29,7 +29,7 @@ const volume = (widthMm: number, depthMm: number, heightMm: number | null) => ({
   heightMm,
 });
 
-const USUAL = { index: 1, objectCount: 2, thumbnail: true };
+const USUAL = { index: 1, objectCount: 2, partCount: 1, thumbnail: true };
 const PRUSA = { ...USUAL, buildVolume: volume(250, 210, 220) };
 const CURA = { ...USUAL, estimateSeconds: 44, requiredVolume: volume(72.8, 55.8, 1.9) };
 const IMITATION = { ...PRUSA, estimateSeconds: 3723, requiredVolume: volume(70, 40, 1) };
@@ -91,6 +91,7 @@ const EXPECTED: Record<string, Expected> = {
       index: 1,
       estimateSeconds: 18,
       objectCount: 1,
+      partCount: 1,
       thumbnail: false,
       requiredVolume: volume(57.8, 55.8, 0.9),
       filaments: [filament(0, null, null, null, null, { volumeMm3: 38 })],
@@ -110,6 +111,7 @@ const EXPECTED: Record<string, Expected> = {
     {
       ...PRUSA,
       estimateSeconds: 48,
+      partCount: 2,
       requiredVolume: volume(136.5, 108, null),
       filaments: [filament(0, 'PETG', BLUE, 110, 36.7)],
     },
@@ -131,6 +133,7 @@ const EXPECTED: Record<string, Expected> = {
     {
       ...PRUSA,
       estimateSeconds: 515,
+      partCount: 2,
       requiredVolume: volume(145, 110, 9),
       filaments: [filament(0, 'PLA', BLUE, 1860, 622.68), filament(2, 'PETG', RED, 350, 114.52)],
     },

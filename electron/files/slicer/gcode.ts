@@ -4,6 +4,7 @@ import { cura, type Dialect, ideaMaker, orca, prusa, simplify3d } from './dialec
 import { endsWithFooter, judgeEnding } from './ending.ts';
 import { SlicedFileError } from './errors.ts';
 import { Fields } from './fields.ts';
+import { objectNames } from './objects.ts';
 import { isUsed, type RawFilament, type RawPrint } from './raw.ts';
 
 /** Leaves room for a header after the thumbnails, which can exceed 500 KiB. */
@@ -142,6 +143,7 @@ export function readGcode(excerpt: Excerpt): RawPrint {
     mayBeCut: ending === 'unproved',
     changer: requiredChanger(printerModel, gcode),
     filaments: withSelectedTools(print, gcode),
-    objectCount: print.objectCount ?? countObjects(fields, excerpt),
+    objectCount: print.objectCount ?? (print.objectNames?.length || countObjects(fields, excerpt)),
+    objectNames: print.objectNames ?? objectNames(gcode),
   };
 }

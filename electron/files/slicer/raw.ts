@@ -5,6 +5,7 @@ import { refineMaterial } from '#shared/domain/filaments/materials.ts';
 import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { Density, Diameter } from '#shared/domain/quantities.ts';
+import { countParts } from './objects.ts';
 import type { Thumbnail } from './thumbnails.ts';
 import { type Box, volumes } from './volume.ts';
 
@@ -51,6 +52,8 @@ export interface RawPrint {
   profiles?: RawFilament[];
   extruders?: Extruder[];
   objectCount?: number;
+  /** The name of each copy of each object, as far as it is known. */
+  objectNames?: string[];
   plateType?: string;
   changer?: string;
   mayBeCut?: boolean;
@@ -144,11 +147,14 @@ function toFilament(raw: RawFilament, print: RawPrint, fileNozzleUm: number | nu
 function toPlate(plate: RawPlate, fileNozzleUm: number | null): Plate {
   const { shape } = Plate;
   const plateType = valid(shape.plateType, plate.plateType);
+  const objectCount = valid(shape.objectCount, plate.objectCount);
+  const partCount = objectCount && countParts(plate.objectNames ?? [], objectCount);
   return {
     index: plate.index,
     estimateSeconds: valid(shape.estimateSeconds, round(plate.seconds)),
     filaments: usedFilaments(plate).map((raw) => toFilament(raw, plate, fileNozzleUm)),
-    objectCount: valid(shape.objectCount, plate.objectCount),
+    objectCount,
+    ...(partCount && { partCount }),
     thumbnail: plate.thumbnail !== undefined,
     ...(plateType && { plateType }),
     ...volumes(plate.bed, plate.extent),

@@ -312,7 +312,14 @@ describe('packages', () => {
       }),
     );
     expect(plates).toEqual([
-      { index: 2, estimateSeconds: 500, objectCount: 1, thumbnail: true, filaments: BAMBU_FILAMENTS },
+      {
+        index: 2,
+        estimateSeconds: 500,
+        objectCount: 1,
+        partCount: 1,
+        thumbnail: true,
+        filaments: BAMBU_FILAMENTS,
+      },
     ]);
     expect([...thumbnails]).toEqual([[2, { type: 'image/png', bytes: png(8) }]]);
   });

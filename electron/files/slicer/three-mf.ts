@@ -164,6 +164,7 @@ async function readPlate(
       print.nozzleMm ?? positive(unanimous(property(summary, 'nozzle_diameters')?.split(/[ ,]/) ?? [])),
     filaments: await withFlushing({ ...print, filaments }, () => archive.chunks(plateEntry(index))),
     objectCount: objects.length || print.objectCount,
+    objectNames: objects.length > 0 ? objects.map(({ name = '' }) => name) : print.objectNames,
     extent: await readExtent(archive, index, print.extent),
     thumbnail: (await bestThumbnail([picture])) ?? (await bestThumbnail(embeddedImages(excerpt.head))),
   };

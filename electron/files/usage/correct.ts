@@ -1,7 +1,9 @@
 /** Confirms or replaces a slicer's summary by what the moves say. Pure. See docs/development/usage.md. */
+import { createHash } from 'node:crypto';
 import { Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
+import { countParts } from '../slicer/objects.ts';
 import { hasDamagedMove } from './build.ts';
 import { MAX_PRIMING_MM, REPEAT_TOLERANCE } from './deposits.ts';
 import type { Scan } from './scanner.ts';
@@ -90,12 +92,22 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
   // If every pass is a known repeat, only the length was wrong. Otherwise there are more plates than the summary has.
   const growth = copies * (scan.passes === scan.repeats ? 1 : Math.max(factor, 1));
   const repeats = countRepeats(scan, growth);
+  const partCount = countParts(scan.objectNames, summary.objectCount ?? 0) ?? summary.partCount;
   return {
     scan: summary.scan && { ...summary.scan, repeats },
     filaments: isContinuous ? filaments.map((one) => complete(one, movedBy(one.tool))) : filaments,
     estimateSeconds: correctSeconds(summary.estimateSeconds, scan, growth),
     objectCount: repeats > 1 ? repeats * (summary.objectCount ?? 1) : summary.objectCount,
+    ...(partCount && { partCount: partCount * repeats }),
   };
+}
+
+/** Materials and colours are stated only in comments and metadata, so they are added to the commands. */
+function digestOf({ filaments }: Plate, { checksum, commandedMm }: Scan): string {
+  const choices = filaments.map(({ tool, material, colourHex }) => [tool, material, colourHex]);
+  // The exact lengths keep two plates apart even if their checksums collide.
+  const text = JSON.stringify([checksum, [...commandedMm], choices]);
+  return createHash('sha256').update(text).digest('hex');
 }
 
 /**
@@ -105,7 +117,11 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
 export function withScan(summary: Plate, scan: Scan | null): Plate {
   if (summary.scan !== undefined) return summary;
   const { heightMm = null, repeats = 1, footprint } = scan ?? {};
-  const scanned: Plate = { ...summary, scan: { heightMm, repeats, ...(footprint && { footprint }) } };
+  const digest = scan && digestOf(summary, scan);
+  const scanned: Plate = {
+    ...summary,
+    scan: { heightMm, repeats, ...(footprint && { footprint }), ...(digest && { digest }) },
+  };
   if (heightMm !== null)
     scanned.requiredVolume = { widthMm: null, depthMm: null, ...summary.requiredVolume, heightMm };
   // A damaged number can give figures that no record holds.

@@ -2,12 +2,14 @@
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { crossSection } from '#shared/domain/files/weight.ts';
 import { addTo } from '#shared/lib/maps.ts';
-import { duration } from '../slicer/fields.ts';
 import { MAX_M6211_MM } from '../slicer/flush.ts';
-import { Deposits, type Section, type Shape } from './deposits.ts';
+import { LabelLines } from '../slicer/objects.ts';
+import { checksumOf, extendChecksum } from './checksum.ts';
+import { Deposits, type Shape } from './deposits.ts';
 import type { Drawing } from './drawing.ts';
 import { Head } from './head.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
+import { parameters, processedName, secondsOf, sectionOf } from './text.ts';
 
 /** The rest of a longer line is ignored. */
 const MAX_LINE_BYTES = 512;
@@ -100,17 +102,6 @@ function readNumber(bytes: Uint8Array, start: number): number {
   return (sign * digits) / divisor;
 }
 
-/** The numeric parameters after a code, by their letter in upper case. */
-function parameters(text: string): Partial<Record<string, number>> {
-  const words = text.replace(/;.*/, '').matchAll(/([A-Z])(-?[\d.]+)/gi);
-  return Object.fromEntries(
-    Array.from(words, ([, letter = '', value]) => [letter.toUpperCase(), Number(value)]),
-  );
-}
-
-/** The name that Moonraker's object processing gives to the object of a comment. */
-const processedName = (text: string) => text.replace(/[^\p{L}\p{N}_]+/gu, '_').replace(/^_+|_+$/g, '');
-
 export type Scan = Readonly<{
   draft: Draft;
   /**
@@ -122,6 +113,8 @@ export type Scan = Readonly<{
   statedSeconds: readonly number[];
   /** Whether the slicer's settings say that `E` is in mm³. */
   declaresVolumes: boolean;
+  objectNames: readonly string[];
+  checksum: number;
 }> &
   Shape;
 
@@ -130,6 +123,8 @@ export class Scanner {
   readonly #head = new Head();
   readonly #deposits = new Deposits();
   readonly #drawing: Drawing | undefined;
+  readonly #labelLines = new LabelLines();
+  #checksum = 0;
   /** Bambu Lab's printers purge into a chute, above the part, between `M620 S` and `M621 S`. */
   #isChangingFilament = false;
   #size = 0;
@@ -220,6 +215,8 @@ export class Scanner {
       longestMoveMm: this.#longestMoveMm,
       statedSeconds: this.#statedSeconds,
       declaresVolumes: this.#declaresVolumes,
+      objectNames: this.#labelLines.names(),
+      checksum: this.#checksum,
       ...shape,
     };
   }
@@ -262,16 +259,20 @@ export class Scanner {
       let e = NaN;
       let i = 0;
       let j = 0;
+      let checksum = code;
       if (isMove || setsPosition) {
         for (; byte !== NEWLINE && byte !== SEMICOLON; byte = bytes[++at] ?? NEWLINE) {
           if (byte <= NINE) continue;
           const axis = byte | LOWER_CASE;
-          if (axis === X) x = readNumber(bytes, at + 1);
-          else if (axis === Y) y = readNumber(bytes, at + 1);
-          else if (axis === Z) z = readNumber(bytes, at + 1);
-          else if (axis === E) e = readNumber(bytes, at + 1);
-          else if (axis === I) i = readNumber(bytes, at + 1);
-          else if (axis === J) j = readNumber(bytes, at + 1);
+          const value = readNumber(bytes, at + 1);
+          // A checksum takes whole numbers, and slicers write at most five decimals.
+          checksum = extendChecksum(extendChecksum(checksum, axis), value * 1e6);
+          if (axis === X) x = value;
+          else if (axis === Y) y = value;
+          else if (axis === Z) z = value;
+          else if (axis === E) e = value;
+          else if (axis === I) i = value;
+          else if (axis === J) j = value;
         }
       }
       const namesAxis = !Number.isNaN(x) || !Number.isNaN(y) || !Number.isNaN(z);
@@ -280,6 +281,10 @@ export class Scanner {
       if (letter !== SEMICOLON) {
         if (this.#firstCommand < 0) this.#firstCommand = offset + start;
         this.#lastCommand = offset + at;
+        if (!isMove) checksum = checksumOf(bytes, start, at);
+        // The ids in object labels can differ between two exports.
+        const isLabel = letter === M ? code === 486 || code === 624 : letter === E && hasPrefix(bytes, start);
+        if (!isLabel) this.#checksum = extendChecksum(this.#checksum, checksum);
       }
       if (isMove) {
         this.#head.move(code, x, y, z, i, j);
@@ -339,6 +344,7 @@ export class Scanner {
   }
 
   #readM(code: number, text: string, offset: number): void {
+    if (code === 486) this.#labelLines.add(`M486${text}`);
     // What follows `A` in `M486` is the object's name.
     const { D, L, P, S, T: tool } = parameters(code === 486 ? text.replace(/A.*/i, '') : text);
     // Without `T`, a setting applies to every tool, as it does where a changer feeds one extruder.
@@ -404,6 +410,7 @@ export class Scanner {
   }
 
   #readLabel(line: string): void {
+    this.#labelLines.add(line);
     const klipper = /^EXCLUDE_OBJECT_(?:END|START\s.*?NAME=(?:'([^']*)'|"([^"]*)"|([^\s;]+)))/i.exec(line);
     const bambu = /^; (?:stop|(start)) printing object, unique label id: *(\d+)/.exec(line);
     const comment = /^;(?: stop printing object|(?: printing object|MESH:|PRINTING:) *(.*))/.exec(line);
@@ -424,17 +431,6 @@ export class Scanner {
   #announceLayer(layer: number, offset: number): void {
     while (this.#announcedLayers.length < Math.min(layer, MAX_LAYERS + 1)) this.#announcedLayers.push(offset);
   }
-}
-
-function sectionOf(comment: string): Section {
-  if (/^;TIME_ELAPSED|: ?custom$/i.test(comment)) return 'custom';
-  return /(?:wipe|prime).tower/i.test(comment) ? 'tower' : 'part';
-}
-
-/** The time at the end of a comment, in seconds or with units. NaN if there is none. */
-function secondsOf(comment: string): number {
-  const time = comment.replace(/.*[:=]/, '');
-  return duration(time) ?? parseFloat(time);
 }
 
 function textOf(bytes: Uint8Array, start: number, end: number): string {

@@ -1,0 +1,62 @@
+/** Counts a plate's parts by the names of its objects. Every pattern here must run in linear time. */
+import { distinctBy } from '#shared/lib/arrays.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+
+/** The ways to label an object. Each match is unique to one copy, and captures its name. */
+const LABELS = [
+  /^; printing object (.*)/gm,
+  /^;(?:MESH:|PRINTING: )(?!NONMESH|NON-OBJECT)(.*)/gm,
+  // PrusaSlicer's `objects_info`, and SuperSlicer's `object`.
+  /\{"name":"((?:[^"\\]|\\.){0,300})","(?:polygon|id)":[^}]*/g,
+  /^M486 S\d+(?:\r?\nM486)? A"?([^"\r\n]*)/gm,
+  /^EXCLUDE_OBJECT_DEFINE NAME=['"]?([^\s'"]*).*/gm,
+];
+
+/** What slicers append to tell copies apart, also after its punctuation has been replaced for Klipper. */
+const COPY_MARK = /(?:[ _]id[:_]\d+[ _]copy[ _]\d+|[ _][(_]?Instance[ _]\d+[)_]?| ?\(\d+\))$/i;
+/** As in `clip 2` from Bambu Studio's "Fill bed", or ideaMaker's `clip(1).stl`. It marks a copy only beside `clip`. */
+const NUMBER = /[ _]\d+$|\(\d+\)(?=\.\w+$)/;
+const MAX_LABEL_LINES = 10_000;
+
+/** The name of each labelled copy. A file may label its objects in several ways, of which the fullest counts. */
+export function objectNames(gcode: string): string[] {
+  const lists = LABELS.map((pattern) => distinctBy(gcode.matchAll(pattern), ([label]) => label));
+  const fullest = lists.reduce((best, list) => (list.length > best.length ? list : best));
+  return fullest.map(([, name = '']) => name.trim());
+}
+
+/** Collects the lines that label objects in a program of any length. */
+export class LabelLines {
+  readonly #lines = new Set<string>();
+  #previous = '';
+
+  add(line: string): void {
+    // `M486 A` names the object that the line before it selects.
+    const label = line.startsWith('M486 A') ? `${this.#previous}\n${line}` : line;
+    if (this.#lines.size < MAX_LABEL_LINES) this.#lines.add(label);
+    this.#previous = line;
+  }
+
+  /** Empty if there are too many to keep. */
+  names(): string[] {
+    return this.#lines.size < MAX_LABEL_LINES ? objectNames([...this.#lines].join('\n\n')) : [];
+  }
+}
+
+const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
+
+/**
+ * How many whole sets the objects make: 4 for four nuts, and 2 for two boxes and two lids. Undefined if the names do
+ * not tell, because they are only numbers or there are fewer than `objectCount`.
+ */
+export function countParts(names: readonly string[], objectCount: number): number | undefined {
+  const isNamed = names.length >= objectCount && names.every((name) => /[^\d_]/.test(name));
+  if (!isNamed) return objectCount === 1 ? 1 : undefined;
+  const unmarked = names.map((name) => name.replace(COPY_MARK, ''));
+  const present = new Set(unmarked);
+  const copies = groupBy(unmarked, (name) => {
+    const original = name.replace(NUMBER, '');
+    return present.has(original) ? original : name;
+  });
+  return [...copies.values()].reduce((sets, { length }) => gcd(sets, length), 0) || undefined;
+}
