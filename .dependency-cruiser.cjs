@@ -105,6 +105,7 @@ const DOMAIN_ROWS = [
   ['prints'],
   ['preflight'],
   ['ejection', 'jobs'],
+  ['parts'],
   ['machines'],
   ['filaments', 'files', 'maintenance'],
   ['secrets', 'settings'],

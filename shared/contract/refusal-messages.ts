@@ -58,7 +58,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   fileIncomplete: ({ t }, { file, missing: [first = 'material', second] }) =>
     t(`refusals.fileIncomplete.${second === undefined ? first : 'both'}`, { file }),
   fileDeleted: ({ t }, { job }) => t('refusals.fileDeleted', { job }),
-  duplicateModel: ({ t }) => t('refusals.duplicateModel'),
   partsConflict: ({ t, number }, { copies }) => t('refusals.partsConflict', { copies: number(copies) }),
   tooManyPlates: ({ t, number }, { copies }) => t('refusals.tooManyPlates', { copies: number(copies) }),
   tooManyRejects: ({ t }, { job, goodParts }) =>
@@ -123,7 +122,11 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   noSuchLine: ({ t }, params) => t('refusals.noSuchLine', params),
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),
-  duplicatePart: ({ t }, params) => t('refusals.duplicatePart', params),
+  otherPart: ({ t }, params) => t('refusals.otherPart', params),
+  partShared: ({ t }, params) => t('refusals.partShared', params),
+  plateQuantity: ({ t }, params) => t('refusals.plateQuantity', params),
+  ownedFilament: ({ t }, params) => t('refusals.ownedFilament', params),
+  notForOrder: ({ t }, params) => t('refusals.notForOrder', params),
   partFileDeleted: ({ t }, params) => t('refusals.partFileDeleted', params),
   ownedJob: ({ t }, params) => t('refusals.ownedJob', params),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),

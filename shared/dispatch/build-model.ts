@@ -79,7 +79,7 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       job,
       position: jobs.size / queue.length,
       order: orderOf(job),
-      isStock: job.part !== null && job.order === null && job.priority < 0 && job.orderDueAt === null,
+      isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
       printers: 0,
       waiting: 0,
@@ -147,6 +147,7 @@ const copyRecords = (shop: Records): Records => ({
   spools: new Map(shop.spools),
   filaments: new Map(shop.filaments),
   files: new Map(shop.files),
+  parts: new Map(shop.parts),
 });
 
 const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>

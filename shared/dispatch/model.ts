@@ -13,7 +13,7 @@ export type { LiveStatus };
 
 export type Records = Pick<
   Shop,
-  'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files'
+  'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files' | 'parts'
 >;
 
 /** The tables are copied in a generator's first step, and may change afterwards. */

@@ -24,6 +24,10 @@ import { missingPermission } from './command-access.ts';
 import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
+import { followParts } from './orders/choices.ts';
+import { adoptPlates } from './parts/files.ts';
+import { changedParts } from './parts/plates.ts';
+import { followPlates } from './prints/follow-plates.ts';
 import { settle } from './orders/settle.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { withdrawSpareUploads } from './prints/correction.ts';
@@ -119,7 +123,11 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   rememberFirstPrices(draft, isUndo);
   logActivity(draft, command, meta);
   withdrawSpareUploads(draft);
-  settle(draft, meta, isUndo);
+  adoptPlates(draft);
+  const parts = changedParts(draft);
+  followParts(draft, parts);
+  followPlates(draft, parts, meta);
+  settle(draft, parts, meta, isUndo);
   return answer;
 }
 

@@ -28,14 +28,7 @@ import { startJob } from './prints/start.ts';
 import { dispatchJob, observePrinters, pauseDispatch, recordRestart } from './dispatch/handlers.ts';
 import { recordCommands, refillPrinter } from './ejection/handlers.ts';
 import { cancelOrder, createOrder, deliverOrder, editOrder, requeueOrder } from './orders/handlers.ts';
-import {
-  countPart,
-  createProduct,
-  editPart,
-  editProduct,
-  restoreProduct,
-  retireProduct,
-} from './orders/product-handlers.ts';
+import { createProduct, editProduct, restoreProduct, retireProduct } from './orders/product-handlers.ts';
 import { importOrder, importPart, importProduct } from './orders/imports.ts';
 import { moveJob } from './jobs/queue.ts';
 import { completeTask, createTask, editTask, restoreTask, retireTask } from './maintenance/handlers.ts';
@@ -47,7 +40,7 @@ import {
   retireSpool,
   weighSpool,
 } from './spools/handlers.ts';
-import { addFile, addHolder, deleteFile, editFile, evictFile, removeHolder } from './files/handlers.ts';
+import { addFile, addHolder, editFile, evictFile, removeHolder } from './files/handlers.ts';
 import * as folder from './folder/handlers.ts';
 import { deleteField, replaceFields, saveField } from './spoolman/extra-fields.ts';
 import { addFilament, deleteFilament, updateFilament } from './spoolman/filaments.ts';
@@ -56,6 +49,10 @@ import { saveSetting } from './spoolman/settings.ts';
 import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
+import { countPart } from './orders/stock.ts';
+import { deleteFile } from './parts/files.ts';
+import { createPart, editPart, mergeParts, setPlate } from './parts/handlers.ts';
+import { acceptPrint } from './prints/substitutes.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
@@ -136,6 +133,7 @@ export const COMMANDS = {
   'print.cancel': cancelPrint,
   'print.correct': correctPrint,
   'print.assign': assignPrint,
+  'print.accept': acceptPrint,
   'order.create': createOrder,
   'order.edit': editOrder,
   'order.requeue': requeueOrder,
@@ -147,7 +145,10 @@ export const COMMANDS = {
   'product.retire': retireProduct,
   'product.restore': restoreProduct,
   'product.import': importProduct,
+  'part.create': createPart,
   'part.edit': editPart,
+  'part.setPlate': setPlate,
+  'part.merge': mergeParts,
   'part.count': countPart,
   'part.import': importPart,
   'dispatch.pause': pauseDispatch,

@@ -62,7 +62,9 @@ export type Refusal =
   | RefusalOf<'noSuchPlate', { file: string; plates: readonly number[] }>
   | RefusalOf<'fileIncomplete', { file: string; missing: readonly ('material' | 'weightMg')[] }>
   | RefusalOf<'fileDeleted', { job: Id }>
-  | RefusalOf<'duplicateModel', Readonly<Record<string, never>>>
+  | RefusalOf<'otherPart', { name: string }>
+  | RefusalOf<'partShared', { name: string }>
+  | RefusalOf<'plateQuantity', { name: string; quantity: number }>
   | RefusalOf<'partsConflict', { copies: number }>
   | RefusalOf<'tooManyPlates', { copies: number }>
   | RefusalOf<'tooManyRejects', { job: Id; goodParts: number }>
@@ -128,10 +130,11 @@ export type Refusal =
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
-  | RefusalOf<'duplicatePart', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
   /** An order or a minimum stock decides how many parts the job prints. */
   | RefusalOf<'ownedJob', { job: Id }>
+  | RefusalOf<'ownedFilament', { job: Id }>
+  | RefusalOf<'notForOrder', { print: Id }>
   | RefusalOf<'lastCopies', { name: string }>
   | RefusalOf<'badFolder', { problem: 'missing' | 'unreadable' | 'relative' | 'remote' }>
   | RefusalOf<'notWatched', Readonly<Record<string, never>>>

@@ -24,7 +24,7 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
   fileInUse: 409,
   fileNeeded: 409,
   duplicateSku: 409,
-  duplicatePart: 409,
+  partShared: 403,
   duplicateExternalId: 409,
   printing: 409,
   changedSince: 409,

@@ -2,24 +2,17 @@
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { editSchema, newRecord } from '../fields.ts';
-import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
+import { accept, command, edit, notFound, refuse } from '../handler.ts';
 import type { Job } from '../model.ts';
-import { byFile, byPart } from '../state/keys.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id, Tags } from '../text.ts';
+import { type Id, Tags } from '../text.ts';
 import { fileFields, FileMetadata, FileName, Sha256, type Thumbnail, Thumbnails } from './schema.ts';
-import { hasLiveAttempt } from '../prints/schema.ts';
 
 /** Eviction never leaves fewer copies than this. */
 export const MIN_COPIES = 2;
 /** Maximum number of files in one `file.addHolder` or `file.removeHolder`. */
 export const MAX_HOLDER_FILES = 200;
-
-/** The library files that a job can be printed from. */
-export function fileIdsOf(job: Job): Id[] {
-  return [job, ...job.alternateFiles].flatMap(({ fileId }) => fileId ?? []);
-}
 
 /** Removes a job's plate from those that a watched folder left for a person to queue. */
 export function markQueued(draft: Draft, { fileId, plateIndex }: Job): void {
@@ -50,38 +43,6 @@ export const editFile = command(
   editSchema(fileFields),
   (draft, { id, ...fields }) => edit(draft, 'files', id, fields),
 );
-
-/** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
-export const deleteFile = command(
-  {
-    permission: 'files.manage',
-    summary: 'Permanently delete a library file that no open job, order or product needs.',
-  },
-  ById,
-  (draft, { id }) => {
-    const file = draft.get('files', id);
-    if (file === undefined) return notFound('files', id);
-    // A job can drop an alternate file while it is being sent or printed.
-    const isSent = (job: Job) =>
-      [...draft.printsOf(job.id)].some((print) => hasLiveAttempt(print) && print.fileId === id);
-    const [job] = [...draft.openJobs()]
-      .filter((open) => fileIdsOf(open).includes(id) || isSent(open))
-      .map((open) => open.id)
-      .sort(byId);
-    if (job !== undefined) return refuse({ code: 'fileInUse', params: { name: file.name, job } });
-    const user = orderOrProductUsing(draft, id);
-    if (user !== undefined) return refuse({ code: 'fileNeeded', params: { name: file.name, ...user } });
-    draft.remove('files', id);
-    return accept(id);
-  },
-);
-
-function orderOrProductUsing(draft: Draft, file: Id) {
-  const [order] = draft.find('orders', byFile(file));
-  if (order !== undefined) return { by: 'order', user: order.customer } as const;
-  const [product] = draft.find('parts', byFile(file)).flatMap(({ id }) => draft.find('products', byPart(id)));
-  return product && ({ by: 'product', user: product.name } as const);
-}
 
 /** A workstation's id. */
 const Holder = z.string().min(1).max(64);

@@ -5,6 +5,7 @@
 import { sharedColour } from '../filaments/matching.ts';
 import type { Content } from '../machines/slot-states.ts';
 import { hasColour } from './suitability.ts';
+import type { PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
@@ -12,7 +13,6 @@ import type { Job, JobMaterial } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
 import { hasSettingChanged } from '../settings/handlers.ts';
 
-type PlateRef = Pick<Job, 'fileId' | 'plateIndex'>;
 type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | 'askedColours'>;
 
 /** The colours that a plate states, by tool. */
@@ -102,7 +102,9 @@ export function resolveColours(
 
 /** The job's prints that have made, or are making, a copy. */
 const copiesOf = (draft: Draft, job: Id) =>
-  [...draft.printsOf(job)].filter(({ outcome }) => outcome === 'running' || outcome === 'done');
+  [...draft.printsOf(job)].filter(
+    ({ outcome, substitute }) => !substitute && (outcome === 'running' || outcome === 'done'),
+  );
 
 /** Applies the shop's setting to the colours that come from the job's file. A job that has a copy keeps its colours. */
 export function followShop(draft: Draft, job: Job): Job {
@@ -138,8 +140,8 @@ export function keepColours(
   print: Id,
   contentOf: (tool: number) => Content | null,
 ): Job {
-  const isFirst = job.running + job.done === 0;
-  const jobTools = jobToolsOf(job, variant);
+  const isFirst = job.runningParts + job.goodParts === 0;
+  const jobTools = jobToolsOf(variant);
   const askedColours = [...job.askedColours];
   const materials = job.materials.map((entry) => {
     const { tool, colour, colourRequired, spool } = entry;

@@ -1,60 +1,56 @@
 /**
- * Fills in a job from library files. Values are copied when a file is chosen, so a finished job keeps them after
- * the file is deleted.
+ * Fills in a job from one plate of its part. The values are copied, so a finished job keeps them after the file is
+ * deleted.
  */
-import { z } from 'zod';
+import type { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import { omitUndefined } from '../fields.ts';
-import { fileIdsOf } from '../files/handlers.ts';
-import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
+import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
-import { isSameModel } from '../machines/models.ts';
-import { PlateIndex } from '../quantities.ts';
+import { putPlate } from '../parts/handlers.ts';
+import {
+  defaultPlate,
+  entryOf,
+  findPart,
+  latestRevision,
+  type LibraryPlate,
+  libraryOf,
+  lookUpPart,
+  mainMaterial,
+  partOf,
+} from '../parts/plates.ts';
+import { isSamePlate, type Part, type PlateRef } from '../parts/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id } from '../text.ts';
+import { byPart } from '../state/keys.ts';
 import { fileColours } from './colours.ts';
-import type { MaterialsInput } from './materials.ts';
-import type { AlternateFile, Job, JobMaterial } from './schema.ts';
-import { isComplete, materialsOf, type PartialMaterial } from './variants.ts';
-
-export const MAX_ALTERNATE_FILES = 8;
-
-const PlateRef = z.object({ fileId: Id, plateIndex: PlateIndex.optional() });
-export type PlateRef = z.output<typeof PlateRef>;
-export const AlternateFilesInput = z
-  .array(PlateRef)
-  .max(MAX_ALTERNATE_FILES, `must be at most ${MAX_ALTERNATE_FILES}`);
+import { type MaterialsInput, withMaterials } from './materials.ts';
+import { expectedParts, requiredCopies } from './parts.ts';
+import type { Job, JobMaterial } from './schema.ts';
+import {
+  isComplete,
+  jobToolsOf,
+  materialsOf,
+  type PartialMaterial,
+  type Variant,
+  variantFor,
+  variantOf,
+} from './variants.ts';
 
 /** `ID:PLATE`, as used in forms and CSV cells. */
-export const formatPlateRef = ({ fileId, plateIndex }: PlateRef) =>
-  plateIndex === undefined ? fileId : `${fileId}:${plateIndex}`;
+export const formatPlateRef = ({ fileId, plateIndex }: PlateRef) => `${fileId}:${plateIndex}`;
 
-export function parsePlateRef(text: string): PlateRef | undefined {
+export function parsePlateRef(text: string) {
   const [, fileId, plate] = /^([0-9a-f]{64}):([1-9]\d{0,5})$/.exec(text) ?? [];
   return fileId === undefined ? undefined : { fileId, plateIndex: Number(plate) };
 }
-
-const UNKNOWN_FILAMENT: PlateFilament = {
-  tool: 0,
-  material: null,
-  colourHex: null,
-  weightMg: null,
-  lengthMm: null,
-};
-/** A plate's filaments, or one unknown filament if its file lists none. */
-export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
-
-/** The plate with this number, or the first sliced one. */
-export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>
-  plates.find(({ index }) => index === (plateIndex ?? index));
 
 /** The file's name, with the plate number if it has several: `box.gcode.3mf #2`. */
 export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): string =>
   plates.length > 1 ? `${name} #${plateIndex}` : name;
 
 /** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
-export function jobFromFile(file: LibraryFile, plate: Plate, anyColour = false) {
+export function jobFromPlate({ file, plate, quantity, filaments }: LibraryPlate, anyColour = false) {
   return {
     file: plateName(file, plate.index),
     fileId: file.id,
@@ -62,22 +58,24 @@ export function jobFromFile(file: LibraryFile, plate: Plate, anyColour = false) 
     printerModel: file.printerModel,
     nozzleUm: file.nozzleUm,
     estimateSeconds: plate.estimateSeconds,
-    partsPerPlate: plate.objectCount ?? 1,
-    materials: materialsOf(filamentsOf(plate), { anyColour }),
+    partsPerPlate: quantity,
+    materials: materialsOf(filaments, { anyColour }),
   };
 }
 
 /** The fields that `job.create` needs in addition to this plate. A length gives the weight once the material is known. */
-export const missingFromPlate = (plate: Plate) => missingFrom(materialsOf(filamentsOf(plate)), plate);
+export const missingFromPlate = (plate: Pick<LibraryPlate, 'filaments'>) =>
+  missingFrom(materialsOf(plate.filaments), plate);
 
 function missingFrom(
   materials: readonly PartialMaterial[],
-  { filaments }: Plate,
+  { filaments }: Pick<LibraryPlate, 'filaments'>,
 ): ('material' | 'weightMg')[] {
   const lacksMaterial = ({ material, spool }: PartialMaterial) => material === null && spool === null;
-  const lacksWeight = (entry: PartialMaterial, position: number) =>
-    entry.weightMg === null &&
-    !(lacksMaterial(entry) && weightOf(filaments[position] ?? UNKNOWN_FILAMENT, 'PLA'));
+  const lacksWeight = (entry: PartialMaterial, position: number) => {
+    const filament = filaments[position];
+    return entry.weightMg === null && !(lacksMaterial(entry) && filament && weightOf(filament, 'PLA'));
+  };
   return [
     ...(materials.some(lacksMaterial) ? (['material'] as const) : []),
     ...(materials.some(lacksWeight) ? (['weightMg'] as const) : []),
@@ -85,39 +83,63 @@ function missingFrom(
 }
 
 /** The job fields of a create or edit command. */
-type Body = Partial<Omit<Job, 'materials' | 'alternateFiles'>> &
-  Readonly<{ materials?: z.output<typeof MaterialsInput>; alternateFiles?: readonly PlateRef[] }>;
-type Resolved = Omit<Body, 'alternateFiles'> & Partial<Pick<Job, 'alternateFiles'>>;
+type Body = Partial<Omit<Job, 'materials'>> & Readonly<{ materials?: z.output<typeof MaterialsInput> }>;
 
 /**
- * Completes a command with what its files say. Fields in the command win.
- * @param job the job being edited, if any. It is filled in again only if its file or plate changes.
+ * Completes a command with what its plate says. Fields in the command win, except for the plate's quantity.
+ * @param job the job being edited, if any. It is filled in again only if its plate changes, and never gets another part.
  */
-export function resolveFiles(
-  draft: Draft,
-  { alternateFiles: refs, ...body }: Body,
-  job?: Job,
-): Resolved | Refusal {
-  const main = resolveMainFile(draft, body, job);
-  if ('code' in main) return main;
-  const alternateFiles = refs === undefined ? (job?.alternateFiles ?? []) : resolveAlternates(draft, refs);
-  if ('code' in alternateFiles) return alternateFiles;
-  const { printerModel = job?.printerModel ?? null, nozzleUm = job?.nozzleUm ?? null } = main;
-  return checkOnePerModel([{ printerModel, nozzleUm }, ...alternateFiles]) ?? { ...main, alternateFiles };
+export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusal {
+  const own = findPart(libraryOf(draft), job?.part ?? null);
+  const { fileId = job?.fileId ?? null } = body;
+  const plateIndex = body.plateIndex ?? (fileId === job?.fileId ? job.plateIndex : null);
+  if (fileId === null && plateIndex === null && !body.part && !job?.fileId) return body;
+  const isKept =
+    job !== undefined && isSamePlate(job, { fileId, plateIndex }) && (body.part ?? job.part) === job.part;
+  // A finished job can outlive its plate.
+  if (isKept && job.completedAt !== null) return { ...body, part: job.part, plateIndex };
+  const found = lookUpPart(draft, { part: body.part ?? own?.id, fileId, plateIndex });
+  if ('code' in found) return found;
+  const { part, entry } = found;
+  if (own !== undefined && own.id !== part.id) return { code: 'otherPart', params: { name: own.name } };
+  const material = body.material ?? mainMaterial(body.materials ?? []);
+  const plate = defaultPlate(libraryOf(draft), {
+    fileId: null,
+    plateIndex: null,
+    ...entry,
+    part: part.id,
+    material,
+  });
+  if (plate === undefined) return { code: 'partFileDeleted', params: { name: part.name } };
+  const refusal = checkQuantity(draft, part, plate, body.partsPerPlate);
+  if (refusal !== null) return refusal;
+  const named = {
+    ...body,
+    part: part.id,
+    name: part.name,
+    fileId: plate.fileId,
+    plateIndex: plate.plateIndex,
+  };
+  if (job !== undefined && isSamePlate(job, plate)) return named;
+  return fillIn(draft, plate, { ...named, followsFile: entry !== undefined && !job?.order }, job);
 }
 
-function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Refusal {
-  const { fileId = job?.fileId ?? null, plateIndex = null } = body;
-  if (fileId === null) {
-    if (plateIndex !== null) return { code: 'noFile', params: {} };
-    return job?.fileId ? { ...body, plateIndex: null, printerModel: body.printerModel ?? null } : body;
-  }
-  if (fileId === job?.fileId && (plateIndex ?? job.plateIndex) === job.plateIndex)
-    return { ...body, plateIndex: job.plateIndex };
-  const found = lookUp(draft, fileId, plateIndex);
-  if ('code' in found) return found;
-  const { file, plate } = found;
-  const filled = { ...jobFromFile(file, plate), ...omitUndefined(body), plateIndex: plate.index };
+/** A job can answer the guess for a plate that no order or product uses. Any other change is made on the part. */
+function checkQuantity(draft: Draft, part: Part, plate: LibraryPlate, quantity?: number): Refusal | null {
+  const entry = entryOf(part, plate);
+  if (entry === undefined || quantity === undefined || quantity === entry.quantity) return null;
+  const key = byPart(part.id);
+  if (
+    entry.quantityFrom !== 'guess' ||
+    draft.find('orders', key).length + draft.find('products', key).length > 0
+  )
+    return { code: 'plateQuantity', params: { name: part.name, quantity: entry.quantity } };
+  putPlate(draft, part.id, { ...entry, quantity, quantityFrom: 'person' });
+  return null;
+}
+
+function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: Job): Body | Refusal {
+  const filled = { ...jobFromPlate(plate), ...omitUndefined(body) };
   if (body.materials !== undefined) {
     const withTools = body.materials.map((entry, n) => ({
       ...entry,
@@ -128,16 +150,23 @@ function resolveMainFile(draft: Draft, body: Resolved, job?: Job): Resolved | Re
   }
   const materials = completeMaterials(draft, plate, body, job);
   if (!materials.every(isComplete))
-    return { code: 'fileIncomplete', params: { file: file.name, missing: missingFrom(materials, plate) } };
+    return {
+      code: 'fileIncomplete',
+      params: { file: plate.file.name, missing: missingFrom(materials, plate) },
+    };
   // Once `material` has filled the gaps, it need not agree with the first material too.
-  const fillsGaps = filamentsOf(plate).some(({ material }) => material === null);
+  const fillsGaps = plate.filaments.some(({ material }) => material === null);
   return { ...filled, materials, material: fillsGaps ? undefined : body.material };
 }
 
 /** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
-function completeMaterials(draft: Draft, plate: Plate, body: Body, job?: Job): PartialMaterial[] {
-  const old = job === undefined ? [] : withoutFileColours(draft, job);
-  const filaments = filamentsOf(plate);
+function completeMaterials(
+  draft: Draft,
+  { filaments }: LibraryPlate,
+  body: Body,
+  job?: Job,
+): PartialMaterial[] {
+  const old = job?.materials ?? [];
   const spool = draft.get('spools', body.spool ?? old[0]?.spool ?? '');
   const assigned = spool && draft.get('filaments', spool.filament);
   const fallback = body.material ?? (assigned && fullMaterial(assigned)) ?? null;
@@ -145,6 +174,7 @@ function completeMaterials(draft: Draft, plate: Plate, body: Body, job?: Job): P
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
     { materials: old, anyColour: job?.anyColour ?? draft.settings.anyColour },
+    job && hasOwnColour(draft, job),
   ).map((entry) => ({
     ...entry,
     material: only.material ?? entry.material,
@@ -155,75 +185,66 @@ function completeMaterials(draft: Draft, plate: Plate, body: Body, job?: Job): P
 }
 
 /** A person's colours, and those of the copies so far, outlive a change of file. The old file's do not. */
-function withoutFileColours(draft: Draft, job: Job): JobMaterial[] {
+function hasOwnColour(draft: Draft, job: Job): (entry: JobMaterial) => boolean {
   const stated = fileColours(draft, job);
-  return job.materials.map((entry) => {
-    const isKept = job.askedColours.some(({ tool }) => tool === entry.tool);
-    return entry.colour === stated.get(entry.tool) && !isKept ? { ...entry, colour: null } : entry;
-  });
+  return ({ tool, colour }) =>
+    colour !== (stated.get(tool) ?? null) || job.askedColours.some((asked) => asked.tool === tool);
 }
 
-function lookUp(
-  draft: Draft,
-  id: Id,
-  plateIndex?: number | null,
-): { file: LibraryFile; plate: Plate } | Refusal {
-  const file = draft.get('files', id);
-  if (file === undefined) return { code: 'notFound', params: { kind: 'file', id } };
-  const plate = findPlate(file, plateIndex);
-  if (plate !== undefined) return { file, plate };
-  return { code: 'noSuchPlate', params: { file: file.name, plates: file.plates.map(({ index }) => index) } };
-}
-
-function resolveAlternates(draft: Draft, refs: readonly PlateRef[]): AlternateFile[] | Refusal {
-  const files: AlternateFile[] = [];
-  for (const { fileId, plateIndex } of refs) {
-    const found = lookUp(draft, fileId, plateIndex);
-    if ('code' in found) return found;
-    const { printerModel, nozzleUm } = found.file;
-    const { index, estimateSeconds, objectCount, filaments } = found.plate;
-    files.push({
-      fileId,
-      plateIndex: index,
-      printerModel,
-      nozzleUm,
-      estimateSeconds,
-      objectCount,
-      filaments,
-    });
-  }
-  return files;
-}
-
-/** A second file for the same model and nozzle would never be chosen. */
-function checkOnePerModel(files: readonly Pick<Job, 'printerModel' | 'nozzleUm'>[]): Refusal | null {
-  const isRepeated = files.some((file, position) =>
-    files
-      .slice(0, position)
-      .some(
-        ({ printerModel, nozzleUm }) =>
-          nozzleUm === file.nozzleUm && isSameModel(printerModel ?? '', file.printerModel ?? ''),
-      ),
-  );
-  return isRepeated ? { code: 'duplicateModel', params: {} } : null;
-}
-
-type FileFields = Pick<Job, 'fileId' | 'plateIndex' | 'alternateFiles'>;
-
-/** The job's references to files that are still in the library. */
-export function withoutDeletedFiles(
-  draft: Draft,
-  { fileId, plateIndex, alternateFiles }: FileFields,
-): FileFields {
-  const exists = (id: Id | null) => id !== null && draft.get('files', id) !== undefined;
+/** Makes a variant the job's own plate. */
+function withVariant(draft: Draft, job: Job, variant: Variant): Job {
+  const { jobTools: _, materials, ...fields } = variant;
+  const tools = jobToolsOf(variant);
+  const file = draft.get('files', variant.fileId ?? '');
   return {
-    ...(exists(fileId) ? { fileId, plateIndex } : { fileId: null, plateIndex: null }),
-    alternateFiles: alternateFiles.filter((file) => exists(file.fileId)),
+    ...job,
+    ...fields,
+    ...withMaterials(materials),
+    file: file ? plateName(file, variant.plateIndex ?? 1) : job.file,
+    askedColours: job.askedColours.flatMap((asked) => {
+      const entry = materials[tools.indexOf(asked.tool)];
+      return entry ? { ...asked, tool: entry.tool } : [];
+    }),
   };
 }
 
-/** Returns a refusal if the job is open and one of its files has been deleted, which an undo could bring about. */
+/** Copies of one plate cannot count plates with another quantity, so the job counts parts once it uses such a plate. */
+export function countingFor(draft: Draft, job: Job, { partsPerPlate }: Pick<Job, 'partsPerPlate'>): Job {
+  if (job.parts !== null || partsPerPlate === job.partsPerPlate) return job;
+  return { ...job, parts: expectedParts(job, [...draft.printsOf(job.id)]) };
+}
+
+/** Gives a job that is assigned to a printer the plate for that printer, so that it reserves what that plate needs. */
+export function withPrintersPlate(draft: Draft, job: Job): Job {
+  const printer = draft.get('printers', job.printer ?? '');
+  const variant = printer ? variantFor(libraryOf(draft), job, printer) : job;
+  if (variant === job) return job;
+  const next = withVariant(draft, countingFor(draft, job, variant), variant);
+  return { ...next, copies: requiredCopies(next, [...draft.printsOf(job.id)]) };
+}
+
+/**
+ * Returns the job as it would be printed now that its part may have changed: with the latest revision of its plate, or
+ * another plate, or none. The caller recounts its copies.
+ */
+export function withCurrentPlate(draft: Draft, given: Job): Job {
+  const library = libraryOf(draft);
+  const part = (given.followsFile ? partOf(draft, given) : undefined) ?? findPart(library, given.part);
+  if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
+  // After a merge it follows its plate, and so returns if the parts are separated again.
+  const followsFile = given.order === null && (given.followsFile || part.id !== given.part);
+  const job = { ...given, part: part.id, name: part.name, followsFile };
+  const plate = defaultPlate(library, { ...job, material: mainMaterial(job.materials) });
+  if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
+  if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
+  if (isSamePlate(plate, latestRevision(part, job)))
+    return withVariant(draft, job, variantOf(job, plate, hasOwnColour(draft, job)));
+  const variant = variantOf(job, plate);
+  return withPrintersPlate(draft, withVariant(draft, countingFor(draft, job, variant), variant));
+}
+
+/** Returns a refusal if the job is open and its file has been deleted, which an undo could bring about. */
 export function checkFilesExist(draft: Draft, job: Job): Refusal | null {
-  const isMissing = job.completedAt === null && fileIdsOf(job).some((id) => !draft.get('files', id));
+  const isMissing = job.completedAt === null && job.fileId !== null && !draft.get('files', job.fileId);
   return isMissing ? { code: 'fileDeleted', params: { job: job.id } } : null;
 }

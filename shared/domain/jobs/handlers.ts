@@ -35,15 +35,15 @@ import {
   retired,
 } from '../handler.ts';
 import { Id, Note } from '../text.ts';
-import { AlternateFilesInput, checkFilesExist, resolveFiles, withoutDeletedFiles } from './files.ts';
+import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } from './files.ts';
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
-import { canUseJob, checkJobAccess } from './access.ts';
+import { canUseJob, checkJobAccess, checkOwnedEdit } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
 import { OWNER } from '../access/permissions.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
-import { fileIdsOf, markQueued } from '../files/handlers.ts';
+import { markQueued } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
 const FIRST_RANK = 2 ** 42;
@@ -55,7 +55,6 @@ type JobInputs = Omit<NewRecord<typeof jobFields>, 'id' | 'createdAt' | 'rank'>;
 
 const JobEdit = editSchema(jobFields).extend({
   materials: MaterialsInput.optional(),
-  alternateFiles: AlternateFilesInput.optional(),
   anyColour: z.boolean().nullable().optional().meta({
     description:
       "True lets the next copy start in any colour, which the rest then keep. False requires the job's colours. Null follows the shop's setting.",
@@ -69,7 +68,6 @@ const NewJob = createSchema(jobFields)
       file: true,
       weightMg: true,
       materials: true,
-      alternateFiles: true,
       anyColour: true,
       copies: true,
       partsPerPlate: true,
@@ -120,8 +118,9 @@ function addJob(
   const { orderDueAt = inputs.dueAt } = inputs;
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
-  const job = newRecord(jobFields, {
+  const given = newRecord(jobFields, {
     ...inputs,
+    name: inputs.name ?? inputs.file,
     copies,
     id: '',
     createdAt: at,
@@ -132,19 +131,20 @@ function addJob(
     orderDueAt: actorCan(draft, meta, 'jobs.manage') ? orderDueAt : null,
     rank: newRank(meta),
   });
+  const job = withPrintersPlate(draft, given);
   const refusal = checkAssignment(draft, job) ?? tryReserve(draft, job, { anyway });
   if (refusal !== null) return refusal;
   const id = requestedId ?? draft.newId('jobs');
   draft.put('jobs', followShop(draft, { ...job, id }));
   adjustOpenJobs(draft, job.printer, 1);
-  markQueued(draft, job);
+  markQueued(draft, given);
   return accept(id);
 }
 
 /** Returns a refusal if the job cannot have its file, printer or spools, otherwise null. */
 function checkAssignment(draft: Draft, job: Job): CommandResult | null {
   const { printer, materials } = job;
-  if (job.recordOnly && fileIdsOf(job).length > 0) return refuse({ code: 'recordOnly', params: {} });
+  if (job.recordOnly && job.part !== null) return refuse({ code: 'recordOnly', params: {} });
   const assigned = printer === null ? null : draft.get('printers', printer);
   if (assigned === undefined) return notFound('printers', printer ?? '');
   for (const { spool } of materials)
@@ -159,7 +159,7 @@ export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): vo
 
 /**
  * If the original spool is retired or has too little left, the new job requires its material and colour
- * instead. Files that have been deleted are left out.
+ * instead. It uses the plates that its part has now.
  */
 export const repeatJob = command(
   {
@@ -171,8 +171,9 @@ export const repeatJob = command(
   z.object({ id: Id.optional(), job: Id, copies: Copies.optional(), parts: Parts.optional() }),
   (draft, { id, job: old, ...amount }, meta) => {
     if (id !== undefined && draft.isTaken('jobs', id)) return duplicateId('jobs', id);
-    const job = draft.getLiveOrArchived('jobs', old);
-    if (job === undefined) return notFound('jobs', old);
+    const original = draft.getLiveOrArchived('jobs', old);
+    if (original === undefined) return notFound('jobs', old);
+    const job = withCurrentPlate(draft, original);
     if (!canUseJob(draft.access, meta.actor.principal ?? OWNER, job)) return forbidden('jobs.manage');
     const priority = actorCan(draft, meta, 'jobs.manage') ? job.priority : Math.min(job.priority, 0);
     const parts = amount.parts ?? (amount.copies === undefined ? job.parts : null);
@@ -192,7 +193,8 @@ export const repeatJob = command(
       {
         ...inputsOf(jobFields, inputs),
         ...materials,
-        ...withoutDeletedFiles(draft, job),
+        name: job.name,
+        followsFile: job.followsFile,
         anyColour: job.anyColour,
         ownColourRule: job.ownColourRule,
         recordOnly: job.recordOnly,
@@ -256,6 +258,8 @@ export const editJob = command(
     const { fileId = job.fileId, plateIndex = job.plateIndex } = fields;
     const request = { anyColour, colour: body.colour, materials: body.materials && fields.materials };
     const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request, job);
+    const refusal = checkOwnedEdit(draft, job, colours, anyColour === true, meta);
+    if (refusal !== null) return refusal;
     const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
     const result = updateJob(draft, job, { ...fields, ...colours, ...position }, meta);
     const edited = draft.get('jobs', id) ?? job;
@@ -280,8 +284,10 @@ export function revertJobEdit(draft: Draft, id: Id, before: Partial<Job>, meta: 
   return updateJob(draft, job, restored.parts === null ? fields : { ...fields, copies: undefined }, meta);
 }
 
-function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): CommandResult {
+function updateJob(draft: Draft, job: Job, given: Partial<Job>, meta: Meta): CommandResult {
   const { id } = job;
+  const { part = job.part, file = job.file } = given;
+  const fields = { ...given, name: part === null ? file : (draft.get('parts', part)?.name ?? job.name) };
   if (draft.get('jobs', id) === undefined) return editArchivedJob(draft, job, fields);
   const changed = changedFields(fields, job);
   const needsOpenJob = changed.some((name) =>
@@ -299,7 +305,13 @@ function updateJob(draft: Draft, job: Job, fields: Partial<Job>, meta: Meta): Co
     return refuse({ code: 'running', params: { job: id, field: locked } });
   const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
   if (typeof copies !== 'number') return refuse(copies);
-  return replaceJob(draft, job, { ...job, ...omitUndefined(withQueueDate(job, fields)), copies }, meta);
+  const edited = { ...job, ...omitUndefined(withQueueDate(job, fields)), copies };
+  return replaceJob(
+    draft,
+    job,
+    edited.printer === job.printer ? edited : withPrintersPlate(draft, edited),
+    meta,
+  );
 }
 
 /** A new due date also resets the date that the queue sorts by, unless `fields` sets that too. */
@@ -350,7 +362,6 @@ export const ReviewedJob = z.object({
   file: z.string(),
   fileId: z.string().nullable(),
   plateIndex: Count.nullable(),
-  alternateFiles: AlternateFilesInput,
   materials: z.array(JobMaterial).max(MAX_TOOLS),
   copies: Count,
   printer: z.string().nullable(),

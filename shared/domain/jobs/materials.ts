@@ -9,9 +9,7 @@ import { MAX_TOOLS } from '../files/schema.ts';
 import { MAX_MG, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Job, JobMaterial } from './schema.ts';
-import type { Printer } from '../printers/schema.ts';
 import { Id, requiredLine } from '../text.ts';
-import { variantFor } from './variants.ts';
 
 /** The slicer's extruder or filament number, counted from 0. It identifies a material within a job or print. */
 export const Tool = z
@@ -102,8 +100,3 @@ function expand(body: Partial<Shorthand>, job?: MaterialFields): GivenMaterials 
 /** Whether the shorthand can fully represent these materials. */
 export const fitsShorthand = (materials: readonly JobMaterial[]) =>
   materials.every(({ tool, colour, colourRequired }) => tool === 0 && (colourRequired || colour === null));
-
-/** The materials that one copy needs on a given printer. */
-export function materialsFor(job: Job, printer: Printer): readonly JobMaterial[] {
-  return variantFor(job, printer).materials;
-}

@@ -14,9 +14,13 @@ export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.p
 
 const platesFor = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
 
+/** The good parts that count towards the print's job. */
+export const jobPartsOn = (print: Print) => (print.substitute ? 0 : goodPartsOn(print));
+const runningPartsOn = ({ outcome, substitute, parts }: Print) =>
+  outcome === 'running' && !substitute ? parts : 0;
+
 /** Good parts, plus those on the printers now. */
-const startedParts = (prints: readonly Print[]) =>
-  sumBy(prints, (print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print)));
+const startedParts = (prints: readonly Print[]) => sumBy(prints, jobPartsOn) + sumBy(prints, runningPartsOn);
 const startedPlates = (prints: readonly Print[]) =>
   prints.filter(({ outcome }) => outcome === 'running' || outcome === 'done').length;
 
@@ -51,7 +55,12 @@ export function resolveCopies(
  * @param at when the job ends, if this completes it
  */
 export function countParts(job: Job, prints: readonly Print[], at: number): Job {
-  const counted = { ...job, goodParts: sumBy(prints, goodPartsOn), rejectedParts: sumBy(prints, rejectedOn) };
+  const counted = {
+    ...job,
+    goodParts: sumBy(prints, jobPartsOn),
+    runningParts: sumBy(prints, runningPartsOn),
+    rejectedParts: sumBy(prints, rejectedOn),
+  };
   if (job.status === 'Cancelled') return counted;
   const copies = requiredCopies(job, prints);
   return job.done < copies

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { Plate } from '../files/schema.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import {
   Copies,
@@ -19,18 +18,6 @@ import { Id, line, Note, requiredLine, Tags } from '../text.ts';
 
 export const JOB_STATUSES = ['Queued', 'Running', 'Done', 'Cancelled'] as const;
 export type JobStatus = (typeof JOB_STATUSES)[number];
-
-/** The same part sliced for another printer. What the file says is copied here, so that fit checks need only the job. */
-const AlternateFile = z.strictObject({
-  fileId: z.string(),
-  plateIndex: Count,
-  printerModel: z.string().nullable(),
-  nozzleUm: Count.nullable(),
-  estimateSeconds: Count.nullable(),
-  objectCount: Count.nullable(),
-  filaments: Plate.shape.filaments,
-});
-export type AlternateFile = Readonly<z.output<typeof AlternateFile>>;
 
 /** One filament that a job needs. It names a material, a spool or both. */
 export const JobMaterial = z.strictObject({
@@ -53,6 +40,10 @@ const Failure = AttemptReason.extend({ printer: z.string(), print: z.string().op
 
 export const jobFields = {
   id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
+  name: managed(z.string().default(''), {
+    description: 'What to call the job: the name of its part, or else `file`.',
+    derived: true,
+  }),
   file: input(requiredLine(1024), { csv: ['File', 'filepath', 'path', 'file name'] }),
   weightMg: input(PositiveMg, {
     description: 'Filament needed for one copy.',
@@ -137,9 +128,18 @@ export const jobFields = {
     lockedWhen: 'finished',
     csv: ['Parts', 'parts wanted'],
   }),
-  partsPerPlate: input(Parts.default(1), { lockedWhen: 'printing', csv: ['Parts per plate'] }),
+  partsPerPlate: input(Parts.default(1), {
+    description: "For a job with a `part`, it repeats the quantity of the job's plate.",
+    lockedWhen: 'printing',
+    csv: ['Parts per plate'],
+  }),
+  part: input(Id.nullable().default(null), {
+    description:
+      "What it makes. Each printer gets its own plate of the part. A `fileId` means that plate's part.",
+    lockedWhen: 'printing',
+  }),
   fileId: input(Id.nullable().default(null), {
-    description: 'A file in the library. `file` is only the name shown.',
+    description: "The library file that the job's figures are from. `file` is only its name.",
     lockedWhen: 'printing',
     csv: ['File ID'],
   }),
@@ -153,17 +153,16 @@ export const jobFields = {
     lockedWhen: 'finished',
     csv: ['Sliced for', 'printer model'],
   }),
-  /** Commands set this through `resolveFiles`. */
-  alternateFiles: managed(z.array(AlternateFile).default([]), {
-    description: 'Files for other printer models or nozzles.',
-    lockedWhen: 'finished',
+  followsFile: managed(z.boolean().default(false), {
+    description: 'The part was named by its plate, so the job follows if that moves to another part.',
+    derived: true,
   }),
 
   order: managed(z.string().nullable().default(null), {
     description: 'The order that it prints for, if any.',
   }),
-  part: managed(z.string().nullable().default(null), {
-    description: "The product's part that it prints, if any. Without an `order`, it prints for stock.",
+  stockKey: managed(z.string().nullable().default(null), {
+    description: 'The material and colour whose minimum stock it prints, if any.',
   }),
 
   submittedBy: managed(z.string().nullable().default(null), {
@@ -196,6 +195,8 @@ export const jobFields = {
     description:
       'The last failed automatic start or failed print on each printer, oldest first. A copy that starts removes the failed starts, and one that finishes removes all.',
   }),
+  /** Parts on the printers now. Like `goodParts`, it leaves out substitutes. */
+  runningParts: managed(Count.default(0), { derived: true }),
   /** Parts that were printed and not rejected. */
   goodParts: managed(Count.default(0), { derived: true, csv: ['Good parts'] }),
   rejectedParts: managed(Count.default(0), { csv: ['Rejected parts'], exportOnly: true }),
@@ -222,8 +223,14 @@ export type Job = RecordOf<typeof jobFields>;
 
 export const waitingCopies = ({ copies, done, running }: Job) => copies - done - running;
 
+/** The parts that the job has yet to start. */
+export const waitingParts = (job: Job) =>
+  job.parts === null
+    ? waitingCopies(job) * job.partsPerPlate
+    : Math.max(0, job.parts - job.goodParts - job.runningParts);
+
 /** Whether an order or a minimum stock decides how many parts the job prints. */
-export const isOwned = ({ order, part }: Job) => order !== null || part !== null;
+export const isOwned = ({ order, stockKey }: Job) => order !== null || stockKey !== null;
 
 export const awaitsApproval = (job: Job) => job.approval === 'pending' && job.completedAt === null;
 

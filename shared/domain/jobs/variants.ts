@@ -1,63 +1,115 @@
-/** Chooses which of a job's files to print on a printer, and works out what that file needs. */
-import { colourMatches, materialFamily } from '../filaments/matching.ts';
+/** Chooses which plate of a job's part to print on a printer, and works out what that plate needs. */
+import { distinct } from '../../lib/arrays.ts';
+import { colourMatches } from '../filaments/matching.ts';
 import type { PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { filePenalty } from '../machines/sliced-for.ts';
+import {
+  canBeSame,
+  entryOf,
+  findPart,
+  isInMaterial,
+  type Library,
+  type LibraryPlate,
+  mainMaterial,
+  platesOf,
+  withFile,
+} from '../parts/plates.ts';
+import { isSamePlate, type PlateRef } from '../parts/schema.ts';
 import type { Printer } from '../printers/schema.ts';
-import type { AlternateFile, Job, JobMaterial } from './schema.ts';
+import type { Id } from '../text.ts';
+import { type Job, type JobMaterial, waitingParts } from './schema.ts';
 
-/** The job fields that differ between its files. */
+/** The job fields that differ between the plates of its part. A job is the variant of its own plate. */
 export type Variant = Pick<
   Job,
   'fileId' | 'plateIndex' | 'printerModel' | 'nozzleUm' | 'estimateSeconds' | 'partsPerPlate' | 'materials'
->;
+> &
+  Readonly<{
+    /** For each of `materials`, the tool of its counterpart among the job's. Absent if they are the job's own. */
+    jobTools?: readonly (number | undefined)[];
+  }>;
 
 /** A material as far as a file describes it. */
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
-/** Returns the file that suits the printer best, even if none fits. The main file wins a tie. */
-export function variantFor(job: Job, printer: Printer): Variant {
-  let best: AlternateFile | undefined;
-  for (const file of job.alternateFiles)
-    if (filePenalty(file, printer) < filePenalty(best ?? job, printer)) best = file;
-  return best === undefined ? job : variantOf(job, best);
+/** The job, and each other plate of its part in its material. */
+export function variantsOf(library: Library, job: Job): Variant[] {
+  const material = mainMaterial(job.materials) ?? mainMaterial(plateIn(library, job, job)?.filaments ?? []);
+  const others = platesOf(library, findPart(library, job.part)).filter(
+    (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material),
+  );
+  return [job, ...others.map((plate) => variantOf(job, plate))];
 }
 
-/** Returns the variant that has this plate. If the job no longer has it, the job supplies the rest. */
-export function variantWithFile(
-  job: Job,
-  { fileId, plateIndex }: Pick<Job, 'fileId' | 'plateIndex'>,
-): Variant {
-  const isSame = (file: Job | AlternateFile) => file.fileId === fileId && file.plateIndex === plateIndex;
-  const alternate = isSame(job) ? undefined : job.alternateFiles.find(isSame);
-  return alternate === undefined ? { ...job, fileId, plateIndex } : variantOf(job, alternate);
+/** The library files that a job can be printed from. */
+export const fileIdsOf = (library: Library, job: Job): Id[] =>
+  distinct(variantsOf(library, job).flatMap(({ fileId }) => fileId ?? []));
+
+/** The variants that suit the printer best, even if none fits. */
+export function bestFor(variants: readonly Variant[], printer: Printer): readonly Variant[] {
+  if (variants.length === 1) return variants;
+  const penalties = variants.map((variant) => filePenalty(variant, printer));
+  const lowest = Math.min(...penalties);
+  return variants.filter((_, position) => penalties[position] === lowest);
 }
 
-/** Builds the variant for an alternate file. The job supplies whatever the file does not state. */
-function variantOf(job: Job, { filaments, objectCount, ...file }: AlternateFile): Variant {
-  const materials = materialsOf(filaments, job);
+/** The time between two prints, which makes a full plate better than several small ones. */
+const CHANGE_SECONDS = 300;
+const DEFAULT_PART_SECONDS = 1_800;
+
+/**
+ * Chooses among plates that suit a printer equally: the one that takes the least time for each part that is still
+ * wanted. A job that counts copies keeps its own plate.
+ */
+export function chooseVariant(job: Job, variants: readonly Variant[], parts = waitingParts(job)): Variant {
+  if (job.parts === null && variants.includes(job)) return job;
+  const cost = ({ estimateSeconds, partsPerPlate }: Variant) =>
+    ((estimateSeconds ?? partsPerPlate * DEFAULT_PART_SECONDS) + CHANGE_SECONDS) /
+    Math.min(partsPerPlate, Math.max(1, parts));
+  return variants.reduce((best, variant) => (cost(variant) < cost(best) ? variant : best));
+}
+
+/** The plate that the job's next copy would use on the printer. */
+export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
+  chooseVariant(job, bestFor(variantsOf(library, job), printer));
+
+function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | undefined {
+  const entry = entryOf(findPart(library, job.part), plate);
+  return entry && withFile(library, entry);
+}
+
+/** Returns the variant that has this plate. If the part no longer has it, the job supplies the rest. */
+export function variantWithFile(library: Library, job: Job, { fileId, plateIndex }: PlateRef): Variant {
+  const ref = { fileId, plateIndex };
+  const plate = isSamePlate(job, ref) ? undefined : plateIn(library, job, ref);
+  return plate === undefined ? { ...job, ...ref } : variantOf(job, plate);
+}
+
+/**
+ * Builds the variant for another plate. Whatever that does not state is the job's, in proportion to its quantity.
+ * @param keepsColour as for `materialsOf`
+ */
+export function variantOf(job: Job, plate: LibraryPlate, keepsColour?: KeepsColour): Variant {
+  const { fileId, plateIndex, file, filaments, quantity } = plate;
+  const scale = (value: number) => Math.ceil((value * quantity) / job.partsPerPlate);
+  const scaled = job.materials.map((entry) => ({ ...entry, weightMg: scale(entry.weightMg) }));
+  const materials = materialsOf(filaments, { ...job, materials: scaled }, keepsColour);
   return {
-    ...file,
-    estimateSeconds: file.estimateSeconds ?? job.estimateSeconds,
-    partsPerPlate: objectCount ?? job.partsPerPlate,
-    materials: materials.length > 0 && materials.every(isComplete) ? materials : job.materials,
+    fileId,
+    plateIndex,
+    printerModel: file.printerModel,
+    nozzleUm: file.nozzleUm,
+    estimateSeconds: plate.plate.estimateSeconds ?? (job.estimateSeconds && scale(job.estimateSeconds)),
+    partsPerPlate: quantity,
+    ...(materials.every(isComplete)
+      ? { materials, jobTools: counterpartsOf(filaments, job).map((entry) => entry?.tool) }
+      : { materials: scaled }),
   };
 }
 
 export const isComplete = (entry: PartialMaterial): entry is JobMaterial =>
   entry.weightMg !== null && (entry.material !== null || entry.spool !== null);
-
-/** The fields of a new print that say what is on its plate. */
-export function plateOf(job: Job, printer: Printer) {
-  const variant = variantFor(job, printer);
-  const { fileId, plateIndex, partsPerPlate, estimateSeconds } = variant;
-  return {
-    fileId,
-    plateIndex,
-    parts: partsPerPlate,
-    estimateSeconds: variant === job ? null : estimateSeconds,
-  };
-}
 
 /** The colour that somebody chose for a filament. A slicer's default counts as none. */
 export const statedColour = ({ colourHex, defaultColour }: PlateFilament): string | null =>
@@ -98,19 +150,19 @@ function counterpartsOf(filaments: readonly PlateFilament[], job: Chosen): (JobM
 }
 
 /** For each of a variant's materials, the tool of its counterpart among the job's. */
-export function jobToolsOf(job: Job, { fileId, plateIndex, materials }: Variant): (number | undefined)[] {
-  const file = job.alternateFiles.find((one) => one.fileId === fileId && one.plateIndex === plateIndex);
-  const isOwn = file === undefined || materials === job.materials;
-  return (isOwn ? materials : counterpartsOf(file.filaments, job)).map((entry) => entry?.tool);
-}
+export const jobToolsOf = ({ jobTools, materials }: Variant) => jobTools ?? materials.map(({ tool }) => tool);
+
+type KeepsColour = (entry: JobMaterial) => boolean;
 
 /**
  * Converts a plate's filaments to materials.
  * @param job a filament takes the colour and spool of its counterpart among the job's materials
+ * @param keepsColour false for a counterpart whose colour gives way to the plate's
  */
 export function materialsOf(
   filaments: readonly PlateFilament[],
   job: Partial<Chosen> = {},
+  keepsColour: KeepsColour = () => true,
 ): PartialMaterial[] {
   const { materials = [], askedColours = [], anyColour = false } = job;
   const counterparts = counterpartsOf(filaments, { materials, askedColours, anyColour });
@@ -118,19 +170,15 @@ export function materialsOf(
     const counterpart = counterparts[position];
     const material = counterpart?.material ?? filament.material;
     const spool = counterpart?.spool ?? null;
-    const colour = counterpart?.colour ?? statedColour(filament);
+    const kept = counterpart && keepsColour(counterpart) ? counterpart : undefined;
+    const colour = kept ? kept.colour : statedColour(filament);
     return {
       tool: filament.tool,
       material,
       colour,
-      colourRequired: counterpart?.colour
-        ? counterpart.colourRequired
-        : colour !== null && spool === null && !anyColour,
+      colourRequired: kept?.colourRequired ?? (colour !== null && spool === null && !anyColour),
       weightMg: weightOf(filament, material) ?? counterpart?.weightMg ?? null,
       spool,
     };
   });
 }
-
-const canBeSame = (a: string | null, b: string | null) =>
-  a === null || b === null || materialFamily(a) === materialFamily(b);

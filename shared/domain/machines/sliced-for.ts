@@ -1,5 +1,4 @@
 /** Compares the model, nozzle and format that a file was sliced for with a printer's. What either leaves unstated fits. */
-import type { AlternateFile } from '../jobs/schema.ts';
 import { matchModel } from './models.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { FileMetadata } from '../files/schema.ts';
@@ -14,9 +13,9 @@ export const fitsNozzle = (wantsUm: number | null, hasUm: readonly number[]): bo
 /** A wrong model is worse than a wrong nozzle, which is worse than a generic profile. */
 const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
 
-/** Ranks a job's files for a printer, lowest first. Any of its nozzles counts, since the tools are not known yet. */
+/** Ranks a part's plates for a printer, lowest first. Any of its nozzles counts, since the tools are not known yet. */
 export function filePenalty(
-  { printerModel, nozzleUm }: Pick<AlternateFile, 'printerModel' | 'nozzleUm'>,
+  { printerModel, nozzleUm }: Pick<FileMetadata, 'printerModel' | 'nozzleUm'>,
   printer: Printer,
 ): number {
   const reported = printer.connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];

@@ -2,14 +2,14 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { edit } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
-import type { Job, Print } from '../model.ts';
+import type { Job, Part, Print } from '../model.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
 import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import type { Part } from './schema.ts';
+import { findPart, libraryOf } from '../parts/plates.ts';
 
 export const MILLICENTS_PER_CENT = 1_000;
 
@@ -51,7 +51,7 @@ function costOf(draft: Draft, print: Print, job: Job): BookedCost | null {
 
 function charge(draft: Draft, job: Job | undefined, cost: BookedCost | null, sign: 1 | -1): void {
   if (job === undefined || cost === null) return;
-  const part = draft.get('parts', job.part ?? '');
+  const part = findPart(libraryOf(draft), job.part);
   if (part !== undefined) edit(draft, 'parts', part.id, { printCost: addCost(part.printCost, cost, sign) });
   const order = draft.get('orders', job.order ?? '');
   if (order === undefined) return;

@@ -4,14 +4,15 @@
  */
 import { z } from 'zod';
 import { createSchema, newRecord } from '../fields.ts';
-import { MaterialName } from '../filaments/schema.ts';
-import { Sha256 } from '../files/schema.ts';
+import { Hex, MaterialName } from '../filaments/schema.ts';
+import { MAX_TOOLS, Sha256 } from '../files/schema.ts';
 import { accept, command, duplicateId, edit, notFound, refuse } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
 import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
-import { findPart } from './designs.ts';
+import { putPlate } from '../parts/handlers.ts';
+import { MAX_PART_PLATES, Name, partFields } from '../parts/schema.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { byExternalId } from '../state/keys.ts';
 import { withLines } from './lines.ts';
@@ -21,11 +22,9 @@ import {
   isActive,
   MAX_ORDER_LINES,
   MAX_PRODUCT_PARTS,
-  Name,
   ORDER_STATES,
   orderFields,
   type OrderItem,
-  partFields,
   productFields,
   Sku,
 } from './schema.ts';
@@ -37,38 +36,63 @@ const MAX_JOBS = 32;
 const Amount = Count.max(1e9);
 const Cost = z.object({ millicents: Count.max(1e13), gaps: Amount });
 
-const Design = z.object({
-  fileId: Sha256,
-  plateIndex: PlateIndex,
+const Plate = z.object({ fileId: Sha256, plateIndex: PlateIndex });
+const Choice = z.object({
+  part: Id,
+  fileId: Sha256.nullable(),
+  plateIndex: PlateIndex.nullable(),
   colour: Colour.nullable(),
   material: MaterialName.nullable(),
-  weightMg: PositiveMg.nullable(),
 });
+const Stock = z
+  .array(
+    z.object({
+      material: MaterialName.nullable(),
+      colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
+      quantity: Amount.min(1),
+    }),
+  )
+  .max(MAX_ITEMS);
 const origin = { id: Id, createdAt: Timestamp };
 const options = (summary: string) =>
   ({ permission: 'data.import', summary, route: { creates: true } }) as const;
 
 export const importPart = command(
   options('Add a part from a full export, with its stock.'),
-  Design.extend({ ...origin, name: Name, stock: Amount, printed: Amount, printCost: Cost }),
-  (draft, part) => {
+  z.object({
+    ...origin,
+    name: Name,
+    plates: z
+      .array(
+        Plate.extend({
+          quantity: Parts,
+          quantityFrom: z.enum(['guess', 'file', 'person']),
+          weightMg: PositiveMg.nullable(),
+          replacedBy: Plate.nullable(),
+        }),
+      )
+      .max(MAX_PART_PLATES),
+    stock: Stock,
+    printed: Amount,
+    printCost: Cost,
+  }),
+  (draft, { plates, ...part }) => {
     if (draft.isTaken('parts', part.id)) return duplicateId('parts', part.id);
-    const other = findPart(draft, part);
-    if (other !== undefined) return refuse({ code: 'duplicatePart', params: { name: other.name } });
-    draft.put('parts', newRecord(partFields, part));
+    draft.put('parts', newRecord(partFields, { ...part, plates: [] }));
+    for (const plate of plates) putPlate(draft, part.id, plate);
     return accept(part.id);
   },
 );
 
 const unknownPart = (draft: Draft, entries: readonly Pick<OrderItem, 'part'>[]) =>
-  entries.find(({ part }) => part !== null && !draft.isTaken('parts', part))?.part ?? null;
+  entries.find(({ part }) => !draft.isTaken('parts', part))?.part ?? null;
 
 export const importProduct = command(
   options('Add a product from a full export.'),
   createSchema(productFields).extend({
     ...origin,
     parts: z
-      .array(z.object({ part: Id, quantity: Parts }))
+      .array(Choice.extend({ quantity: Parts }))
       .min(1)
       .max(MAX_PRODUCT_PARTS),
     retired: z.boolean().default(false),
@@ -82,21 +106,20 @@ export const importProduct = command(
   },
 );
 
-const Line = Design.extend({
+const Line = Choice.extend({
   id: Amount,
   name: Name,
   quantity: Parts,
   priceCents: Price.nullable(),
   sku: Sku.nullable(),
   product: Id.nullable(),
-  fileId: Sha256.nullable(),
-  plateIndex: PlateIndex.nullable(),
+  part: Id.nullable(),
 });
 
-const Item = Design.extend({
+const Item = Choice.extend({
   line: Amount,
   name: Name,
-  part: Id.nullable(),
+  held: Stock,
   perUnit: Parts,
   fromStock: Amount,
   printed: Amount,
@@ -111,7 +134,7 @@ function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'job
   return jobs.filter((id) => {
     const job = draft.get('jobs', id);
     const isFree = job?.status === 'Queued' && !isOwned(job) && job.print === null;
-    return isFree && edit(draft, 'jobs', id, { order, part }).ok;
+    return isFree && edit(draft, 'jobs', id, { order, part, followsFile: false }).ok;
   });
 }
 

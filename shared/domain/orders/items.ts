@@ -1,7 +1,9 @@
 /** Moves parts between one item of an order, its jobs and the stock. Each function returns the changed item. */
-import { distinct } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { needsApproval } from '../access/actor.ts';
-import { isResult, refuse } from '../handler.ts';
+import { isResult } from '../handler.ts';
+import { findPart, libraryOf } from '../parts/plates.ts';
+import { countOf, type Filter, take, withEntries } from '../parts/stock.ts';
 import { matchColours } from '../jobs/colours.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
 import { withdrawUploads } from '../prints/attempts.ts';
@@ -9,30 +11,45 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { addCost, findOwnedJob, shareOf, stockCostOf } from './cost.ts';
-import { comingParts, growJobs, type JobRequest, liveJobs, printingParts, shrinkJobs } from './jobs.ts';
+import { comingParts, growJobs, type JobRequest, liveJobs, shrinkJobs } from './jobs.ts';
 import { neededParts, type Order, type OrderItem } from './schema.ts';
-import { addStock, takeStock } from './stock.ts';
+import { addStock, takeStock, usableIn } from './stock.ts';
 
 function takeFromStock(draft: Draft, item: OrderItem, count: number, meta: Meta): OrderItem {
-  const taken = takeStock(draft, item.part, count, meta);
-  const cost = stockCostOf(draft.get('parts', item.part ?? ''), taken);
-  return { ...item, fromStock: item.fromStock + taken, stockCost: addCost(item.stockCost, cost) };
+  if (count <= 0) return item;
+  const entries = takeStock(draft, item.part, count, usableIn(draft, item), meta);
+  const taken = countOf(entries);
+  const cost = stockCostOf(findPart(libraryOf(draft), item.part), taken);
+  const held = withEntries(item.held, entries);
+  return { ...item, held, fromStock: item.fromStock + taken, stockCost: addCost(item.stockCost, cost) };
 }
 
-/** Takes parts that came from stock away from the item. The caller decides where they go. */
-export function withoutStockParts(item: OrderItem, count: number): OrderItem {
-  const fromStock = item.fromStock - count;
-  return { ...item, fromStock, stockCost: shareOf(item.stockCost, fromStock, item.fromStock) };
+/**
+ * Takes up to `count` good parts away from the item. The caller decides where they go.
+ * @param first which of them go first: those that its own jobs printed, or those from stock
+ */
+export function withoutParts(
+  item: OrderItem,
+  count: number,
+  first: 'printed' | 'fromStock',
+  filter?: Filter,
+) {
+  const { taken, rest: held } = take(item.held, count, filter);
+  const lost = countOf(taken);
+  const fromFirst = Math.min(lost, item[first]);
+  const printed = item.printed - (first === 'printed' ? fromFirst : lost - fromFirst);
+  const fromStock = item.fromStock + item.printed - printed - lost;
+  const stockCost = shareOf(item.stockCost, fromStock, item.fromStock);
+  return { taken, item: { ...item, held, printed, fromStock, stockCost } };
 }
 
 /** Gives up the parts that the order does not need. */
 function releaseSurplus(draft: Draft, order: Order, item: OrderItem): OrderItem {
   const surplus = -neededParts(order, item);
   if (surplus <= 0) return item;
-  const printed = Math.min(surplus, item.printed);
-  addStock(draft, item.part, surplus);
-  const rest = withoutStockParts(item, surplus - printed);
-  return { ...rest, printed: item.printed - printed, spare: item.spare + printed };
+  const { taken, item: rest } = withoutParts(item, surplus, 'printed');
+  addStock(draft, item.part, taken);
+  return { ...rest, spare: item.spare + item.printed - rest.printed };
 }
 
 /** Gives up surplus parts, replaces approved waiting plates with parts from stock, and drops the plates that are not needed. */
@@ -42,7 +59,7 @@ export function balanceItem(draft: Draft, order: Order, given: OrderItem, meta: 
   const jobs = liveJobs(draft, given.jobs);
   const approved = jobs.filter((job) => !awaitsApproval(job));
   const waiting =
-    Math.min(neededParts(order, released), comingParts(draft, approved)) - printingParts(draft, approved);
+    Math.min(neededParts(order, released), comingParts(draft, approved)) - sumBy(approved, 'runningParts');
   const item = takeFromStock(draft, released, waiting, meta);
   shrinkJobs(draft, jobs, neededParts(order, item));
   return { ...item, coming: comingParts(draft, liveJobs(draft, item.jobs)) };
@@ -55,7 +72,7 @@ type SupplyOptions = Readonly<{
   isPending?: boolean;
 }>;
 
-/** Finds the parts that the item lacks: among its own spares, in stock, and then by printing them. */
+/** Finds the parts that the item lacks: in stock, and then by printing them. */
 export function supplyItem(
   draft: Draft,
   order: Order,
@@ -65,17 +82,12 @@ export function supplyItem(
 ): OrderItem | CommandResult {
   const needed = (one: OrderItem) => Math.max(0, neededParts(order, one) - except);
   const jobs = liveJobs(draft, given.jobs);
-  const own = given.part === null ? Math.min(given.spare, needed(given)) : 0;
-  const reclaimed = { ...given, spare: given.spare - own, printed: given.printed + own };
   // Until they are approved, parts are only asked for. `balanceItem` then takes them from stock.
-  const allowed = isPending || needsApproval(draft, meta) ? 0 : needed(reclaimed) - comingParts(draft, jobs);
-  const item = takeFromStock(draft, reclaimed, allowed, meta);
+  const allowed = isPending || needsApproval(draft, meta) ? 0 : needed(given) - comingParts(draft, jobs);
+  const item = takeFromStock(draft, given, allowed, meta);
   const result = growJobs(draft, jobs, needed(item), requestFor(order, item, isPending), meta);
   if (result === null) return item;
-  if (!result.ok)
-    return result.refusal.code === 'notFound'
-      ? refuse({ code: 'partFileDeleted', params: { name: item.name } })
-      : result;
+  if (!result.ok) return result;
   if (!item.jobs.includes(result.id)) keepColours(draft, item, result.id);
   return { ...item, jobs: distinct([...item.jobs, result.id]) };
 }
@@ -93,9 +105,9 @@ export function trySupplyItem(...args: Parameters<typeof supplyItem>): OrderItem
 function requestFor(order: Order, item: OrderItem, isPending: boolean): JobRequest {
   const { id, customer, dueAt, priority, submittedBy } = order;
   return {
-    design: item,
+    choice: item,
     inputs: { customer, dueAt, priority, ...(isPending && { approval: 'pending', orderDueAt: null }) },
-    owner: { order: id, part: item.part, submittedBy },
+    owner: { order: id, submittedBy },
   };
 }
 
@@ -103,6 +115,6 @@ function requestFor(order: Order, item: OrderItem, isPending: boolean): JobReque
 function keepColours(draft: Draft, item: OrderItem, job: Id): void {
   const original = item.jobs
     .map((id) => findOwnedJob(draft, id))
-    .findLast((one) => one !== undefined && one.goodParts > 0 && one.fileId === item.fileId);
+    .findLast((one) => one !== undefined && one.goodParts > 0);
   if (original !== undefined && item.printed > 0) matchColours(draft, job, original);
 }

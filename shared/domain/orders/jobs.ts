@@ -5,13 +5,13 @@ import { closeJob, createJob } from '../jobs/handlers.ts';
 import { expectedParts, resolveCopies } from '../jobs/parts.ts';
 import { releaseWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
+import type { PartChoice } from '../parts/schema.ts';
 import { runningPrints } from '../prints/lookup.ts';
 import { replan } from '../prints/rejects.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { jobInputsOf } from './designs.ts';
-import type { Design } from './schema.ts';
+import { jobInputsOf } from './choices.ts';
 
 /** Drops the actor's principal, for actions that the shop takes by itself whoever's command caused them. */
 export const asShop = (meta: Meta): Meta => ({
@@ -30,17 +30,14 @@ export const liveJobs = (draft: Draft, ids: readonly Id[]): Job[] =>
 export const comingParts = (draft: Draft, jobs: readonly Job[]) =>
   sumBy(jobs, (job) => expectedParts(job, [...draft.printsOf(job.id)]) - job.goodParts);
 
-export const printingParts = (draft: Draft, jobs: readonly Job[]) =>
-  sumBy(jobs, (job) => sumBy(runningPrints(draft, job), 'parts'));
-
 /** The good parts that a job still has to print. */
 const owedParts = (draft: Draft, job: Job) =>
   job.parts === null ? comingParts(draft, [job]) : Math.max(0, job.parts - job.goodParts);
 
 export type JobRequest = Readonly<{
-  design: Design;
+  choice: PartChoice;
   inputs: Partial<Pick<Job, 'customer' | 'dueAt' | 'orderDueAt' | 'approval'>> & Pick<Job, 'priority'>;
-  owner: Pick<Job, 'order' | 'part'> & Partial<Pick<Job, 'submittedBy'>>;
+  owner: Partial<Pick<Job, 'order' | 'stockKey' | 'submittedBy'>>;
 }>;
 
 /**
@@ -51,7 +48,7 @@ export function growJobs(
   draft: Draft,
   jobs: readonly Job[],
   needed: number,
-  { design, inputs, owner }: JobRequest,
+  { choice, inputs, owner }: JobRequest,
   meta: Meta,
 ): CommandResult | null {
   const lacking = needed - sumBy(jobs, (job) => owedParts(draft, job));
@@ -62,18 +59,18 @@ export function growJobs(
     const copies = resolveCopies({ parts }, last, [...draft.printsOf(last.id)]);
     return typeof copies === 'number' ? replan(draft, last, { ...last, parts }, meta.at) : refuse(copies);
   }
-  const body = createJob.schema.safeParse({ ...jobInputsOf(design), ...inputs, parts: lacking }).data;
+  const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs, parts: lacking }).data;
   if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: lacking } });
   const created = createJob.handle(draft, body, meta);
-  return created.ok ? edit(draft, 'jobs', created.id, owner) : created;
+  return created.ok ? edit(draft, 'jobs', created.id, { ...owner, followsFile: false }) : created;
 }
 
 /** Drops the waiting plates that `needed` more parts do not call for. Running prints go on. */
 export function shrinkJobs(draft: Draft, jobs: readonly Job[], needed: number): void {
-  const printing = printingParts(draft, jobs);
+  const printing = sumBy(jobs, 'runningParts');
   let unstarted = Math.max(0, needed - printing);
   for (const job of jobs) {
-    const own = printingParts(draft, [job]);
+    const own = job.runningParts;
     const share = Math.min(Math.max(0, needed), own + unstarted);
     if (share < owedParts(draft, job)) setOwedParts(draft, job, share);
     unstarted = Math.max(0, unstarted + own - comingParts(draft, liveJobs(draft, [job.id])));
@@ -82,9 +79,9 @@ export function shrinkJobs(draft: Draft, jobs: readonly Job[], needed: number): 
 
 function setOwedParts(draft: Draft, job: Job, owed: number): CommandResult {
   const parts = job.goodParts + owed;
-  // A job cannot want no parts. If its last print fails, it is shrunk again.
+  // A running print keeps its job open. If it fails, the job is shrunk again.
   if (parts > 0 || job.running > 0)
-    return replan(draft, job, { ...job, parts: Math.max(1, parts) }, draft.at);
+    return replan(draft, job, { ...job, parts: Math.max(parts, Math.min(1, job.runningParts)) }, draft.at);
   releaseWaiting(draft, job);
   closeJob(draft, job, 'Cancelled', draft.at);
   return accept(job.id);

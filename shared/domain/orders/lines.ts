@@ -6,23 +6,15 @@ import { Count, Parts, Price } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
-import { DesignInput, findPart, resolveDesign } from './designs.ts';
+import { findPart, libraryOf, lookUpPart } from '../parts/plates.ts';
+import { choiceOf, Name } from '../parts/schema.ts';
+import { ChoiceInput, inColour, resolveChoice } from './choices.ts';
 import { bySku } from '../state/keys.ts';
-import {
-  designOf,
-  hasUnknownSku,
-  MAX_ORDER_LINES,
-  Name,
-  type Order,
-  type OrderItem,
-  type OrderLine,
-  Sku,
-} from './schema.ts';
+import { hasUnknownSku, MAX_ORDER_LINES, type Order, type OrderItem, type OrderLine, Sku } from './schema.ts';
 
-const Line = DesignInput.extend({
-  fileId: DesignInput.shape.fileId.nullish(),
-  sku: Sku.nullish().meta({ description: 'Instead of `fileId`. An unknown SKU waits for its product.' }),
-  quantity: Parts.meta({ description: "Products, or a file's parts. Not plates." }),
+const Line = ChoiceInput.extend({
+  sku: Sku.nullish().meta({ description: 'Instead of `part`. An unknown SKU waits for its product.' }),
+  quantity: Parts.meta({ description: 'Products or parts. Not plates.' }),
   priceCents: Price.nullish().meta({ description: "For one unit. By default, the product's price." }),
   name: Name.optional(),
 });
@@ -32,15 +24,14 @@ const EditedLine = Line.extend({
 type LineInput = z.output<typeof EditedLine>;
 
 const isGiven = (value: unknown) => value !== undefined && value !== null;
-const DESIGN_FIELDS = ['plateIndex', 'colour', 'material', 'weightMg'] as const;
 
 function checkLine(line: LineInput, context: z.RefinementCtx): void {
-  const sources = [line.fileId, line.sku].filter(isGiven).length;
+  const sources = [line.part ?? line.fileId, line.sku].filter(isGiven).length;
   if (sources > 1 || (sources === 0 && line.id === undefined))
-    context.addIssue({ code: 'custom', message: 'must have either fileId or sku' });
-  for (const field of DESIGN_FIELDS)
+    context.addIssue({ code: 'custom', message: 'must have either part, fileId or sku' });
+  for (const field of ['plateIndex', 'material'] as const)
     if (isGiven(line.sku) && isGiven(line[field]))
-      context.addIssue({ code: 'custom', path: [field], message: 'is only for a line with fileId' });
+      context.addIssue({ code: 'custom', path: [field], message: 'is not for a line with sku' });
 }
 
 const listOf = <S extends z.ZodType>(line: S) =>
@@ -54,13 +45,14 @@ export const EditedLines = listOf(EditedLine.superRefine(checkLine)).meta({
 type Contents = Pick<Order, 'lines' | 'items'>;
 type Expanded = Readonly<{ line: OrderLine; items: readonly OrderItem[] }>;
 
-const NO_DESIGN = { fileId: null, plateIndex: null, colour: null, material: null, weightMg: null };
+const NO_PART = { part: null, fileId: null, plateIndex: null, material: null };
 const NO_PROGRESS = {
   wanted: 0,
   fromStock: 0,
   printed: 0,
   spare: 0,
   coming: 0,
+  held: [],
   jobs: [],
   printCost: NO_COST,
   stockCost: NO_COST,
@@ -79,44 +71,49 @@ export const withLines = (items: readonly OrderItem[], lines: readonly OrderLine
 export function expandSku(draft: Draft, line: OrderLine): Expanded {
   const [product] = hasUnknownSku(line) ? draft.find('products', bySku(line.sku)) : [];
   if (product === undefined) return { line, items: [] };
+  const library = libraryOf(draft);
   const name = line.name === line.sku ? product.name : line.name;
   return {
     line: { ...line, product: product.id, name, priceCents: line.priceCents ?? product.priceCents },
-    items: product.parts.flatMap(({ part: id, quantity: perUnit }) => {
-      const part = draft.get('parts', id);
-      return part
-        ? { ...NO_PROGRESS, ...designOf(part), line: line.id, name: part.name, part: id, perUnit }
-        : [];
-    }),
+    items: inColour(library, product.parts, line.colour).map((choice) => ({
+      ...NO_PROGRESS,
+      ...choiceOf(choice),
+      line: line.id,
+      name: findPart(library, choice.part)?.name ?? product.name,
+      perUnit: choice.quantity,
+    })),
   };
 }
 
 function newLine(draft: Draft, id: number, given: LineInput): Expanded | Refusal {
-  const { fileId, sku = null, quantity, priceCents = null } = given;
+  const { sku = null, colour = null, quantity, priceCents = null } = given;
   const line = { id, quantity, priceCents, sku, product: null };
-  if (sku !== null) return expandSku(draft, { ...line, ...NO_DESIGN, name: given.name ?? sku });
-  if (!fileId) return { code: 'noFile', params: {} };
-  const design = resolveDesign(draft, { ...given, fileId });
-  if ('code' in design) return design;
-  const name = given.name ?? design.name;
-  const part = findPart(draft, design)?.id ?? null;
-  return {
-    line: { ...line, ...design, name },
-    items: [{ ...NO_PROGRESS, ...design, line: id, name, part, perUnit: 1 }],
-  };
+  if (sku !== null) return expandSku(draft, { ...line, ...NO_PART, colour, name: given.name ?? sku });
+  const resolved = resolveChoice(draft, given);
+  if ('code' in resolved) return resolved;
+  const named = { ...resolved.choice, name: given.name ?? resolved.name };
+  return { line: { ...line, ...named }, items: [{ ...NO_PROGRESS, ...named, line: id, perUnit: 1 }] };
 }
 
-/** Whether an edit asks for other parts, so that those printed so far do not count. */
-const changesParts = (old: OrderLine, given: LineInput) =>
-  (['sku', 'fileId', ...DESIGN_FIELDS] as const).some(
+const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineInput & keyof OrderLine)[]) =>
+  fields.some(
     (field) => given[field] !== undefined && !sameText(String(given[field] ?? ''), String(old[field] ?? '')),
   );
 
+/** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
   const { quantity, name = old.name, priceCents = old.priceCents } = given;
-  if (!changesParts(old, given)) return { line: { ...old, quantity, name, priceCents }, items: [] };
-  const keepsFile = !given.sku && (given.fileId ?? old.fileId) === old.fileId;
-  return newLine(draft, nextId, { ...(keepsFile && old), ...omitUndefined(given), quantity });
+  const found = lookUpPart(draft, {
+    ...given,
+    fileId: given.fileId ?? (given.plateIndex ? old.fileId : null),
+  });
+  const isSamePart =
+    'code' in found ? !changes(old, given, ['part', 'fileId', 'plateIndex']) : found.part.id === old.part;
+  const isSameThing = isSamePart && !changes(old, given, ['sku']);
+  if (isSameThing && !changes(old, given, ['material', 'colour']))
+    return { line: { ...old, quantity, name, priceCents }, items: [] };
+  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
+  return newLine(draft, nextId, { ...base, ...omitUndefined(given), quantity });
 }
 
 /** Returns the order's lines and items after a create or edit command. */

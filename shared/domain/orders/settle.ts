@@ -2,23 +2,33 @@
  * Brings orders and stock up to date after a command. It runs after the command has been logged and looks only at the
  * records that changed, so no handler for jobs or prints, and no undo, needs to know about orders.
  */
+import { addTo } from '../../lib/maps.ts';
 import { edit } from '../handler.ts';
-import type { Job } from '../model.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
+import type { Job, Print } from '../model.ts';
+import { findPart, libraryOf } from '../parts/plates.ts';
+import type { StockEntry } from '../parts/schema.ts';
+import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
-import { balanceItem, trySupplyItem, withoutStockParts } from './items.ts';
+import { balanceItem, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
 import { byAwaitedPart, byPart } from '../state/keys.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order, type OrderItem } from './schema.ts';
-import { addStock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
+import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
 
-/** @param isUndo whether the command was an undo */
-export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
+/**
+ * @param changed the parts whose plates the command has changed
+ * @param isUndo whether the command was an undo
+ */
+export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
+  for (const part of changed) restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
   bookCosts(draft, touched);
+  const counted = countPrints(draft, touched, meta);
   const orders = new Set<Id>();
   const parts = new Set<Id>();
   for (const { table, id, before } of touched) {
@@ -30,7 +40,7 @@ export function settle(draft: Draft, meta: Meta, isUndo: boolean): void {
     if (job.order !== null) orders.add(job.order);
     else if (job.part !== null) parts.add(job.part);
     // A job that is new has printed nothing, or has been restored with its order.
-    if (before !== undefined) countParts(draft, before as Job, job, meta);
+    if (before !== undefined) countJob(draft, before as Job, job, counted.get(id) ?? 0, meta);
   }
   for (const id of touchedIds(draft, 'orders', orders)) balanceOrder(draft, id, meta, isUndo);
   for (const id of touchedIds(draft, 'parts', parts)) {
@@ -66,33 +76,95 @@ function replaceItem(draft: Draft, order: Order, old: OrderItem, item: OrderItem
   draft.put('orders', { ...order, items: order.items.map((one) => (one === old ? item : one)) });
 }
 
-/** Gives a job's new good parts to its order or to stock, or takes back those that it no longer has. */
-function countParts(draft: Draft, before: Job, job: Job, meta: Meta): void {
-  const gained = job.goodParts - before.goodParts;
-  if (gained === 0 && job.rejectedParts <= before.rejectedParts) return;
-  const part = draft.get('parts', job.part ?? '');
-  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + gained) });
-  const order = draft.get('orders', job.order ?? '');
+/** The good parts of a print for an order or for stock. */
+type Output = Readonly<{ job: Job; entry: StockEntry; substitute: boolean }>;
+
+function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
+  const job = findOwnedJob(draft, print?.job ?? null);
+  if (print === undefined || job === undefined || goodPartsOn(print) === 0) return undefined;
+  const entry = { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) };
+  return { job, entry, substitute: print.substitute };
+}
+
+const kindOf = ({ job, substitute, entry }: Output) => [job.id, substitute, stockKey(entry)].join();
+
+/** Books the difference in what each changed print has made. Returns the good parts that this gave each job. */
+function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map<Id, number> {
+  const counted = new Map<Id, number>();
+  const book = (output: Output, quantity: number) => {
+    if (!output.substitute) addTo(counted, output.job.id, quantity);
+    if (quantity > 0) gainParts(draft, { ...output, entry: { ...output.entry, quantity } });
+    if (quantity < 0) loseParts(draft, output, -quantity, sameAs(output.entry), meta);
+  };
+  for (const { table, id, before } of touched) {
+    if (table !== 'prints') continue;
+    const old = outputOf(draft, before);
+    const now = outputOf(draft, draft.getLiveOrArchived('prints', id));
+    const kept =
+      old && now && kindOf(old) === kindOf(now) ? Math.min(old.entry.quantity, now.entry.quantity) : 0;
+    // Gaining first keeps a corrected colour from reopening the order.
+    if (now) book(now, now.entry.quantity - kept);
+    if (old) book(old, kept - old.entry.quantity);
+  }
+  return counted;
+}
+
+/**
+ * Books what no print explains, which is a rejection in an archived job, and replaces a plate of bad parts.
+ * @param counted the good parts that its prints explain
+ */
+function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Meta): void {
+  const quantity = job.goodParts - before.goodParts - counted;
+  const output = { job, entry: { ...madeOf(job.materials), quantity }, substitute: false };
+  if (quantity > 0) gainParts(draft, output);
+  else if (quantity < 0 || job.rejectedParts > before.rejectedParts)
+    loseParts(draft, output, -quantity, suiting(job.materials), meta);
+}
+
+/** The order and item that the parts are for, if any. */
+function itemOf(draft: Draft, { job, substitute }: Output) {
+  const order = substitute ? undefined : draft.get('orders', job.order ?? '');
   const item = order?.items.find(({ jobs }) => jobs.includes(job.id));
+  return order && item && { order, item };
+}
+
+function addPrinted(draft: Draft, job: Job, count: number): void {
+  const part = findPart(libraryOf(draft), job.part);
+  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + count) });
+}
+
+function gainParts(draft: Draft, output: Output): void {
+  const { job, entry } = output;
+  addPrinted(draft, job, entry.quantity);
+  const { order, item } = itemOf(draft, output) ?? {};
+  if (order === undefined || item === undefined) addStock(draft, job.part, [entry]);
+  else
+    replaceItem(draft, order, item, {
+      ...item,
+      printed: item.printed + entry.quantity,
+      held: withEntries(item.held, [entry]),
+    });
+}
+
+/** Takes back parts that turn out not to exist: the job's spares first, then its order's own, then those of other orders. */
+function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): void {
+  const { job } = output;
+  addPrinted(draft, job, -lost);
+  const { order, item } = itemOf(draft, output) ?? {};
   if (order === undefined || item === undefined) {
-    if (gained > 0) addStock(draft, job.part, gained);
-    else withdrawStock(draft, job.part, -gained, meta);
+    withdrawStock(draft, job.part, lost, filter, meta);
     return;
   }
-  const lost = Math.max(0, -gained);
-  const fromSpares = Math.min(lost, item.spare);
-  const spares = item.part === null ? fromSpares : takeStock(draft, item.part, fromSpares, meta);
-  const own = Math.min(lost - spares, item.printed);
-  const counted = {
-    ...item,
-    printed: item.printed + Math.max(0, gained) - own,
-    spare: Math.max(0, item.spare - (lost - own)),
-  };
+  const spares = countOf(takeStock(draft, item.part, Math.min(lost, item.spare), filter, meta));
+  const { taken, item: rest } = withoutParts(item, Math.min(lost - spares, item.printed), 'printed', filter);
+  const own = countOf(taken);
+  const next = { ...rest, spare: Math.max(0, item.spare - (lost - own)) };
   // The customer is owed a replacement.
-  const reopened: Order = own > 0 && order.state === 'delivered' ? { ...order, state: 'open' } : order;
-  const isLoss = job.status !== 'Cancelled' && (lost > 0 || job.rejectedParts > before.rejectedParts);
-  replaceItem(draft, reopened, item, isLoss ? replaceLoss(draft, reopened, item, counted, meta) : counted);
-  withdrawStock(draft, item.part, lost - spares - own, meta);
+  const isOwed = order.state === 'delivered' && neededParts(order, next) > 0;
+  const reopened: Order = isOwed ? { ...order, state: 'open' } : order;
+  const isReplaced = job.status !== 'Cancelled';
+  replaceItem(draft, reopened, item, isReplaced ? replaceLoss(draft, reopened, item, next, meta) : next);
+  withdrawStock(draft, item.part, lost - spares - own, filter, meta);
 }
 
 /** Replaces the parts that an item has just lost, but not those that a person had cancelled before. */
@@ -111,14 +183,22 @@ const byUrgency = (a: Order, b: Order) =>
  * some give them up. Delivered orders are left alone.
  * @returns how many could not be found
  */
-export function withdrawStock(draft: Draft, part: Id | null, count: number, meta: Meta): number {
-  let left = count - takeStock(draft, part, count, meta);
-  if (part === null || left === 0) return 0;
+export function withdrawStock(
+  draft: Draft,
+  id: Id | null,
+  count: number,
+  filter: Filter,
+  meta: Meta,
+): number {
+  const part = findPart(libraryOf(draft), id)?.id;
+  let left = count - countOf(takeStock(draft, id, count, filter, meta));
+  if (part === undefined || left === 0) return 0;
   for (const order of draft.find('orders', byPart(part)).sort(byUrgency).reverse()) {
     const items = order.items.map((item) => {
-      const taken = item.part === part ? Math.min(left, item.fromStock) : 0;
-      left -= taken;
-      return taken === 0 ? item : replaceLoss(draft, order, item, withoutStockParts(item, taken), meta);
+      const most = item.part === part ? Math.min(left, item.fromStock) : 0;
+      const { taken, item: rest } = withoutParts(item, most, 'fromStock', filter);
+      left -= countOf(taken);
+      return taken.length === 0 ? item : replaceLoss(draft, order, item, rest, meta);
     });
     edit(draft, 'orders', order.id, { items });
     if (left === 0) break;
@@ -128,9 +208,9 @@ export function withdrawStock(draft: Draft, part: Id | null, count: number, meta
 
 /** Lets orders that are waiting for plates of a part take it from stock instead. */
 function offerStock(draft: Draft, part: Id, meta: Meta): void {
-  if (stockOf(draft, part) === 0) return;
+  if (stockOf(draft, part).length === 0) return;
   for (const { id } of draft.find('orders', byAwaitedPart(part)).sort(byUrgency))
-    if (stockOf(draft, part) > 0) balanceOrder(draft, id, meta, false);
+    if (stockOf(draft, part).length > 0) balanceOrder(draft, id, meta, false);
 }
 
 function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {

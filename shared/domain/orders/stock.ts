@@ -1,63 +1,154 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
-import { edit } from '../handler.ts';
+import { z } from 'zod';
+import { groupBy } from '../../lib/maps.ts';
+import { Hex } from '../filaments/schema.ts';
+import { MAX_TOOLS } from '../files/schema.ts';
+import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { findPart, type Library, libraryOf } from '../parts/plates.ts';
+import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
+import {
+  countOf,
+  type Filter,
+  madeOf,
+  sameAs,
+  type Stock,
+  stockKey,
+  suiting,
+  take,
+  withEntries,
+} from '../parts/stock.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
-import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
 import { byPart } from '../state/keys.ts';
-import type { Part, Product } from './schema.ts';
+import type { Id } from '../text.ts';
+import { ChoiceInput, inColour, wantedBy } from './choices.ts';
+import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
+import { Colour, type Product, StockCount } from './schema.ts';
 
 /** The lowest priority, so that stock is printed only when a printer has nothing else to do. */
 const STOCK_PRIORITY = -9;
 /** Keeps a job within the limit on plates. The rest is queued when the stock next falls. */
 const MAX_STOCK_JOB_PARTS = 10_000;
 
-/** How many of a part the live ones among `products` want in stock. */
-export function minimumOf(part: Id, products: Iterable<Product>): number {
-  let minimum = 0;
-  for (const { retired, minimumStock, parts } of products)
-    if (!retired) minimum += minimumStock * (parts.find((entry) => entry.part === part)?.quantity ?? 0);
-  return minimum;
+type Minimum = Readonly<{ choice: PartChoice; quantity: number }>;
+
+/** How many of a part the live ones among `products` want in stock, by the `stockKey` of each material and colour. */
+export function minimumsOf(library: Library, part: Id, products: Iterable<Product>): Map<string, Minimum> {
+  const minimums = new Map<string, Minimum>();
+  for (const { retired, minimumStock, parts, colours } of products) {
+    if (retired || minimumStock === 0) continue;
+    const choices = (colours.length > 0 ? colours : [null]).flatMap((one) => inColour(library, parts, one));
+    for (const choice of choices.filter((one) => one.part === part)) {
+      const key = stockKey(madeOf(wantedBy(library, choice, false)));
+      const quantity = (minimums.get(key)?.quantity ?? 0) + minimumStock * choice.quantity;
+      minimums.set(key, { choice, quantity });
+    }
+  }
+  return minimums;
 }
 
-export const stockOf = (draft: Draft, part: Id | null) => draft.get('parts', part ?? '')?.stock ?? 0;
+/** Accepts the parts that a choice can use. */
+export const usableBy = (library: Library, choice: PartChoice, anyColour: boolean): Filter =>
+  suiting(wantedBy(library, choice, anyColour));
 
-const shortfallOf = (draft: Draft, { id, stock }: Part) =>
-  Math.min(MAX_STOCK_JOB_PARTS, minimumOf(id, draft.find('products', byPart(id))) - stock);
+export const usableIn = (draft: Draft, choice: PartChoice): Filter =>
+  usableBy(libraryOf(draft), choice, draft.settings.anyColour);
 
-export const stockJobsOf = (draft: Draft, part: Id) =>
-  liveJobs(
-    draft,
-    draft.find('jobs', byPart(part)).map(({ id }) => id),
-  );
+const partIn = (draft: Draft, id: Id | null) => findPart(libraryOf(draft), id);
+export const stockOf = (draft: Draft, part: Id | null): Stock => partIn(draft, part)?.stock ?? [];
+
+const minimumsIn = (draft: Draft, part: Id) =>
+  minimumsOf(libraryOf(draft), part, draft.find('products', byPart(part)));
+
+const shortfallOf = (draft: Draft, { choice, quantity }: Minimum) =>
+  Math.min(MAX_STOCK_JOB_PARTS, quantity - countOf(stockOf(draft, choice.part), usableIn(draft, choice)));
+
+function stockJobsOf(draft: Draft, part: Id) {
+  const ids = draft.find('jobs', byPart(part)).flatMap((job) => (job.stockKey === null ? [] : job.id));
+  return groupBy(liveJobs(draft, ids), (job) => job.stockKey ?? '');
+}
 
 /**
- * Queues the parts that are missing from a minimum stock. Only a fall in stock, a count or a change to a product calls
- * this, so a stock job that a person cancels is not recreated until then.
+ * Queues the parts that are missing from a minimum stock. Only a fall in stock, a count or a change to a product or its
+ * part calls this, so a stock job that a person cancels is not recreated until then.
  */
-export function restock(draft: Draft, id: Id, meta: Meta): void {
-  const part = draft.get('parts', id);
-  if (part === undefined) return;
-  const request = { design: part, inputs: { priority: STOCK_PRIORITY }, owner: { order: null, part: id } };
-  growJobs(draft, stockJobsOf(draft, id), shortfallOf(draft, part), request, asShop(meta));
+export function restock(draft: Draft, part: Id, meta: Meta): void {
+  for (const [key, minimum] of minimumsIn(draft, part)) {
+    const jobs = stockJobsOf(draft, part).get(key) ?? [];
+    const request = {
+      choice: minimum.choice,
+      inputs: { priority: STOCK_PRIORITY },
+      owner: { stockKey: key },
+    };
+    growJobs(draft, jobs, shortfallOf(draft, minimum), request, asShop(meta));
+  }
 }
 
 /** Drops the waiting plates that the minimum no longer calls for. */
-export function shrinkStockJobs(draft: Draft, id: Id): void {
-  const part = draft.get('parts', id);
-  if (part !== undefined) shrinkJobs(draft, stockJobsOf(draft, id), shortfallOf(draft, part));
+export function shrinkStockJobs(draft: Draft, part: Id): void {
+  for (const [key, jobs] of stockJobsOf(draft, part)) {
+    const minimum = minimumsIn(draft, part).get(key);
+    shrinkJobs(draft, jobs, minimum ? shortfallOf(draft, minimum) : 0);
+  }
 }
 
-/** Adds parts to the stock. Does nothing for a null part, which is not stocked. */
-export function addStock(draft: Draft, part: Id | null, count: number): void {
-  if (part !== null) edit(draft, 'parts', part, { stock: stockOf(draft, part) + count });
+export function addStock(draft: Draft, id: Id | null, added: Stock): void {
+  const part = partIn(draft, id);
+  if (part !== undefined) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
 }
 
-/** Takes up to `count` parts, and returns how many there were. */
-export function takeStock(draft: Draft, part: Id | null, count: number, meta: Meta): number {
-  const taken = Math.min(count, stockOf(draft, part));
-  if (part === null || taken <= 0) return 0;
-  addStock(draft, part, -taken);
-  restock(draft, part, meta);
+/** Takes up to `count` of the parts that the filter accepts, and returns them. */
+export function takeStock(draft: Draft, id: Id | null, count: number, filter: Filter, meta: Meta): Stock {
+  const part = partIn(draft, id);
+  const { taken, rest } = take(part?.stock ?? [], count, filter);
+  if (part === undefined || taken.length === 0) return [];
+  edit(draft, 'parts', part.id, { stock: rest });
+  restock(draft, part.id, meta);
   return taken;
 }
+
+const Count = ById.extend({
+  stock: StockCount,
+  ...ChoiceInput.pick({ material: true, colour: true }).shape,
+  madeOf: z
+    .object({
+      material: ChoiceInput.shape.material.default(null),
+      colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
+    })
+    .optional()
+    .meta({ description: "Instead of `material` and `colour`: exactly one entry of the part's stock." }),
+});
+
+/** Returns which parts are counted, and what any further ones are made of. */
+function countedIn(draft: Draft, part: Part, body: z.output<typeof Count>): [Filter, MadeOf] {
+  if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
+  const { material = null, colour = null } = body;
+  const wanted = wantedBy(
+    libraryOf(draft),
+    { part: part.id, fileId: null, plateIndex: null, material, colour },
+    false,
+  );
+  const made = madeOf(wanted);
+  const similar = made.colours.length > 0 ? part.stock.find(suiting(wanted)) : undefined;
+  return [suiting(wanted), part.stock.find(sameAs(made)) ?? similar ?? made];
+}
+
+export const countPart = command(
+  {
+    permission: 'jobs.manage',
+    summary:
+      'Set how many of a part are in stock in a material and colour, not counting those that orders have taken.',
+    sets: ['parts.stock'],
+  },
+  Count,
+  (draft, body, meta) => {
+    const part = partIn(draft, body.id);
+    if (part === undefined) return notFound('parts', body.id);
+    const [filter, made] = countedIn(draft, part, body);
+    const quantity = body.stock - countOf(part.stock, filter);
+    if (quantity > 0) addStock(draft, part.id, [{ ...made, quantity }]);
+    else takeStock(draft, part.id, -quantity, filter, meta);
+    restock(draft, part.id, meta);
+    return accept(part.id);
+  },
+);

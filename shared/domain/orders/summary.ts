@@ -78,8 +78,8 @@ const toAmount = ({ millicents, gaps }: BookedCost): Amount => ({
   complete: gaps === 0,
 });
 
-function costSoFar({ part, printed, spare, printCost, stockCost }: OrderItem): Amount {
-  const own = part === null || spare === 0 ? printCost : shareOf(printCost, printed, printed + spare);
+function costSoFar({ printed, spare, printCost, stockCost }: OrderItem): Amount {
+  const own = spare === 0 ? printCost : shareOf(printCost, printed, printed + spare);
   return toAmount(addCost(own, stockCost));
 }
 
@@ -87,10 +87,10 @@ const openJobsOf = (shop: Records, { jobs }: OrderItem) =>
   jobs.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
 
 function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] {
-  const { part, printed, spare, coming, printCost, stockCost } = item;
+  const { printed, spare, coming, printCost, stockCost } = item;
   const made = printed + spare + coming;
   const kept = printed + Math.min(coming, neededParts(order, item));
-  const share = part === null || made === 0 ? 1 : kept / made;
+  const share = made === 0 ? 1 : kept / made;
   const prints = [
     toAmount(printCost),
     ...openJobsOf(shop, item).map((job) => estimateCost(shop, job).totalCost),

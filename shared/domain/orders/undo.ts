@@ -6,16 +6,21 @@ import { ENTITIES } from '../entities.ts';
 import { accept, edit, refuse } from '../handler.ts';
 import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { isSameValue } from '../canonical.ts';
+import { mergeInto } from '../parts/handlers.ts';
+import type { Part } from '../parts/schema.ts';
+import { negated, sameAs, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { bySku } from '../state/keys.ts';
 import { withLines } from './lines.ts';
-import { countPart, editPart, saveProduct } from './product-handlers.ts';
-import { designOf, hasUnknownSku, isActive, type Order, type Part, type Product } from './schema.ts';
+import { saveProduct } from './product-handlers.ts';
+import { hasUnknownSku, isActive, type Order, type Product } from './schema.ts';
 import { withdrawStock } from './settle.ts';
 import { addStock, restock } from './stock.ts';
+
+const changedSince = ({ table, id }: ActivityChange) =>
+  refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
 
 export function undoOrderActivity(
   draft: Draft,
@@ -26,12 +31,10 @@ export function undoOrderActivity(
   const change = subjectOf(activity, action);
   if (change === undefined) return refuse({ code: 'notUndoable', params: { activity: activity.id } });
   const { table, id, before } = change;
+  if (table === 'parts') return revertParts(draft, activity, meta) ?? accept(id);
   const record = draft.get(table, id);
-  const changedSince = refuse({ code: 'changedSince', params: { kind: ENTITIES[table].kind, id } });
-  if (!isStillAsLeft(change, record)) return changedSince;
+  if (!isStillAsLeft(change, record)) return changedSince(change);
   if (table === 'orders') return revertOrder(draft, record as Order, before, meta);
-  if (table === 'parts' && before === null) return countPart.handle(draft, { id, stock: 0 }, meta);
-  if (table === 'parts') return revertPart(draft, record as Part, before ?? {}, meta) ?? changedSince;
   const result = saveProduct(draft, { ...(record as Product), ...(before ?? { retired: true }) }, meta);
   for (const other of activity.changes) if (other.table === 'orders') forgetSkus(draft, other);
   return result;
@@ -67,17 +70,26 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   return result;
 }
 
-/** A count is undone by its difference. Returns null if parts that it added have been delivered. */
-function revertPart(draft: Draft, part: Part, before: Partial<Part>, meta: Meta): CommandResult | null {
-  const { id } = part;
-  const { counted, name } = before;
-  if (counted === undefined) {
-    const design = designOf({ ...part, ...before });
-    return editPart.handle(draft, { id, name, ...(!isSameValue(design, designOf(part)) && design) }, meta);
+/** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been delivered. */
+function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
+  const changes = activity.changes.filter(({ table }) => table === 'parts');
+  for (const change of changes) {
+    const { stock: left = [] }: Partial<Part> = change.after ?? {};
+    const { stock: found = [] }: Partial<Part> = change.before ?? {};
+    if (!isStillAsLeft(change, draft.get('parts', change.id))) return changedSince(change);
+    for (const added of withEntries(left, negated(found)))
+      if (withdrawStock(draft, change.id, added.quantity, sameAs(added), meta) > 0)
+        return changedSince(change);
   }
-  edit(draft, 'parts', id, { counted });
-  if (counted > part.counted) addStock(draft, id, counted - part.counted);
-  else if (withdrawStock(draft, id, part.counted - counted, meta) > 0) return null;
-  restock(draft, id, meta);
-  return accept(id);
+  for (const { id, before, after } of changes) {
+    const { stock: left = [] }: Partial<Part> = after ?? {};
+    const { stock: found = [], ...fields }: Partial<Part> = before ?? { plates: [] };
+    edit(draft, 'parts', id, fields);
+    addStock(draft, id, withEntries(found, negated(left)));
+  }
+  // What has come to a new part since goes to the one that its plates return to.
+  const [first, source] = changes;
+  if (first?.before === null && source !== undefined) mergeInto(draft, first.id, source.id);
+  for (const { id } of changes) restock(draft, id, meta);
+  return null;
 }

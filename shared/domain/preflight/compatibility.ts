@@ -1,6 +1,7 @@
 /** Whether a plate suits a printer, whatever it is doing and whatever is loaded. A fact that either side leaves unstated blocks nothing. */
 import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
+import type { Variant } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
 import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
 import type { Machine } from '../machines/schema.ts';
@@ -23,14 +24,16 @@ export function profileKey(printer: Printer, { nozzles, trays, toolMapping }: Ma
   ]);
 }
 
+/** @param variants all of the job's, so that a blocker can name their printer models */
 export function compatibilityBlockers(
   requirements: Requirements,
   job: Job,
   printer: Printer,
   machine: Machine,
+  variants: readonly Variant[],
 ): Blocker[] {
   const blockers = [
-    ...fileBlockers(requirements, job, printer),
+    ...fileBlockers(requirements, variants, printer),
     ...contentBlockers(requirements),
     ...toolBlockers(requirements, slotCount(printer, machine)),
     ...nozzleBlockers(requirements, printer, machine),
@@ -45,12 +48,16 @@ export function compatibilityBlockers(
   return blockers;
 }
 
-function fileBlockers({ variant, file, isSent }: Requirements, job: Job, printer: Printer): Blocker[] {
+function fileBlockers(
+  { variant, file, isSent }: Requirements,
+  variants: readonly Variant[],
+  printer: Printer,
+): Blocker[] {
   const { connection, model: has } = printer;
   const blockers: Blocker[] = [];
   // The job's `printerModel` can be edited, so a print that is sent is checked against the file's too.
   if (!fitsModel(variant.printerModel, printer)) {
-    const wants = distinct([job, ...job.alternateFiles].flatMap(({ printerModel }) => printerModel ?? []));
+    const wants = distinct(variants.flatMap(({ printerModel }) => printerModel ?? []));
     blockers.push({ code: 'model', wants, has });
   } else if (isSent && file?.printerModel && !fitsModel(file.printerModel, printer))
     blockers.push({ code: 'model', wants: [file.printerModel], has });

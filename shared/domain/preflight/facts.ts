@@ -1,8 +1,9 @@
 /** The shop as preflight sees it. It caches what the queue would otherwise work out for every job and printer. */
 import { Allocation, type Inventory } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
-import { type Variant, variantFor } from '../jobs/variants.ts';
-import type { Job, LibraryFile, Printer } from '../model.ts';
+import { bestFor, chooseVariant, type Variant, variantsOf } from '../jobs/variants.ts';
+import type { Job, Printer } from '../model.ts';
+import { type Library, libraryOf } from '../parts/plates.ts';
 import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { emptyToolsOf, type MachineStatus, reportedMachine } from '../machines/status.ts';
 import { type SlotState, slotStates } from '../machines/slot-states.ts';
@@ -14,7 +15,7 @@ import type { Blocker } from './schema.ts';
 import { compatibilityBlockers, profileKey } from './compatibility.ts';
 import { type Requirements, requirementsOf } from './requirements.ts';
 
-export type Records = Inventory & Readonly<{ files: Readonly<{ get: (id: Id) => LibraryFile | undefined }> }>;
+export type Records = Inventory & Library;
 export type Statuses = Pick<ReadonlyMap<Id, MachineStatus>, 'get'>;
 
 export type PrinterFacts = Readonly<{
@@ -33,10 +34,11 @@ export type Compatibility = Readonly<{ requirements: Requirements; blockers: rea
 
 export class ShopFacts {
   readonly finder: SpoolFinder;
-  readonly #records: Records;
+  readonly records: Records;
   readonly #statuses: Statuses | undefined;
   readonly #printers = new Map<Printer, PrinterFacts>();
   #allocation: Allocation | null = null;
+  readonly #variants = new Map<Job, readonly Variant[]>();
   readonly #compatibility = new Map<Job, Map<string, Compatibility>>();
 
   /**
@@ -44,14 +46,14 @@ export class ShopFacts {
    * @param statuses omitted by `apply`, which knows only what was committed
    */
   constructor(records: Records, statuses?: Statuses) {
-    this.#records = records;
+    this.records = records;
     this.#statuses = statuses;
     this.finder = new SpoolFinder(records);
   }
 
   /** Computed on first use, since jobs with assigned spools do not need it. */
   get allocation(): Allocation {
-    return (this.#allocation ??= new Allocation(this.#records));
+    return (this.#allocation ??= new Allocation(this.records));
   }
 
   about(printer: Printer): PrinterFacts {
@@ -73,21 +75,30 @@ export class ShopFacts {
     return facts;
   }
 
-  /** @param variant the file to check, if not the one that suits the printer best */
+  variants(job: Job): readonly Variant[] {
+    const variants = this.#variants.get(job) ?? variantsOf(this.records, job);
+    this.#variants.set(job, variants);
+    return variants;
+  }
+
+  /** @param variant the plate to check, if not the one that the job's next copy would use */
   compatibility(job: Job, printer: Printer, variant?: Variant): Compatibility {
     const { machine, profile } = this.about(printer);
     const compute = (chosen: Variant) => {
-      const file = this.#records.files.get(chosen.fileId ?? '');
+      const file = this.records.files.get(chosen.fileId ?? '');
       const requirements = requirementsOf(chosen, file, printer, machine);
-      return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine) };
+      return {
+        requirements,
+        blockers: compatibilityBlockers(requirements, job, printer, machine, this.variants(job)),
+      };
     };
     if (variant !== undefined) return compute(variant);
     const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
-    const found = byProfile.get(profile) ?? compute(variantFor(job, printer));
+    const found = byProfile.get(profile) ?? compute(chooseVariant(job, bestFor(this.variants(job), printer)));
     this.#compatibility.set(job, byProfile.set(profile, found));
     return found;
   }
 }
 
 export const factsIn = (draft: Draft): ShopFacts =>
-  new ShopFacts({ ...inventoryOf(draft), files: { get: (id) => draft.get('files', id) } });
+  new ShopFacts({ ...inventoryOf(draft), ...libraryOf(draft) });

@@ -33,7 +33,7 @@ export function preflight(
   const { requirements, blockers: incompatible } = facts.compatibility(
     job,
     printer,
-    print && variantWithFile(job, print),
+    print && variantWithFile(facts.records, job, print),
   );
   const mapped = mapTools(facts, requirements, job, printer, options);
   const all: Blocker[] = recordBlockers(printer, print?.id);

@@ -2,7 +2,7 @@
 import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
-import { expectedParts, finishedOutcome, goodPartsOn, rejectedOn } from '../jobs/parts.ts';
+import { expectedParts, finishedOutcome, jobPartsOn, rejectedOn } from '../jobs/parts.ts';
 import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import type { Job, Print } from '../model.ts';
 import type { CommandResult } from '../results.ts';
@@ -86,7 +86,7 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
       draft.updateArchived('jobs', job, {
         ...counted,
         parts: needsParts ? job.copies * job.partsPerPlate : job.parts,
-        goodParts: Math.max(0, job.goodParts + added(goodPartsOn)),
+        goodParts: Math.max(0, job.goodParts + added(jobPartsOn)),
         rejectedParts: Math.max(0, job.rejectedParts + added(rejectedOn)),
       });
     else {

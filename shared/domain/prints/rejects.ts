@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
-import { withoutDeletedFiles } from '../jobs/files.ts';
+import { withCurrentPlate } from '../jobs/files.ts';
 import { matchColours, releaseColours } from '../jobs/colours.ts';
 import { adjustOpenJobs, repeatJob, unassignSpools } from '../jobs/handlers.ts';
 import { countParts, expectedParts, finishedOutcome, goodPartsOn } from '../jobs/parts.ts';
@@ -142,7 +142,10 @@ export function recountParts(draft: Draft, id: Id, at: number, dropMissing = fal
 
 /** Replaces `job` with `changed`, recounted, and updates what is reserved for it. This can reopen the job. */
 export function replan(draft: Draft, job: Job, changed: Job, at: number): CommandResult {
-  let next = countParts(releaseColours(draft, changed), [...draft.printsOf(job.id)], at);
+  const prints = [...draft.printsOf(job.id)];
+  let next = countParts(releaseColours(draft, changed), prints, at);
+  if (job.completedAt !== null && next.completedAt === null)
+    next = countParts(withCurrentPlate(draft, next), prints, at);
   if (waitingCopies(next) !== waitingCopies(job) || next.completedAt !== job.completedAt) {
     releaseWaiting(draft, job);
     if (job.completedAt === null) adjustOpenJobs(draft, job.printer, -1);
@@ -154,12 +157,11 @@ export function replan(draft: Draft, job: Job, changed: Job, at: number): Comman
   return accept(job.id);
 }
 
-/** Bad parts must always be recordable, so the job gives up any printer, spool or file that it cannot have. */
+/** Bad parts must always be recordable, so the job gives up any printer or spool that it cannot have. */
 function withoutUnavailable(draft: Draft, job: Job): Job {
   const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
   return {
     ...job,
-    ...withoutDeletedFiles(draft, job),
     ...unassignSpools(
       draft,
       job,

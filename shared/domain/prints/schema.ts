@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { Decision } from '../dispatch/schema.ts';
 import { Ejection } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';
+import { MadeOf } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import { BookedCost, BookedFigure, Duration, NO_REPORTS, Rates, Reading, Reports } from './usage-schema.ts';
@@ -202,6 +203,14 @@ export const printFields = {
   estimateSeconds: managed(Count.nullable().default(null)),
   /** The number of parts on the plate, good or bad. */
   parts: managed(Count.default(1)),
+  madeOf: managed(MadeOf.nullable().default(null), {
+    description: 'The material and colours of its parts. Null unless it printed for an order or for stock.',
+    derived: true,
+  }),
+  substitute: managed(z.boolean().default(false), {
+    description:
+      'Its material or colour is not what was asked for, so its parts go to stock and its job prints them again.',
+  }),
   /** Parts found to be bad. Rejecting all of them turns a finished print into a failed one. */
   rejects: managed(z.array(z.strictObject({ parts: Count, reason: z.string() }).readonly()).default([])),
 };

@@ -10,11 +10,11 @@ import { planEjection } from '../ejection/rules.ts';
 import { newRecord } from '../fields.ts';
 import { keepColours } from '../jobs/colours.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
-import { materialsFor, perTool, Tool } from '../jobs/materials.ts';
+import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields, reservationsOf } from './schema.ts';
 import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
-import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
+import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
@@ -26,7 +26,10 @@ import { load, mount, slotOf, unload } from '../spools/slots.ts';
 import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { summarise } from './usage.ts';
-import { plateOf } from '../jobs/variants.ts';
+import { countingFor } from '../jobs/files.ts';
+import { type Variant, variantFor } from '../jobs/variants.ts';
+import { libraryOf } from '../parts/plates.ts';
+import { isSubstitute, madeFrom } from './substitutes.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/actor.ts';
 import { CONTROL_OFF, editConnection, renewConsent, resetFailuresIfDone } from '../machines/connected.ts';
@@ -53,6 +56,8 @@ export const startJob = command(
     cleared: z.boolean().default(false),
     /** Accepts the soft blockers, such as another colour. The hard ones cannot be overridden. */
     anyway: z.boolean().default(false),
+    /** Counts the parts for the job's order even if they are in another material or colour. */
+    acceptParts: z.boolean().optional(),
     /** Limits `anyway` to the blockers that a person has seen, by their `key`. */
     seen: z.array(z.string().max(2_000)).max(200).optional(),
   }),
@@ -98,7 +103,7 @@ function checkConnection(draft: Draft, job: Job, printer: Printer, meta: Meta): 
   const { id, connection } = printer;
   if (connection === null) return null;
   if (isFromV1(meta)) return refuse({ code: 'connectedToV1', params: { printer: id } });
-  const { fileId } = plateOf(job, printer);
+  const { fileId } = variantFor(libraryOf(draft), job, printer);
   if (fileId === null) return null;
   if (!draft.settings.printerControl) return CONTROL_OFF;
   return draft.get('files', fileId) ? null : refuse({ code: 'fileDeleted', params: { job: job.id } });
@@ -138,12 +143,8 @@ function newAttempt(
 type Requested = Readonly<{ spool?: Id | undefined; spools?: readonly Choice[] | undefined }>;
 
 /** Expands `spool`, the shorthand for the first tool. */
-export const choicesOf = (
-  job: Job,
-  printer: Printer,
-  { spool, spools = [] }: Requested,
-): readonly Choice[] =>
-  spool === undefined ? spools : [...spools, { tool: materialsFor(job, printer)[0]?.tool ?? 0, spool }];
+export const choicesOf = ({ materials }: Variant, { spool, spools = [] }: Requested): readonly Choice[] =>
+  spool === undefined ? spools : [...spools, { tool: materials[0]?.tool ?? 0, spool }];
 
 /** Returns the requested spools, or a refusal if one is unusable or contradicts the job. */
 function checkChoices(
@@ -152,10 +153,10 @@ function checkChoices(
   printer: Printer,
   requested: Requested,
 ): readonly Choice[] | CommandResult {
-  const materials = materialsFor(job, printer);
-  const chosen = choicesOf(job, printer, requested);
+  const variant = variantFor(libraryOf(draft), job, printer);
+  const chosen = choicesOf(variant, requested);
   for (const { tool, spool: id, slot = 1 } of chosen) {
-    const entry = materials.find((material) => material.tool === tool);
+    const entry = variant.materials.find((material) => material.tool === tool);
     if (entry === undefined) return refuse({ code: 'noSuchTool', params: { job: job.id, tool } });
     if (slot > printer.slots)
       return refuse({ code: 'noSuchSlot', params: { printer: printer.id, slots: printer.slots } });
@@ -236,23 +237,28 @@ function createPrint(
   job: Job,
   printer: Printer,
   checked: Preflight,
-  acceptance: Acceptance & Readonly<{ cleared: boolean }>,
+  acceptance: Acceptance & Readonly<{ cleared: boolean; acceptParts?: boolean | undefined }>,
   meta: Meta,
 ): CommandResult {
   const { operator, workstation } = meta.actor;
   const id = draft.newId('prints');
-  const kept = isFromV1(meta)
-    ? job
-    : keepColours(job, checked.requirements.variant, id, mappedContent(factsIn(draft), printer, checked));
-  const started: Job = { ...kept, status: 'Running', print: id, running: job.running + 1 };
+  const { variant } = checked.requirements;
+  const contentOf = mappedContent(factsIn(draft), printer, checked);
+  const substitute = isSubstitute(job, checked.blockers) && !(acceptance.acceptParts && job.order !== null);
+  const kept = isFromV1(meta) || substitute ? job : keepColours(job, variant, id, contentOf);
+  const started: Job = {
+    ...countingFor(draft, kept, variant),
+    status: 'Running',
+    print: id,
+    running: job.running + 1,
+  };
   draft.put('jobs', started);
   // Keeping a record must not put a printer back into service.
   const state = isFromV1(meta) && printer.state === 'maintenance' ? 'maintenance' : 'ready';
   const cycles = acceptance.cleared ? 0 : printer.cycles;
   draft.put('printers', { ...printer, print: id, state, cycles });
   resetFailuresIfDone(draft, printer);
-  const plate = plateOf(job, printer);
-  const upload = printer.connection && draft.get('files', plate.fileId ?? '');
+  const upload = printer.connection && draft.get('files', variant.fileId ?? '');
   editConnection(draft, printer.id, {
     failure: null,
     confirmation: upload ? newConfirmation(meta.at, id) : null,
@@ -270,8 +276,13 @@ function createPrint(
       job: job.id,
       printer: printer.id,
       ...summarise(materials),
-      ...plate,
-      recordOnly: plate.fileId === null,
+      fileId: variant.fileId,
+      plateIndex: variant.plateIndex,
+      parts: variant.partsPerPlate,
+      estimateSeconds: variant === job ? null : variant.estimateSeconds,
+      madeOf: isOwned(job) ? madeFrom(variant.materials, contentOf, checked.blockers) : null,
+      substitute,
+      recordOnly: variant.fileId === null,
       attempt: upload
         ? {
             ...newAttempt(upload, printer.connection.traits, id, meta.at, ejection?.source === 'snippet'),

@@ -1,4 +1,4 @@
-/** The keys by which a draft looks up filaments, orders, products, parts and stock jobs without a scan. */
+/** The keys by which a draft looks up filaments, orders, products, parts and jobs without a scan. */
 import type { Entities, TableName } from '../entities.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
@@ -8,11 +8,11 @@ import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
 export const byExternalId = (id: string) => `external/${id}`;
 /** The key of the live product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
-/** Finds a part's open and ready orders, live products and open stock jobs. */
+/** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
 export const byPart = (part: Id) => `part/${part}`;
 /** Finds the open orders whose jobs print a part. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
-/** Finds a file's parts, and its open and ready orders. */
+/** Finds the parts that have a plate in a file. */
 export const byFile = (file: Id) => `file/${file}`;
 
 const NONE: readonly string[] = [];
@@ -21,10 +21,9 @@ function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
-  for (const { fileId, part, coming } of order.items.filter(({ wanted }) => wanted > 0)) {
-    keys.push(byFile(fileId));
-    if (part !== null) keys.push(byPart(part));
-    if (part !== null && coming > 0) keys.push(byAwaitedPart(part));
+  for (const { part, coming } of order.items.filter(({ wanted }) => wanted > 0)) {
+    keys.push(byPart(part));
+    if (coming > 0) keys.push(byAwaitedPart(part));
   }
   return keys;
 }
@@ -35,9 +34,8 @@ const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly stri
   orders: orderKeys,
   products: ({ retired, sku, aliases, parts }) =>
     retired ? NONE : [...[sku, ...aliases].map(bySku), ...parts.map(({ part }) => byPart(part))],
-  parts: ({ fileId }) => [byFile(fileId)],
-  jobs: ({ order, part, completedAt }) =>
-    part !== null && order === null && completedAt === null ? [byPart(part)] : NONE,
+  parts: ({ plates }) => plates.map(({ fileId }) => byFile(fileId)),
+  jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
 };
 
 const isKeyed = (table: TableName): table is KeyedTable => Object.hasOwn(KEYS, table);

@@ -240,12 +240,12 @@ function revertFields(
   switch (table) {
     case 'orders':
     case 'products':
-    case 'parts':
       return refuse({ code: 'notUndoable', params: { activity } });
     case 'filaments':
       return runHandler(editFilament);
     case 'tasks':
-      return edit(draft, 'tasks', id, before);
+    case 'parts':
+      return edit(draft, table, id, before);
     case 'files':
       return runHandler(editFile);
     case 'printers': {

@@ -35,7 +35,7 @@ export const refusals: Translation<typeof english> = {
     both: '{{file}} nennt weder Material noch Filamentgewicht: bitte beides im Auftrag angeben.',
   },
   fileDeleted: '{{job}} bräuchte eine gelöschte Datei: die Datei erst wieder hinzufügen.',
-  duplicateModel: 'Ein Auftrag kann je Druckermodell und Düse nur eine Datei haben.',
+
   partsConflict:
     'Die Zahl der Drucke ({{copies}}) ergibt sich aus den benötigten Teilen: bitte diese ändern.',
   tooManyPlates: 'Das wären {{copies}} Platten: bitte auf mehrere Aufträge verteilen.',
@@ -115,8 +115,16 @@ export const refusals: Translation<typeof english> = {
   noSuchLine: 'Die Bestellung hat keine Position {{line}}. Vielleicht wurde sie inzwischen geändert.',
   duplicateExternalId: 'Die Bestellung {{order}} hat bereits diese externe ID.',
   duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
-  duplicatePart: 'Dieses Teil gibt es bereits als {{name}}.',
-  partFileDeleted: 'Die Datei für {{name}} fehlt in der Bibliothek: erst wieder hinzufügen.',
+  otherPart:
+    'Hier passt nur eine Platte von {{name}}. Diese Platte zu {{name}} hinzufügen oder als eigenen Auftrag einreihen.',
+  partShared:
+    '{{name}} ist auf Lager oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
+  plateQuantity:
+    'Diese Platte ergibt {{quantity}} Stück von {{name}}. Falls das nicht stimmt, auf der Seite des Teils korrigieren.',
+  ownedFilament:
+    '{{job}} druckt für eine Bestellung oder fürs Lager. Für ein anderes Material oder eine andere Farbe die Bestellung oder das Produkt ändern.',
+  notForOrder: '{{print}} wurde nicht für eine Bestellung gedruckt.',
+  partFileDeleted: '{{name}} hat keine Platte in der Bibliothek: erst eine geslicte Datei hinzufügen.',
   ownedJob:
     '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',

@@ -30,7 +30,7 @@ export const refusals = {
     both: '{{file}} does not state its material or filament weight. Enter both for the job.',
   },
   fileDeleted: '{{job}} would need a file that has been deleted. Add the file again first.',
-  duplicateModel: 'A job can have only one file for each printer model and nozzle.',
+
   partsConflict: 'The number of copies ({{copies}}) follows from the parts wanted. Change the parts instead.',
   tooManyPlates: 'That would take {{copies}} plates. Split it into several jobs.',
   archived: '{{job}} is archived. Reject its parts without choosing a print.',
@@ -104,8 +104,15 @@ export const refusals = {
   noSuchLine: 'The order has no line {{line}}. Someone may have changed it.',
   duplicateExternalId: 'Order {{order}} already has this external ID.',
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
-  duplicatePart: 'This part already exists as {{name}}.',
-  partFileDeleted: 'The file for {{name}} is not in the library. Add it again first.',
+  otherPart:
+    'Only a plate of {{name}} can be used here. Add this plate to {{name}}, or queue it as a job of its own.',
+  partShared: '{{name}} is in stock, or a product or someone else uses it. Ask an operator to change it.',
+  plateQuantity:
+    'This plate makes {{quantity}} of {{name}}. If that is wrong, correct it on the page of the part.',
+  ownedFilament:
+    '{{job}} prints for an order or for stock. For another material or colour, change the order or the product.',
+  notForOrder: '{{print}} was not printed for an order.',
+  partFileDeleted: '{{name}} has no plate in the library. Add a sliced file to it first.',
   ownedJob: '{{job}} prints for an order or for stock. For more parts, change that or duplicate the job.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',

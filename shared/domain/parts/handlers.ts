@@ -1,0 +1,192 @@
+/** Command handlers that say which plates make which part. Jobs, orders and products follow after the command. */
+import { z } from 'zod';
+import { actorCan } from '../access/actor.ts';
+import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
+import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
+import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import { Id } from '../text.ts';
+import { entryOf, findPart, latestRevision, libraryOf, lookUpPart, partOf } from './plates.ts';
+import { isSamePlate, MAX_PART_PLATES, Name, type Part, partFields, type PartPlate } from './schema.ts';
+import { withEntries } from './stock.ts';
+
+const PlateInput = z.object({
+  fileId: Id.meta({ description: 'A file in the library.' }),
+  plate: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
+});
+const DescribedPlate = PlateInput.extend({
+  quantity: Parts.optional().meta({ description: 'How many of the part one print makes.' }),
+  weightMg: PositiveMg.nullish().meta({ description: "For one print. Null for the file's." }),
+});
+
+/** Returns a refusal if the actor is a submitter and the part is not theirs alone, otherwise null. */
+export function checkPartAccess(draft: Draft, part: Part, meta: Meta): CommandResult | null {
+  if (actorCan(draft, meta, 'jobs.manage')) return null;
+  const { principal } = meta.actor;
+  const actor = principal && 'id' in principal ? principal.id : undefined;
+  const key = byPart(part.id);
+  const jobs = draft.find('jobs', key).filter(({ completedAt }) => completedAt === null);
+  const isShared =
+    part.stock.length > 0 ||
+    draft.find('products', key).length > 0 ||
+    [...draft.find('orders', key), ...jobs].some(({ submittedBy }) => submittedBy !== actor);
+  return isShared ? refuse({ code: 'partShared', params: { name: part.name } }) : null;
+}
+
+/** Returns the part if the actor may change it, otherwise a refusal. */
+function partToChange(draft: Draft, id: Id, meta: Meta): Part | CommandResult {
+  const part = findPart(libraryOf(draft), id);
+  return part === undefined ? notFound('parts', id) : (checkPartAccess(draft, part, meta) ?? part);
+}
+
+/** Gives `target` all plates and the stock of `source`, whose id then means `target`. */
+export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
+  const source = draft.get('parts', sourceId);
+  const target = draft.get('parts', targetId);
+  if (source === undefined || target === undefined || source === target) return;
+  draft.put('parts', {
+    ...target,
+    plates: [...target.plates, ...source.plates],
+    stock: withEntries(target.stock, source.stock),
+    printed: target.printed + source.printed,
+    printCost: {
+      millicents: target.printCost.millicents + source.printCost.millicents,
+      gaps: target.printCost.gaps + source.printCost.gaps,
+    },
+  });
+  draft.put('parts', { ...source, plates: [], stock: [], mergedInto: target.id });
+}
+
+/**
+ * Puts a plate into a part, or replaces it there. A plate from another part brings its earlier revisions along, and a
+ * part that is left without plates is merged.
+ */
+export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
+  const source = partOf(draft, plate);
+  const isRevised = (entry: PartPlate) => isSamePlate(latestRevision(source, entry), plate);
+  const moved = source?.id === id ? [] : (source?.plates.filter(isRevised) ?? []);
+  const part = draft.get('parts', id);
+  if (part === undefined) return;
+  const plates = [...part.plates, ...moved];
+  const position = plates.findIndex((entry) => isSamePlate(entry, plate));
+  edit(draft, 'parts', id, { plates: position < 0 ? [...plates, plate] : plates.with(position, plate) });
+  if (source === undefined || source.id === id) return;
+  const left = source.plates.filter((entry) => !moved.includes(entry) && !isSamePlate(entry, plate));
+  edit(draft, 'parts', source.id, { plates: left });
+  if (left.every(({ replacedBy }) => replacedBy !== null)) mergeInto(draft, source.id, id);
+}
+
+/** Makes a plate one of a part's current ones, and returns it. */
+function takePlate(
+  draft: Draft,
+  id: Id,
+  { fileId, plate, quantity, weightMg }: z.output<typeof DescribedPlate>,
+  meta: Meta,
+): PartPlate | CommandResult {
+  const found = lookUpPart(draft, { fileId, plateIndex: plate });
+  if ('code' in found) return refuse(found);
+  if (found.entry === undefined) return notFound('files', fileId);
+  const refusal = checkPartAccess(draft, found.part, meta);
+  if (refusal !== null) return refusal;
+  const entry: PartPlate = {
+    ...found.entry,
+    ...omitUndefined({ weightMg }),
+    ...(quantity !== undefined && { quantity, quantityFrom: 'person' }),
+    replacedBy: null,
+  };
+  putPlate(draft, id, entry);
+  return entry;
+}
+
+export const createPart = command(
+  {
+    permission: 'jobs.submit',
+    summary:
+      'Add a part, and take its plates from the parts that had them. One that loses all its plates is merged into it.',
+  },
+  createSchema(partFields).extend({
+    plates: z
+      .array(DescribedPlate)
+      .min(1, 'must not be empty')
+      .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`),
+  }),
+  (draft, { id: requestedId, name, plates }, meta) => {
+    if (requestedId !== undefined && draft.isTaken('parts', requestedId))
+      return duplicateId('parts', requestedId);
+    const id = requestedId ?? draft.newId('parts');
+    draft.put('parts', newRecord(partFields, { id, name, plates: [], createdAt: meta.at }));
+    for (const plate of plates) {
+      const taken = takePlate(draft, id, plate, meta);
+      if (isResult(taken)) return taken;
+    }
+    return accept(id);
+  },
+);
+
+export const editPart = command(
+  { permission: 'jobs.submit', summary: 'Rename a part.' },
+  editSchema(partFields),
+  (draft, { id, ...fields }, meta) => {
+    const part = partToChange(draft, id, meta);
+    return isResult(part) ? part : edit(draft, 'parts', part.id, fields);
+  },
+);
+
+export const setPlate = command(
+  {
+    permission: 'jobs.submit',
+    summary: 'Add a plate to a part, say how many it makes, or make it the revision of another.',
+    sets: ['parts.plates'],
+  },
+  DescribedPlate.extend({
+    id: Id,
+    replaces: PlateInput.optional().meta({
+      description: 'A plate of the part. Waiting copies use the new one.',
+    }),
+  }),
+  (draft, { id, replaces, ...given }, meta) => {
+    const part = partToChange(draft, id, meta);
+    if (isResult(part)) return part;
+    const old =
+      replaces && lookUpPart(draft, { part: id, fileId: replaces.fileId, plateIndex: replaces.plate });
+    if (old && 'code' in old) return refuse(old);
+    const taken = takePlate(draft, part.id, given, meta);
+    if (isResult(taken)) return taken;
+    if (old?.entry) revise(draft, part.id, old.entry, taken);
+    return accept(part.id);
+  },
+);
+
+/** A revision usually has the layout of the plate that it replaces, so a person's quantity for that beats a guess. */
+export function revise(draft: Draft, id: Id, replaced: PartPlate, revision: PartPlate): void {
+  if (isSamePlate(replaced, revision)) return;
+  const { quantity, quantityFrom } = replaced;
+  const isInherited = revision.quantityFrom === 'guess' && quantityFrom === 'person';
+  putPlate(draft, id, { ...revision, ...(isInherited && { quantity, quantityFrom }), replacedBy: null });
+  const { fileId, plateIndex } = revision;
+  const current = entryOf(draft.get('parts', id), replaced) ?? replaced;
+  putPlate(draft, id, { ...current, replacedBy: { fileId, plateIndex } });
+}
+
+export const mergeParts = command(
+  {
+    permission: 'jobs.submit',
+    summary: 'Merge other parts into this one, with their plates, stock, jobs, orders and products.',
+  },
+  ById.extend({
+    parts: z.array(Id).min(1, 'must not be empty').max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES}`),
+    name: Name.optional(),
+  }),
+  (draft, { id, parts, name }, meta) => {
+    const target = partToChange(draft, id, meta);
+    if (isResult(target)) return target;
+    for (const other of parts) {
+      const source = partToChange(draft, other, meta);
+      if (isResult(source)) return source;
+      mergeInto(draft, source.id, target.id);
+    }
+    return edit(draft, 'parts', target.id, { name });
+  },
+);

@@ -1,0 +1,129 @@
+/** Looks up a part's plates, and a plate's part. */
+import { materialFamily } from '../filaments/matching.ts';
+import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
+import { weightOf } from '../files/weight.ts';
+import type { Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { byFile } from '../state/keys.ts';
+import type { Id } from '../text.ts';
+import { isSamePlate, type Part, type PartChoice, type PartPlate, type PlateRef } from './schema.ts';
+
+type Table<T> = Readonly<{ get: (id: Id) => T | undefined }>;
+/** A `Shop` qualifies; for a draft, use `libraryOf`. */
+export type Library = Readonly<{ parts: Table<Part>; files: Table<LibraryFile> }>;
+
+export const libraryOf = (draft: Draft): Library => ({
+  parts: { get: (id) => draft.get('parts', id) },
+  files: { get: (id) => draft.get('files', id) },
+});
+
+/** A part's plate, with what its file says. There is at least one filament, though nothing may be known of it. */
+export type LibraryPlate = PartPlate &
+  Readonly<{ file: LibraryFile; plate: Plate; filaments: readonly PlateFilament[] }>;
+
+const UNKNOWN_FILAMENT: PlateFilament = {
+  tool: 0,
+  material: null,
+  colourHex: null,
+  weightMg: null,
+  lengthMm: null,
+};
+
+/** The plate with this number, or the first sliced one. */
+export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>
+  plates.find(({ index }) => index === (plateIndex ?? index));
+
+/** Undefined if the file is not in the library. */
+export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | undefined {
+  const file = files.get(entry.fileId);
+  const plate = file && findPlate(file, entry.plateIndex);
+  if (file === undefined || plate === undefined) return undefined;
+  const [first = UNKNOWN_FILAMENT, ...others] = plate.filaments;
+  const filaments = [entry.weightMg === null ? first : { ...first, weightMg: entry.weightMg }, ...others];
+  return { ...entry, file, plate, filaments };
+}
+
+/** The part with this id, or the one that it was merged into. */
+export function findPart(library: Pick<Library, 'parts'>, id: Id | null): Part | undefined {
+  const part = library.parts.get(id ?? '');
+  return part?.mergedInto ? findPart(library, part.mergedInto) : part;
+}
+
+export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | undefined =>
+  part?.plates.find((entry) => isSamePlate(entry, plate));
+
+export const partOf = (draft: Draft, plate: PlateRef): Part | undefined =>
+  draft.find('parts', byFile(plate.fileId ?? '')).find((part) => entryOf(part, plate));
+
+/** The plates that can be printed: those in the library that no revision has replaced. */
+export const platesOf = (library: Library, part: Part | undefined): LibraryPlate[] =>
+  part?.plates.flatMap((entry) => (entry.replacedBy ? [] : (withFile(library, entry) ?? []))) ?? [];
+
+/** The plate itself, unless a revision has replaced it. */
+export function latestRevision(part: Part | undefined, plate: PlateRef): PlateRef {
+  const revision = entryOf(part, plate)?.replacedBy;
+  return revision ? latestRevision(part, revision) : plate;
+}
+
+type Amount = Pick<PlateFilament, 'material' | 'weightMg'> & Partial<PlateFilament>;
+
+/** The material of the filament that is used most, which is the part's own and not that of its supports. */
+export function mainMaterial(filaments: readonly Amount[]): string | null {
+  const weight = (filament: Amount) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0;
+  const sorted = filaments.length > 1 ? filaments.toSorted((a, b) => weight(b) - weight(a)) : filaments;
+  return sorted[0]?.material ?? null;
+}
+
+/** Whether two materials are of one family, as far as they are known. */
+export const canBeSame = (a: string | null, b: string | null) =>
+  a === null || b === null || materialFamily(a) === materialFamily(b);
+
+export const isInMaterial = ({ filaments }: LibraryPlate, material: string | null) =>
+  canBeSame(mainMaterial(filaments), material);
+
+/**
+ * The plate that stands for a choice until a printer is known: the named one or else the first, preferably in the
+ * chosen material. Undefined if the part has no plates.
+ */
+export function defaultPlate(library: Library, choice: Omit<PartChoice, 'colour'>): LibraryPlate | undefined {
+  const part = findPart(library, choice.part);
+  const named = latestRevision(part, choice);
+  const plates = platesOf(library, part);
+  const candidates = [...plates.filter((plate) => isSamePlate(plate, named)), ...plates];
+  return candidates.find((plate) => isInMaterial(plate, choice.material)) ?? candidates[0];
+}
+
+/** Finds the part that a command names by its id, by one of its plates, or by both. */
+export function lookUpPart(
+  draft: Draft,
+  given: Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>,
+): Readonly<{ part: Part; entry: PartPlate | undefined }> | Refusal {
+  const named = findPart(libraryOf(draft), given.part ?? null);
+  if (given.part && named === undefined)
+    return { code: 'notFound', params: { kind: 'part', id: given.part } };
+  if (!given.fileId)
+    return named && !given.plateIndex ? { part: named, entry: undefined } : { code: 'noFile', params: {} };
+  const file = draft.get('files', given.fileId);
+  if (file === undefined) return { code: 'notFound', params: { kind: 'file', id: given.fileId } };
+  const plate = { fileId: file.id, plateIndex: findPlate(file, given.plateIndex)?.index ?? null };
+  const part = partOf(draft, plate);
+  if (part === undefined)
+    return {
+      code: 'noSuchPlate',
+      params: { file: file.name, plates: file.plates.map(({ index }) => index) },
+    };
+  if (named !== undefined && named.id !== part.id) return { code: 'otherPart', params: { name: named.name } };
+  return { part, entry: entryOf(part, plate) };
+}
+
+/** The parts whose name or plates the current command has changed, or whose files it has added. */
+export function changedParts(draft: Draft): Set<Id> {
+  const ids = new Set<Id>();
+  for (const { table, id, before } of draft.touched()) {
+    const part = table === 'parts' ? draft.get(table, id) : undefined;
+    if (table === 'parts' && (part?.name !== before?.name || part?.plates !== before?.plates)) ids.add(id);
+    if (table === 'files' && before === undefined)
+      for (const owner of draft.find('parts', byFile(id))) ids.add(owner.id);
+  }
+  return ids;
+}

@@ -1,0 +1,85 @@
+import { z } from 'zod';
+import { input, managed, type RecordOf } from '../fields.ts';
+import { BookedCost, NO_COST } from '../prints/usage-schema.ts';
+import { Count } from '../quantities.ts';
+import { requiredLine } from '../text.ts';
+
+export const MAX_PART_PLATES = 100;
+
+/** A name, long enough for a file's name with its plate number. */
+export const Name = requiredLine(300);
+
+const PlateRef = z.strictObject({ fileId: z.string(), plateIndex: Count });
+/** One plate of a library file. Both fields are null in a job or a print without one. */
+export type PlateRef = Readonly<{ fileId: string | null; plateIndex: number | null }>;
+
+export const isSamePlate = (a: PlateRef, b: PlateRef) =>
+  a.fileId === b.fileId && a.plateIndex === b.plateIndex;
+
+export const PartPlate = PlateRef.extend({
+  quantity: Count.meta({ description: 'How many of the part one print makes.' }),
+  quantityFrom: z.enum(['guess', 'file', 'person']),
+  weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
+  replacedBy: PlateRef.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
+}).readonly();
+export type PartPlate = z.output<typeof PartPlate>;
+
+/** What printed parts are made of. Supports and inlays in another material are left out. */
+export const MadeOf = z.strictObject({
+  material: z.string().nullable().meta({ description: 'A family such as PLA. Null if it is not known.' }),
+  colours: z
+    .array(z.strictObject({ colour: z.string(), hex: z.string().nullable() }).readonly())
+    .readonly()
+    .meta({ description: 'Empty if they are not known.' }),
+});
+export type MadeOf = Readonly<z.output<typeof MadeOf>>;
+
+export const StockEntry = MadeOf.extend({ quantity: Count }).readonly();
+export type StockEntry = z.output<typeof StockEntry>;
+
+export const partFields = {
+  id: managed(z.string()),
+  name: input(Name, { csv: ['Name'] }),
+  plates: managed(z.array(PartPlate), {
+    description: 'Every sliced plate in the library belongs to one part.',
+  }),
+  stock: managed(z.array(StockEntry).default([]), {
+    description: 'Good parts that no order has taken, by material and colour.',
+  }),
+  printed: managed(Count.default(0), {
+    description: 'Good parts ever printed for orders or stock.',
+    derived: true,
+  }),
+  printCost: managed(BookedCost.default(NO_COST), {
+    description: 'Of those prints, including failed ones.',
+    derived: true,
+  }),
+  mergedInto: managed(z.string().nullable().default(null), {
+    description: 'The part that has taken its plates and stock. Its ID now means that part.',
+  }),
+  createdAt: managed(z.number(), { unit: 'epochMs' }),
+};
+
+/** A thing that the shop makes, with the sliced plates that make it. */
+export type Part = RecordOf<typeof partFields>;
+
+/** A part in a material and colour, as an order or a product asks for it. */
+export const PartChoice = z.strictObject({
+  part: z.string(),
+  fileId: z.string().nullable().meta({
+    description:
+      'The plate by which the part was named, if any. If the plate moves to another part, this follows.',
+  }),
+  plateIndex: Count.nullable(),
+  material: z.string().nullable().meta({ description: "Null for the plate's." }),
+  colour: z.string().nullable().meta({ description: "Null for the plate's." }),
+});
+export type PartChoice = Readonly<z.output<typeof PartChoice>>;
+
+export const choiceOf = ({ part, fileId, plateIndex, material, colour }: PartChoice): PartChoice => ({
+  part,
+  fileId,
+  plateIndex,
+  material,
+  colour,
+});
