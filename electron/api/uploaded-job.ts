@@ -1,6 +1,7 @@
 /** The job for a file that arrives without a form: from a slicer, or in a watched folder. */
 import { MATERIALS } from '#shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 
 type Material = (typeof MATERIALS)[number];

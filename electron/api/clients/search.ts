@@ -16,7 +16,7 @@ import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
-import { fileIdsOf } from '#shared/domain/files/handlers.ts';
+import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;
@@ -52,7 +52,7 @@ export async function searchJobs(
   };
   const matches = (job: Job) =>
     (params.status === null || job.status === params.status) &&
-    (params.fileId === undefined || fileIdsOf(job).includes(params.fileId)) &&
+    (params.fileId === undefined || fileIdsOf(workstation.shop, job).includes(params.fileId)) &&
     isCompletedWithin(job, params) &&
     matchesTerms(job, words, context());
   const found: Job[] = [];

@@ -107,11 +107,11 @@ export async function prepareDemoData(target: Target): Promise<readonly Event[]>
     { type: 'spool.move', id: 'S-0002' },
     { type: 'spool.move', id: 'S-0021', printer: 'MK4S-2', slot: 1 },
     { type, id: 'J-0064', fileId: clips, parts: 50, priority: 1, customer: 'Hofmann Switchgear' },
+    { type: 'part.create', name: 'Bracket', plates: [{ fileId: bracket }, { fileId: bracketForXl }] },
     {
       type,
       id: 'J-0065',
       fileId: bracket,
-      alternateFiles: [{ fileId: bracketForXl }],
       copies: 8,
       priority: 1,
     },

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
 import { isScanned, lacksPicture, type LibraryFile, type Thumbnail } from '#shared/domain/files/schema.ts';
-import { findPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {

@@ -1,5 +1,6 @@
 /** The library's background work: carries out the `plan`, and looks for damaged copies. */
-import { fileIdsOf, MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import { MAX_HOLDER_FILES, MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
 import type { Change, LibraryFile } from '#shared/domain/model.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { type ChangeBatch, Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
@@ -26,7 +27,7 @@ export type ReplicatorPorts = LibraryPorts &
 
 /** Whether a change can affect the plan. */
 const affectsFiles = ({ table, entity }: Change): boolean =>
-  table === 'files' || (table === 'jobs' && entity !== null && fileIdsOf(entity).length > 0);
+  table === 'files' || table === 'parts' || (table === 'jobs' && Boolean(entity?.part));
 
 const isUploading = ({ holders, createdAt, sizeBytes }: LibraryFile) =>
   holders.length < MIN_COPIES && Math.abs(Date.now() - createdAt) < sizeBytes / HEAD_START_BYTES_PER_MS;
@@ -135,7 +136,9 @@ export class Replicator {
     // Stay well above the floor, to leave room for uploads.
     const spareBytes = freeBytes - 2 * floorBytes;
     const { files, jobs, index } = shop();
-    const needed = new Set([...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap(fileIdsOf));
+    const needed = new Set(
+      [...index.openJobs()].flatMap((id) => jobs.get(id) ?? []).flatMap((job) => fileIdsOf(shop(), job)),
+    );
     return plan({
       self,
       members: members(),

@@ -11,7 +11,7 @@ import { HttpError } from '../errors.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
 
 /** Conflicts with existing state are 409. Unlisted codes are 422. */
-const STATUS: Readonly<Partial<Record<RefusalCode, 404 | 409>>> = {
+const STATUS: Readonly<Partial<Record<RefusalCode, 403 | 404 | 409>>> = {
   notFound: 404,
   duplicateId: 409,
   duplicateName: 409,

@@ -4,6 +4,7 @@ import { type JobPreflight, toReason } from '#shared/contract/preflight.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import { shopWait } from '#shared/dispatch/planner.ts';
 import { printerWait, type Wait } from '#shared/dispatch/waits.ts';
+import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { jobBlock } from '#shared/domain/preflight/automatic.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
@@ -59,7 +60,7 @@ export function startBlockers(shop: Shop, statuses: Statuses | undefined, comman
   const printer = shop.printers.get(body?.printer ?? job?.printer ?? '');
   if (!body || !job || !printer) return [];
   const result = preflight(new ShopFacts(shop, statuses), job, printer, {
-    chosen: choicesOf(job, printer, body),
+    chosen: choicesOf(variantFor(shop, job, printer), body),
   });
   return [...jobBlockers(job, result.requirements, settingsOf(shop)), ...result.blockers].filter(
     ({ code }) => !(body.cleared && code === 'plate'),

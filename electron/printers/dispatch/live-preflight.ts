@@ -1,5 +1,6 @@
 /** Refuses a person's start at once if the printer's live status forbids it. `apply` cannot see that status. */
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
+import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { acceptanceKey, isHard } from '#shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
@@ -21,7 +22,7 @@ export function checkLiveStart(
   const printer = shop.printers.get(job?.printer ?? body?.printer ?? '');
   // A repeated request finds its own print running.
   if (!body || job?.completedAt !== null || !printer?.connection || printer.print !== null) return null;
-  const options = { chosen: choicesOf(job, printer, body) };
+  const options = { chosen: choicesOf(variantFor(shop, job, printer), body) };
   const recorded = preflight(new ShopFacts(shop), job, printer, options).blockers.map(acceptanceKey);
   const live = preflight(new ShopFacts(shop, statuses), job, printer, options);
   // The attempt waits for a printer that is offline, as it is during a change of owner.

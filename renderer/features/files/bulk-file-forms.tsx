@@ -1,7 +1,7 @@
 /** Dialogs that change several files with one command. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { fileIdsOf } from '#shared/domain/files/handlers.ts';
+import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
 import { sameText, Tags } from '#shared/domain/text.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -76,7 +76,7 @@ export function DeleteFiles({ ids }: BulkProps) {
     const needed = new Set(
       [...useReplica.getState().tables.jobs.values()]
         .filter(({ status }) => isOpen(status))
-        .flatMap(fileIdsOf),
+        .flatMap((job) => fileIdsOf(useReplica.getState().tables, job)),
     );
     return ids.filter((id) => !needed.has(id));
   });

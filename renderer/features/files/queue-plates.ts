@@ -1,7 +1,8 @@
 /** Turns a file's plates into jobs, and finds the details that the operator has to supply. */
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Plate } from '#shared/domain/files/schema.ts';
-import { filamentsOf, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { filamentsOf } from '#shared/domain/parts/plates.ts';
 import { isComplete as isMaterialComplete, materialsOf } from '#shared/domain/jobs/variants.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 
@@ -11,7 +12,7 @@ export const selectPlates = ({ plates }: LibraryFile, plateIndex?: number): read
 
 /** Whether jobs can be created from these plates alone. */
 export const isComplete = (plates: readonly Plate[]): boolean =>
-  plates.every((plate) => missingFromPlate(plate).length === 0);
+  plates.every((plate) => missingFromPlate({ filaments: filamentsOf(plate) }).length === 0);
 
 type Detail = 'material' | 'weightMg';
 /** A detail of one filament that the file does not state. `name` identifies its form field. */

@@ -1,6 +1,5 @@
 /** Searches, sorts and summarises the files in the library. */
 import type { Health } from '#shared/contract/health.ts';
-import { fileIdsOf } from '#shared/domain/files/handlers.ts';
 import type { Plate } from '#shared/domain/files/schema.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
@@ -118,6 +117,6 @@ export function describeHolders(
 export function historyOf(fileId: string, jobs: Shop['jobs'], archived: readonly Job[]): readonly Job[] {
   const endOf = ({ completedAt }: Job) => completedAt ?? Number.MAX_SAFE_INTEGER;
   return [...jobs.values(), ...archived.filter(({ id }) => !jobs.has(id))]
-    .filter((job) => fileIdsOf(job).includes(fileId))
+    .filter((job) => job.fileId === fileId)
     .sort((a, b) => endOf(b) - endOf(a) || byId(b, a));
 }

@@ -24,7 +24,7 @@ type JobSummaryProps = Readonly<{
 export function JobSummary({ job, printer: printerId, print, spools = [] }: JobSummaryProps) {
   const translator = useTranslator();
   const printer = useRecord('printers', printerId);
-  const variant = printer === undefined ? job : variantFor(job, printer);
+  const variant = printer === undefined ? job : variantFor(useReplica.getState().tables, job, printer);
   const { fileId, plateIndex } = print ?? variant;
   const alternate = useReplica(({ tables }) =>
     fileId === null || fileId === job.fileId ? undefined : tables.files.get(fileId),

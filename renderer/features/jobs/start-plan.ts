@@ -183,8 +183,8 @@ function afterMoves(shop: QueueShop, printer: Printer, moves: ReadonlyMap<string
     if (spool) spools.set(id, { ...spool, printer: printer.id, slot, doubt: null });
     loaded[slot - 1] = id;
   }
-  const { filaments, jobs, files, printers, statuses } = shop;
-  const facts = new ShopFacts({ filaments, jobs, files, spools, printers }, statuses);
+  const { filaments, jobs, files, parts, printers, statuses } = shop;
+  const facts = new ShopFacts({ filaments, jobs, files, parts, spools, printers }, statuses);
   return { facts, printer: { ...printer, loaded: Array.from(loaded, (id) => id ?? null) } };
 }
 

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { findPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { MAX_PRODUCT_PARTS, type Part } from '#shared/domain/orders/schema.ts';
 import { SuggestField, TextField } from '../../components/forms/fields.tsx';

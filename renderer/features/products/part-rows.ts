@@ -1,7 +1,8 @@
 /** A product's parts as form values. `rows` lists their keys, such as `0,2`, and each row's fields are named after its key. */
 import { z } from 'zod';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import { Colour, type Design, PartsPerProduct } from '#shared/domain/orders/schema.ts';
 import { PositiveMg } from '#shared/domain/quantities.ts';

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
-import { type Part, type Product, Stock } from '#shared/domain/orders/schema.ts';
+import { type Part, type Product, StockCount } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
@@ -38,7 +38,9 @@ export function CountStock({ product }: ProductProps) {
   const { t } = translator;
   const { decimal } = useSchemas();
   const parts = useParts(product);
-  const shape = Object.fromEntries(parts.map((_, at) => [stockField(at), amount(Stock, WHOLE, decimal)]));
+  const shape = Object.fromEntries(
+    parts.map((_, at) => [stockField(at), amount(StockCount, WHOLE, decimal)]),
+  );
   return (
     <CommandForm
       title={t('products.count.title', { name: product.name })}

@@ -1,7 +1,7 @@
 /** The pickers for spools and library files. */
 import { useCallback } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { findPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';

@@ -43,6 +43,9 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'folder.include':
     case 'settings.edit':
       return t('shell.pending.subject.settings');
+    case 'part.create':
+    case 'part.setPlate':
+    case 'part.merge':
     case 'folder.dismiss':
     case 'file.edit':
     case 'file.delete':
@@ -73,6 +76,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'print.cancel':
     case 'print.correct':
     case 'print.assign':
+    case 'print.accept':
       return t('usage.pending', { print: command.id });
     case 'filament.create':
       return t('shell.pending.subject.newFilament');

@@ -50,7 +50,10 @@ export const plateName = ({ name, plates }: LibraryFile, plateIndex: number): st
   plates.length > 1 ? `${name} #${plateIndex}` : name;
 
 /** The job fields that a plate provides. There is at least one material, but its name and weight may be null. */
-export function jobFromPlate({ file, plate, quantity, filaments }: LibraryPlate, anyColour = false) {
+export function jobFromPlate(
+  { file, plate, quantity, filaments }: Pick<LibraryPlate, 'file' | 'plate' | 'quantity' | 'filaments'>,
+  anyColour = false,
+) {
   return {
     file: plateName(file, plate.index),
     fileId: file.id,

@@ -29,7 +29,8 @@ const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' 
     : { quantity: partCount, quantityFrom: 'file' };
 
 function addPart(draft: Draft, file: LibraryFile, plate: Plate): void {
-  const name = partName(file.name, file) + (file.plates.length > 1 ? ` #${plate.index}` : '');
+  const name =
+    partName(file.name, { ...file, plates: [plate] }) + (file.plates.length > 1 ? ` #${plate.index}` : '');
   const entry = { fileId: file.id, plateIndex: plate.index, weightMg: null, replacedBy: null };
   const plates = [{ ...entry, ...statedQuantity(plate) }];
   draft.put('parts', newRecord(partFields, { id: draft.newId('parts'), name, plates, createdAt: draft.at }));

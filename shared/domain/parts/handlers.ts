@@ -18,7 +18,7 @@ const PlateInput = z.object({
 });
 const DescribedPlate = PlateInput.extend({
   quantity: Parts.optional().meta({ description: 'How many of the part one print makes.' }),
-  weightMg: PositiveMg.nullish().meta({ description: "For one print. Null for the file's." }),
+  weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
 /** Returns a refusal if the actor is a submitter and the part is not theirs alone, otherwise null. */

@@ -33,13 +33,15 @@ const UNKNOWN_FILAMENT: PlateFilament = {
 export const findPlate = ({ plates }: LibraryFile, plateIndex?: number | null): Plate | undefined =>
   plates.find(({ index }) => index === (plateIndex ?? index));
 
+/** A plate's filaments, or one unknown filament if its file lists none. */
+export const filamentsOf = ({ filaments }: Plate) => (filaments.length > 0 ? filaments : [UNKNOWN_FILAMENT]);
+
 /** Undefined if the file is not in the library. */
 export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | undefined {
   const file = files.get(entry.fileId);
   const plate = file && findPlate(file, entry.plateIndex);
   if (file === undefined || plate === undefined) return undefined;
-  const [first = UNKNOWN_FILAMENT, ...others] = plate.filaments;
-  const filaments = [entry.weightMg === null ? first : { ...first, weightMg: entry.weightMg }, ...others];
+  const filaments = filamentsOf(plate).map((one) => ({ ...one, weightMg: one.weightMg ?? entry.weightMg }));
   return { ...entry, file, plate, filaments };
 }
 

@@ -107,7 +107,7 @@ export class Matcher {
     const files = new Map(shop.files);
     const printers = new Map(shop.printers);
     this.#facts = new ShopFacts(
-      { filaments, spools, files, printers, jobs: [...shop.jobs.values()] },
+      { filaments, spools, files, parts: new Map(shop.parts), printers, jobs: [...shop.jobs.values()] },
       statuses,
     );
     this.#printers = [...shop.printers.values()].filter(({ retired }) => !retired);

@@ -16,6 +16,7 @@ export const plate = (overrides: Partial<Plate> = {}): Plate => ({
   estimateSeconds: 3_600,
   filaments: [{ tool: 0, material: 'PLA', colourHex: '#000000', weightMg: 100_000, lengthMm: 33_500 }],
   objectCount: 1,
+  ...(overrides.objectCount !== null && { partCount: overrides.objectCount ?? 1 }),
   thumbnail: false,
   scan: { heightMm: null, repeats: 1 },
   ...overrides,

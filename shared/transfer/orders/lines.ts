@@ -30,7 +30,7 @@ const wordsOf = (text: string) => ` ${(text.toLowerCase().match(/[\p{L}\d]+/gu) 
 /** Whether the SKU is that of the variation: it spells out each option, or the option is its product's only colour. */
 function isCovered(shop: State, sku: string, options: string): boolean {
   const [id = ''] = shop.index.find('products', bySku(sku));
-  const colours = shop.products.get(id)?.parts.map(({ part }) => shop.parts.get(part)?.colour ?? '') ?? [''];
+  const colours = shop.products.get(id)?.parts.map(({ colour }) => colour ?? '') ?? [''];
   return options
     .split(',')
     .map((option) => option.slice(option.indexOf(':') + 1).trim())

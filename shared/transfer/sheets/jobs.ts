@@ -11,7 +11,7 @@ import type { Job, State } from '../../domain/model.ts';
 import { isFinished } from '../../domain/state/indexes.ts';
 import { inQueueOrder } from '../../domain/jobs/queue.ts';
 import { archivedRecords } from '../archived-records.ts';
-import { alternateFilesColumn, withKnownFiles } from './job-files.ts';
+import { withKnownFiles } from './job-files.ts';
 import { materialsCodec } from './job-materials.ts';
 import { planEdit } from './plan-edit.ts';
 import { type UnvalidatedCommand, columnsFor, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';

@@ -20,6 +20,6 @@ export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
 
 export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => ({
   ...formValues(jobFields, decimal, job),
-  ...alternateValues(job?.alternateFiles ?? []),
+  ...alternateValues([]),
   ...materialValues(job?.materials ?? [], decimal),
 });

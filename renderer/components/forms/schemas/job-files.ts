@@ -1,20 +1,16 @@
 /** A job's library files as form values. Each alternate file has a field of its own, which holds `ID:PLATE`. */
 import { z } from 'zod';
 import type { Plate } from '#shared/domain/files/schema.ts';
-import {
-  formatPlateRef,
-  jobFromFile,
-  MAX_ALTERNATE_FILES,
-  parsePlateRef,
-  type PlateRef,
-} from '#shared/domain/jobs/files.ts';
+import { formatPlateRef, jobFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
+import { filamentsOf } from '#shared/domain/parts/plates.ts';
+import type { PlateRef } from '#shared/domain/parts/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { formatDurationInput, formatNumberInput } from '../format-input.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
 import type { Values } from '../resolver.ts';
 import { materialValues } from './material-list.ts';
 
-export const ALTERNATE_FIELDS = Array.from({ length: MAX_ALTERNATE_FILES }, (_, row) => `alternate${row}`);
+export const ALTERNATE_FIELDS = Array.from({ length: 0 }, (_, row) => `alternate${row}`);
 
 export const alternateValues = (files: readonly PlateRef[]): Values =>
   Object.fromEntries(
@@ -27,7 +23,7 @@ export const alternateList = z.custom<Values>().transform((values) => ({
 }));
 
 /** The job fields that choosing a plate fills in. */
-export const PLATE_FIELDS: ReadonlySet<string> = new Set<keyof ReturnType<typeof jobFromFile>>([
+export const PLATE_FIELDS: ReadonlySet<string> = new Set<keyof ReturnType<typeof jobFromPlate>>([
   'file',
   'fileId',
   'plateIndex',
@@ -45,7 +41,10 @@ export function plateValues(
   decimal: DecimalSeparator,
   anyColour: boolean,
 ): Values {
-  const job = jobFromFile(file, plate, anyColour);
+  const job = jobFromPlate(
+    { file, plate, filaments: filamentsOf(plate), quantity: plate.partCount ?? 1 },
+    anyColour,
+  );
   return {
     file: job.file,
     fileId: job.fileId,

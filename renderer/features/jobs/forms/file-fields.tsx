@@ -2,7 +2,8 @@ import { useEffect, useMemo, useRef } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import { weightOf } from '#shared/domain/files/weight.ts';
-import { findPlate, formatPlateRef, jobFromFile } from '#shared/domain/jobs/files.ts';
+import { formatPlateRef } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -131,13 +132,16 @@ function AlternateFields({ files, main }: AlternateFieldsProps) {
   const rows = values.findLastIndex((value) => value !== '') + (offered.length > 0 ? 2 : 1);
   const plates = new Map(
     offered.flatMap((file) =>
-      file.plates.map((plate) => [formatPlateRef(jobFromFile(file, plate)), { file, plate }]),
+      file.plates.map((plate) => [
+        formatPlateRef({ fileId: file.id, plateIndex: plate.index }),
+        { file, plate },
+      ]),
     ),
   );
   const describe = (value: string) => {
     const { file, plate } = plates.get(value) ?? {};
     if (!file || !plate) return { value, ...missing(translator, value) };
-    return { value, ...fileOption(translator, file, plate.index), title: jobFromFile(file, plate).file };
+    return { value, ...fileOption(translator, file, plate.index), title: file.name };
   };
   return ALTERNATE_FIELDS.slice(0, rows).map((name, row) => (
     <PickerField

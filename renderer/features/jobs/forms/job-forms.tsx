@@ -12,7 +12,7 @@ import { MaterialFields } from './material-fields.tsx';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
-import { findPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import { ALTERNATE_FIELDS, PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
 import { useRecord, useShopSetting } from '../../../store/replica/replica-store.ts';
 import { FileFields } from './file-fields.tsx';

@@ -1,7 +1,9 @@
 import { X } from 'lucide-react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { filamentsOf, findPlate, plateName } from '#shared/domain/jobs/files.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import { filamentsOf } from '#shared/domain/parts/plates.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { Plate } from '#shared/domain/files/schema.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';

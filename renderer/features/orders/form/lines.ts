@@ -2,7 +2,8 @@
  * An order's lines as form values, which are flat text. A stored line's key is its id. `added` lists the keys of new
  * lines and `removed` those of stored ones, so that a draft still fits after someone else has edited the order.
  */
-import { findPlate, formatPlateRef, parsePlateRef } from '#shared/domain/jobs/files.ts';
+import { formatPlateRef, parsePlateRef } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
 import { formatNumberInput, formatPriceInput } from '../../../components/forms/format-input.ts';

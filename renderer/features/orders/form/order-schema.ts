@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { findPlate, missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { missingFromPlate } from '#shared/domain/jobs/files.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
