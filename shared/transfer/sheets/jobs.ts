@@ -114,7 +114,7 @@ function planRow(row: Partial<Job>, job: Job | undefined, shop: State): RowPlan 
 /** The Copies printing, Failed prints, Rejected parts, Created and Completed columns are export-only. */
 export const jobSheet: Sheet = {
   table: 'jobs',
-  columns: [...columnsFor(jobFields, { materials: materialsCodec }), alternateFilesColumn],
+  columns: columnsFor(jobFields, { materials: materialsCodec }),
   requiredColumns: [['id'], ['file', 'weightMg'], ['file', 'materials']],
   distinctiveColumns: ['file'],
   rows,
