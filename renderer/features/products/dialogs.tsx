@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { dialog, recordDialog } from '../../components/define-dialog.tsx';
+import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
 import { CreateProduct, EditProduct } from './product-forms.tsx';
-import { CountStock, ReplaceFile } from './stock-forms.tsx';
+import { CountPart, CountStock, ReplaceFile } from './stock-forms.tsx';
 
 export const PRODUCT_DIALOGS = {
   'product.create': dialog(CreateProduct, {
@@ -10,5 +10,6 @@ export const PRODUCT_DIALOGS = {
   }),
   'product.edit': recordDialog('product', EditProduct),
   'product.count': recordDialog('product', CountStock),
+  'part.count': dialog(CountPart, BY_ID),
   'product.replaceFile': recordDialog('product', ReplaceFile),
 };

@@ -126,3 +126,7 @@ function ReplacementFields({ parts }: Readonly<{ parts: readonly Part[] }>) {
     </>
   );
 }
+
+export function CountPart({ id }: Readonly<{ id: string }>) {
+  return <p>{id}</p>;
+}

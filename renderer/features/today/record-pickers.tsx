@@ -1,8 +1,8 @@
-/** The pickers for spools and library files. */
+/** The pickers for spools, parts and library files. */
 import { useCallback } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
+import { findPart, findPlate, type Library, platesOf } from '#shared/domain/parts/plates.ts';
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -13,7 +13,7 @@ import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
-import { Thumbnail } from '../files/thumbnail.tsx';
+import { PartThumbnail, Thumbnail } from '../files/thumbnail.tsx';
 
 type SpoolPickerProps = Omit<PickerProps, 'describe'> &
   Readonly<{
@@ -53,6 +53,26 @@ export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerPro
   );
   const Picker = inline ? PickerList : PickerField;
   return <Picker {...field} describe={describe} />;
+}
+
+/** The ids of the parts that have a plate to print, the newest first. */
+export const printableParts = (shop: Pick<Shop, 'parts' | 'files'>): string[] =>
+  [...shop.parts.values()]
+    .filter((part) => platesOf(shop, part).length > 0)
+    .sort((a, b) => b.createdAt - a.createdAt)
+    .map(({ id }) => id);
+
+/** A part's picture, name and printer models. A search also finds it by its files' names and tags. */
+export function partOption({ t }: Translator, library: Library, id: string): PickerOption {
+  const part = findPart(library, id);
+  const files = platesOf(library, part).map(({ file }) => file);
+  return {
+    value: id,
+    title: part?.name ?? t('jobFiles.deleted'),
+    detail: joinFacts(...distinct(files.map(({ printerModel }) => printerModel))),
+    icon: <PartThumbnail part={id} />,
+    terms: files.flatMap(({ name, tags }) => [name, ...tags]).join(' '),
+  };
 }
 
 /** @param plateIndex chooses the picture and the print time. By default, they are those of the first plate. */
