@@ -78,7 +78,8 @@ export function inColour<T extends PartChoice>(
   return parts.map((choice) => (coloured.includes(choice) ? { ...choice, colour } : choice));
 }
 
-const partBefore = (draft: Draft, id: Id | null) =>
+/** The part as it was before the current command, if that has changed it. */
+export const partBefore = (draft: Draft, id: Id | null) =>
   draft.touched().flatMap((one) => (one.table === 'parts' && one.id === id && one.before) || [])[0];
 
 /** A choice follows the plate that it names. A merge makes it name one, so that it returns with that plate. */

@@ -42,14 +42,12 @@ it('resumes a job that was put on hold after a failure', () => {
 
 it('follows a corrected outcome in both directions, with its spares in stock', () => {
   const shop = end(printing(3), 'failed');
-  const stock = () => [...shop.parts.values()].map((part) => part.stock);
-  const before = stock();
   shop.do({ type: 'print.correct', id: 'P-0001', outcome: 'done' });
   expect(shop.order('O')).toMatchObject({ state: 'ready', good: 3, openJobs: [] });
-  expect(stock()).toContain(1);
+  expect(shop.stock()).toBe(1);
   shop.do({ type: 'print.correct', id: 'P-0001', outcome: 'cancelled' });
   expect(shop.order('O')).toMatchObject({ state: 'open', good: 0, missing: 0, openJobs: [{ id: J1 }] });
-  expect(stock()).toEqual(before);
+  expect(shop.stock()).toBe(0);
 });
 
 it('does not count on a job that is being cancelled, and keeps its parts if it finishes anyway', () => {

@@ -40,7 +40,7 @@ describe('an order', () => {
     expect(shop.refusal(order('O', [first, { fileId: BOX, quantity: 20_000 }]))).toMatchObject({
       code: 'tooManyPlates',
     });
-    expect(() => shop.try(order('O', [{ ...first, fileId: BOX }]))).toThrow('either fileId or sku');
+    expect(() => shop.try(order('O', [{ ...first, fileId: BOX }]))).toThrow('either part, fileId or sku');
     expect([shop.orders.size, shop.jobs.size, shop.stock()]).toEqual([0, 0, 3]);
   });
 
@@ -67,7 +67,7 @@ describe('an order', () => {
     const shop = new OrderShop().do(lids(4)).printPlates(J1);
     expect(shop.refusal({ type: 'file.delete', id: LID })).toMatchObject({ code: 'fileNeeded' });
     shop.do({ type: 'job.repeat', job: J1 }, { type: 'order.deliver', id: 'O' });
-    expect(shop.job('J-0002')).toMatchObject({ order: null, part: null });
+    expect(shop.job('J-0002')).toMatchObject({ order: null, stockKey: null });
     shop.do({ type: 'job.cancel', id: 'J-0002' }, { type: 'file.delete', id: LID });
     shop.do({ type: 'job.reject', id: J1, reason: 'Cracked' }, { type: 'settings.edit', v1Enabled: true });
     expect(shop.as({ kind: 'v1' }).refusal({ type: 'job.cancel', id: J1 })).toMatchObject({

@@ -12,6 +12,7 @@ import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } 
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
+import { partBefore } from './choices.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
@@ -24,7 +25,7 @@ import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.
  * @param isUndo whether the command was an undo
  */
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
-  for (const part of changed) restock(draft, part, meta);
+  for (const part of changed) if (hasOtherPlates(draft, part)) restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
   bookCosts(draft, touched);
@@ -48,6 +49,9 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
     shrinkStockJobs(draft, id);
   }
 }
+
+const hasOtherPlates = (draft: Draft, part: Id) =>
+  partBefore(draft, part)?.plates !== draft.get('parts', part)?.plates;
 
 function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
   if (table === 'jobs') return findOwnedJob(draft, id) !== undefined;

@@ -31,8 +31,8 @@ describe('stock', () => {
     expect(shop.order('A').state).toBe('ready');
     expect(shop.order('B').lines.map(({ fromStock }) => fromStock)).toEqual([1, 2, 0]);
     expect(shop.openJobs()).toMatchObject([
-      { part: PART, parts: 1 },
-      { part: null, parts: 1 },
+      { colour: '#000000', parts: 1 },
+      { colour: 'Red', parts: 1 },
     ]);
   });
 
@@ -104,7 +104,8 @@ describe('a minimum stock', () => {
 
   it('moves to a file that was sliced again, and frees the old one', () => {
     const shop = stocked(8).do(count(2), file('new'));
-    shop.do({ type: 'part.edit', id: PART, fileId: fileId('new') }, { type: 'file.delete', id: LID });
+    shop.do({ type: 'part.setPlate', id: PART, fileId: fileId('new'), replaces: { fileId: LID } });
+    shop.do({ type: 'file.delete', id: LID });
     expect(shop.openJobs()).toMatchObject([{ fileId: fileId('new'), parts: 6 }]);
   });
 });

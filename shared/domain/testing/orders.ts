@@ -2,6 +2,7 @@
 import type { CommandInput } from '../commands.ts';
 import type { Job } from '../model.ts';
 import { summariseOrder } from '../orders/summary.ts';
+import { countOf, stockKey } from '../parts/stock.ts';
 import { file, fileId, plate } from './files.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
 
@@ -19,7 +20,7 @@ export const order = (id: string, lines: Lines, overrides: object = {}): Command
   ...overrides,
 });
 
-/** One lid for 5.00, with the SKU `LID`. As the shop's first product, its part is `PT-0001`. */
+/** One lid for 5.00, with the SKU `LID`. The lid is part `PT-0001`. */
 export const product = (overrides: object = {}): CommandInput => ({
   type: 'product.create',
   id: 'PD',
@@ -48,22 +49,31 @@ export class OrderShop extends ShopFixture {
     return { ...found, ...summariseOrder(this, found) };
   }
 
+  /** How many of a part are in stock, in all colours. */
   stock(part = 'PT-0001') {
-    return this.parts.get(part)?.stock;
+    return countOf(this.parts.get(part)?.stock ?? []);
+  }
+
+  /** A part's stock, such as `{ 'PLA/pink': 4 }`. */
+  stockByColour(part = 'PT-0001') {
+    const stock = this.parts.get(part)?.stock ?? [];
+    return Object.fromEntries(stock.map((entry) => [stockKey(entry), entry.quantity]));
   }
 
   openJobs(): Job[] {
     return [...this.jobs.values()].filter(({ completedAt }) => completedAt === null);
   }
 
-  start(id: string): this {
+  start(id: string, overrides: object = {}): this {
     if (this.printer('P1').state === 'plate') this.do({ type: 'printer.clear', id: 'P1' });
-    return this.do({ type: 'job.start', id, printer: 'P1', spool: 'S1', anyway: true }).advance(3_600_000);
+    return this.do({ type: 'job.start', id, printer: 'P1', spool: 'S1', anyway: true, ...overrides }).advance(
+      3_600_000,
+    );
   }
 
   /** Starts and finishes plates of a job. */
-  printPlates(id: string, plates = 1): this {
-    for (let count = 0; count < plates; count += 1) this.start(id).do({ type: 'job.finish', id });
+  printPlates(id: string, plates = 1, overrides: object = {}): this {
+    for (let count = 0; count < plates; count += 1) this.start(id, overrides).do({ type: 'job.finish', id });
     return this;
   }
 
