@@ -20,6 +20,7 @@ const EXEMPT = [
   'features/backups/restore-dialog.tsx',
   'features/filament/list/list-filters.tsx',
   'features/files/files-screen.tsx',
+  'features/files/plate-quantity.tsx',
   'features/files/uploads/file-picker.tsx',
   'features/jobs/job-toolbar.tsx',
   'features/labels/print-labels.tsx',

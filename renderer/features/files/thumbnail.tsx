@@ -1,10 +1,10 @@
 import { Box } from 'lucide-react';
 import { useState } from 'react';
-import { useShallow } from 'zustand/react/shallow';
 import { thumbnailPath } from '#shared/contract/uploads.ts';
 import type { Job, LibraryFile } from '#shared/domain/model.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { useLibrary } from './parts.ts';
 
 type ThumbnailProps = Readonly<{
   file: LibraryFile;
@@ -37,7 +37,7 @@ export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
 
 /** A part's picture, which is that of its first plate that has one. */
 export function PartThumbnail({ part }: Readonly<{ part: string | null }>) {
-  const library = useReplica(useShallow(({ tables: { parts, files } }) => ({ parts, files })));
+  const library = useLibrary();
   const shown = platesOf(library, findPart(library, part)).find(({ plate }) => plate.thumbnail);
   if (shown !== undefined) return <Thumbnail file={shown.file} plateIndex={shown.plateIndex} />;
   return (

@@ -56,6 +56,12 @@ export const files: Translation<typeof english> = {
   plateCount: '{{number}}\u00a0Platten',
   objects_one: '1 Objekt',
   objects_other: '{{count}} Objekte',
+  quantity: {
+    perPlate: 'pro Platte',
+    label: 'Anzahl pro Platte: {{name}}',
+    guess: 'Geschätzt',
+    confirm: '{{number}} stimmt',
+  },
   holders: {
     several: 'Auf {{number}} Computern',
     here: 'Nur auf diesem Computer',

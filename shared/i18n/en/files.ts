@@ -53,6 +53,12 @@ export const files = {
   plateCount: '{{number}}\u00a0plates',
   objects_one: '1 object',
   objects_other: '{{count}} objects',
+  quantity: {
+    perPlate: 'per plate',
+    label: 'How many per plate: {{name}}',
+    guess: 'A guess',
+    confirm: '{{number}} is right',
+  },
   holders: {
     several: 'On {{number}} computers',
     here: 'On this computer only',

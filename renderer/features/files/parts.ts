@@ -1,0 +1,28 @@
+/** Looks up parts in the replica. */
+import { useShallow } from 'zustand/react/shallow';
+import type { Shop } from '#shared/domain/model.ts';
+import { entryOf } from '#shared/domain/parts/plates.ts';
+import type { Part, PlateRef } from '#shared/domain/parts/schema.ts';
+import { groupBy } from '#shared/lib/maps.ts';
+import { weakMemo } from '../../lib/collections.ts';
+import { routeHref } from '../../shell/route.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+
+/** The two tables that `findPart`, `platesOf` and the like read. */
+export const useLibrary = () => useReplica(useShallow(({ tables: { parts, files } }) => ({ parts, files })));
+
+/** The address of a part's page. The id of a merged part, or of a file, leads to the part that has its plates. */
+export const partHref = (id: string) => routeHref('files', id);
+
+const partsByFile = weakMemo((parts: Shop['parts']) =>
+  groupBy(
+    [...parts.values()].flatMap((part) => part.plates.map(({ fileId }) => ({ fileId, part }))),
+    ({ fileId }) => fileId,
+  ),
+);
+
+/** The part that a plate belongs to. Without a plate number, that of any of the file's plates. */
+export const partOfPlate = (parts: Shop['parts'], plate: PlateRef): Part | undefined =>
+  partsByFile(parts)
+    .get(plate.fileId ?? '')
+    ?.find(({ part }) => plate.plateIndex === null || entryOf(part, plate))?.part;
