@@ -63,24 +63,53 @@ const post = (width: number, depth: number, height: number): Box[] => [
   [width / 3, depth / 3, 4, width / 3, depth / 3, height],
 ];
 
-/** The weight and the time are those of a whole plate, with `count` parts. */
-const PARTS = (
+/** `count` parts on a plate. The weight and the time are those of the whole plate. */
+type Layout = Readonly<{
+  name: string;
+  shape: readonly Box[];
+  count: number;
+  grams: number;
+  minutes: number;
+}>;
+/** `layout` is for a bed of 256 mm. With `only`, the part is sliced for no other series. */
+type Part = Readonly<{
+  id: string;
+  name: string;
+  filament: Filament;
+  layout: Layout;
+  only?: readonly string[];
+}>;
+
+// prettier-ignore
+export const PARTS: readonly Part[] = (
   [
-    ['din_rail_clip_35mm_reinforced_v7', clip(30, 20, 10), 9, 38, 142],
-    ['Sensor_Housing_Bottom_IP54_rev_C', tray(56, 40, 22), 4, 74, 263],
-    ['handlebar_lamp_mount_31.8mm_left', angle(44, 36, 18), 4, 46, 188],
-    ['gridfinity_bin_2x2x6_with_label_tab', tray(84, 84, 42), 1, 58, 131],
-    ['Phone_Stand_Adjustable_Base_FINAL_v3', post(60, 50, 30), 2, 66, 204],
-    ['relay_cover_8_channel_vented_rev12', tray(70, 34, 14), 4, 52, 171],
-    ['cable_chain_link_15x20_openable', clip(26, 22, 14), 12, 44, 236],
-    ['display_plinth_museum_case_120mm', post(120, 120, 46), 1, 88, 412],
-    ['rain_gauge_funnel_bracket_v2.1', angle(60, 50, 24), 2, 35, 97],
-    ['drawer_divider_corner_piece_tall', angle(34, 34, 36), 6, 61, 219],
-    ['Control_Knob_D-shaft_6mm_knurled', post(24, 24, 16), 12, 29, 155],
-    ['battery_holder_18650_4S_with_lid_slot', tray(78, 70, 20), 2, 81, 327],
+    ['DIN rail clip', 'din_rail_clip_35mm_reinforced_v7', 1, clip(30, 20, 10), 9, 38, 142],
+    ['Sensor housing', 'Sensor_Housing_Bottom_IP54_rev_C', 3, tray(56, 40, 22), 4, 74, 263],
+    ['Lamp mount', 'handlebar_lamp_mount_31.8mm_left', 5, angle(44, 36, 18), 4, 46, 188],
+    ['Gridfinity bin 2×2', 'gridfinity_bin_2x2x6_with_label_tab', 9, tray(84, 84, 42), 1, 58, 131],
+    ['Phone stand', 'Phone_Stand_Adjustable_Base_v3', 0, post(60, 50, 30), 2, 66, 204, ['P1S', 'X1C', 'MK4S']],
+    ['Relay cover', 'relay_cover_8_channel_vented_rev12', 2, tray(70, 34, 14), 5, 65, 214, ['K1C']],
+    ['Cable chain link', 'cable_chain_link_15x20_openable', 4, clip(26, 22, 14), 12, 44, 236],
+    ['Display plinth', 'display_plinth_museum_case_120mm', 0, post(120, 120, 46), 1, 88, 412, ['X1C', 'K1']],
+    ['Rain gauge bracket', 'rain_gauge_funnel_bracket_v2.1', 7, angle(60, 50, 24), 2, 35, 97, ['Voron', 'X1C']],
+    ['Drawer divider', 'drawer_divider_corner_piece_tall', 2, angle(34, 34, 36), 6, 61, 219],
+    ['Control knob', 'Control_Knob_D-shaft_6mm_knurled', 6, post(24, 24, 16), 12, 29, 155],
+    ['Battery holder 4S', 'battery_holder_18650_4S_with_lid_slot', 8, tray(78, 70, 20), 2, 54, 327, ['Voron', 'P1S']],
   ] as const
-).map(([name, shape, count, grams, minutes]) => ({ name, shape, count, grams, minutes }));
-type Part = Readonly<{ name: string; shape: readonly Box[]; count: number; grams: number; minutes: number }>;
+).map(([name, model, filament, shape, count, grams, minutes, only], n) => ({
+  // The uploads take the lower numbers, since each plate first gets a part of its own.
+  id: numbered('PT', 100 + n),
+  name,
+  filament: cycle(FILAMENTS, filament),
+  layout: { name: model, shape, count, grams, minutes },
+  ...(only && { only }),
+}));
+
+export function partNamed(name: string): Part {
+  const part = PARTS.find((one) => one.name === name);
+  if (part === undefined) throw new RangeError(`The farm has no ${name}.`);
+  return part;
+}
 
 /** Printers that print the same files. */
 export type Series = Readonly<{
@@ -117,30 +146,64 @@ const SERIES: readonly Series[] = [
 /** A part, sliced for a series. With `top`, its upper half is printed in that filament, by a second tool. */
 export type Slice = Readonly<{
   series: Pick<Series, 'prefix' | 'bedMm' | 'slicer' | 'profile'>;
-  part: Part;
+  part: Layout;
   filament: Filament;
   top?: Filament;
+  /** The objects have no labels, so their number is a guess. */
+  isUnlabelled?: boolean;
 }>;
 
-/** One for each printer of a series, and two more. */
-export const SLICES: readonly Slice[] = SERIES.flatMap((series, row) =>
-  Array.from({ length: series.count + 2 }, (_, n) => ({
-    series,
-    part: cycle(PARTS, n + row * 5),
-    filament: cycle(FILAMENTS, cycle(series.filaments, n)),
-  })),
+/** Print times, relative to those in `PARTS`. */
+const PACE: Readonly<Record<Series['slicer'], number>> = {
+  BambuStudio: 0.8,
+  OrcaSlicer: 0.95,
+  PrusaSlicer: 1.2,
+};
+
+/** A larger bed holds more. */
+function sliceFor(series: Series, { id, name, layout, filament }: Part) {
+  const count = Math.round((layout.count * series.bedMm) / 256);
+  const grams = Math.round((layout.grams * count) / layout.count);
+  const minutes = Math.round((layout.minutes * count * PACE[series.slicer]) / layout.count);
+  const isUnlabelled = name === 'Rain gauge bracket' && series.prefix === 'X1C';
+  return { partId: id, series, filament, part: { ...layout, count, grams, minutes }, isUnlabelled };
+}
+
+const usualFilaments = (series: Series) => series.filaments.map((n) => cycle(FILAMENTS, n));
+
+/** Unless a part names its series, it is sliced for each one that usually holds its material. */
+export const SLICES = PARTS.flatMap((part) =>
+  SERIES.filter(
+    (series) =>
+      part.only?.includes(series.prefix) ??
+      usualFilaments(series).some(({ material }) => material === part.filament.material),
+  ).map((series) => sliceFor(series, part)),
 );
 
-/** `slice` is what the printer usually prints, and `filaments` what its slots hold, starting with that of `slice`. */
-export const PRINTERS = SERIES.flatMap((series) =>
-  SLICES.filter((slice) => slice.series === series)
-    .slice(0, series.count)
-    .map((slice, n) => ({
-      id: `${series.prefix}-${String(n + 1).padStart(2, '0')}`,
-      series,
-      slice,
-      filaments: Array.from({ length: series.slots }, (_, slot) =>
-        cycle(FILAMENTS, cycle(series.filaments, n + slot)),
-      ),
-    })),
+const revised = cycle(
+  SLICES.filter(({ partId }) => partId === partNamed('Phone stand').id),
+  0,
+);
+/** A plate, and the earlier one that it has replaced. */
+export const REVISION = {
+  current: revised,
+  earlier: {
+    ...revised,
+    part: { ...revised.part, name: 'Phone_Stand_Adjustable_Base_v2', grams: 61, minutes: 151 },
+  },
+};
+
+/** `slice` is what the printer usually prints, in `filament`. Its slots hold `filaments`, starting with that one. */
+export const PRINTERS = SERIES.flatMap((series, row) =>
+  Array.from({ length: series.count }, (_, n) => {
+    const filaments = Array.from({ length: series.slots }, (_, slot) =>
+      cycle(usualFilaments(series), n + slot),
+    );
+    const filament = cycle(filaments, 0);
+    const slices = SLICES.filter(
+      (slice) => slice.series === series && slice.filament.material === filament.material,
+    );
+    const id = `${series.prefix}-${String(n + 1).padStart(2, '0')}`;
+    return { id, series, slice: cycle(slices, n + row), filament, filaments };
+  }),
 );

@@ -7,7 +7,7 @@ import type { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import { callApi, type Target, uploadFile } from '../demo-api.ts';
 import { type DemoPrinter, type Machine, readStatuses, waitFor } from '../demo-printers.ts';
 import type { Event } from '../sample-history.ts';
-import { PRINTERS, SLICES } from './catalogue.ts';
+import { PRINTERS, REVISION, SLICES } from './catalogue.ts';
 import { farmEvents, openingJob } from './records.ts';
 import { writeSlicedFile } from './slicer.ts';
 
@@ -29,17 +29,17 @@ const INCIDENTS: Readonly<Record<string, (printer: SimulatedPrinter) => unknown>
   'MK3S-02': (printer) => printer.finish(),
 };
 
-export const FARM_MACHINES: readonly Machine[] = PRINTERS.map(({ id, series, slice }) => ({
+export const FARM_MACHINES: readonly Machine[] = PRINTERS.map(({ id, series, filament }) => ({
   id,
   kind: series.kind,
   model: series.model,
-  ...(series.hasCamera && { colour: slice.filament.hex }),
+  ...(series.hasCamera && { colour: filament.hex }),
 }));
 
 /** Uploads the files, and returns the events that are left to replay. */
 export async function prepareFarmData(target: Target): Promise<readonly Event[]> {
   const ids = new Map<object, string>();
-  for (const slice of SLICES) {
+  for (const slice of [REVISION.earlier, ...SLICES]) {
     const { name, content } = writeSlicedFile(slice);
     ids.set(slice, await uploadFile(target, name, slice.series.prefix, content));
   }

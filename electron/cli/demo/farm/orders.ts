@@ -1,13 +1,20 @@
 /** The farm's two products, and an order in each state that the list usually shows. */
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
-import { cycle, type Slice, SLICES } from './catalogue.ts';
+import { partNamed } from './catalogue.ts';
 
 /** The number of jobs that `farmOrders` queues. */
-export const ORDER_JOBS = 6;
+export const ORDER_JOBS = 7;
 
-export function farmOrders(fileId: (slice: Slice) => string, now: number): SingleInput[] {
-  const file = (n: number) => ({ fileId: fileId(cycle(SLICES, n)) });
+const line = (name: string, quantity: number, priceCents: number) => ({
+  part: partNamed(name).id,
+  quantity,
+  priceCents,
+});
+
+const CLIPS_IN_STOCK = { Charcoal: 30, 'Jade White': 21, 'Lipstick Red': 9 };
+
+export function farmOrders(now: number): SingleInput[] {
   const inDays = (days: number) => Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS;
   const type = 'order.create';
   return [
@@ -16,23 +23,29 @@ export function farmOrders(fileId: (slice: Slice) => string, now: number): Singl
       sku: 'DIN-35',
       name: 'DIN rail clips, pack of 3',
       priceCents: 690,
-      parts: [{ ...file(0), quantity: 3 }],
+      colours: Object.keys(CLIPS_IN_STOCK),
+      parts: [{ part: partNamed('DIN rail clip').id, quantity: 3 }],
     },
     {
       type: 'product.create',
       sku: 'SENS-54',
       name: 'Sensor housing',
       priceCents: 1_250,
-      parts: [{ ...file(1), quantity: 1 }],
+      parts: [{ part: partNamed('Sensor housing').id, quantity: 1 }],
     },
-    { type: 'part.count', id: 'PT-0001', stock: 30 },
-    { type: 'part.count', id: 'PT-0002', stock: 3 },
+    ...Object.entries(CLIPS_IN_STOCK).map(([colour, stock]): SingleInput => ({
+      type: 'part.count',
+      id: partNamed('DIN rail clip').id,
+      colour,
+      stock,
+    })),
+    { type: 'part.count', id: partNamed('Sensor housing').id, stock: 3 },
     {
       type,
       id: 'O-0001',
       customer: 'Web shop',
       externalId: '#1041',
-      lines: [{ sku: 'DIN-35', quantity: 2 }],
+      lines: [{ sku: 'DIN-35', colour: 'Charcoal', quantity: 2 }],
     },
     { type: 'order.deliver', id: 'O-0001' },
     {
@@ -40,21 +53,32 @@ export function farmOrders(fileId: (slice: Slice) => string, now: number): Singl
       customer: 'Web shop',
       externalId: '#1042',
       dueAt: inDays(1),
-      lines: [{ sku: 'DIN-35', quantity: 4 }],
+      lines: [
+        { sku: 'DIN-35', colour: 'Charcoal', quantity: 4 },
+        { sku: 'DIN-35', colour: 'Jade White', quantity: 2 },
+      ],
     },
     { type, customer: 'Weather & Sons', dueAt: inDays(3), lines: [{ sku: 'SENS-54', quantity: 11 }] },
     {
       type,
       customer: 'Lindner Cycles',
       dueAt: inDays(5),
-      lines: [2, 4, 5].map((n) => ({ ...file(n), quantity: 12, priceCents: 280 + n * 40 })),
+      lines: [line('Lamp mount', 12, 360), line('Phone stand', 12, 440), line('Control knob', 40, 120)],
     },
     {
       type,
       customer: 'Okafor Robotics',
       externalId: 'PO-7731',
       dueAt: inDays(9),
-      lines: [3, 6].map((n) => ({ ...file(n), quantity: 6, priceCents: 590 })),
+      lines: [line('Gridfinity bin 2×2', 6, 590), line('Cable chain link', 90, 60)],
+    },
+    // It will be late, because the part is sliced for only one printer.
+    {
+      type,
+      customer: 'Hofmann Switchgear',
+      dueAt: inDays(4),
+      priority: 1,
+      lines: [line('Relay cover', 200, 480)],
     },
   ];
 }

@@ -2,7 +2,7 @@
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
 import type { Event } from '../sample-history.ts';
-import { cycle, FILAMENTS, numbered, PRINTERS, type Slice, SLICES } from './catalogue.ts';
+import { cycle, FILAMENTS, numbered, PARTS, PRINTERS, REVISION, type Slice, SLICES } from './catalogue.ts';
 import { farmOrders, ORDER_JOBS } from './orders.ts';
 
 const SPOOLS = 150;
@@ -13,7 +13,7 @@ const HISTORY_DAYS = 12;
 /** Each past order takes this many days, on one of which its printer stands still. */
 const ORDER_DAYS = 3;
 /** The prints of a day end in waves, this many hours after they began. */
-const WAVES = [2.5, 4, 7];
+const WAVES = [2.5, 4, 9];
 
 const OPERATORS = ['Ada', 'Ben', 'Mira'];
 const CUSTOMERS = [
@@ -41,7 +41,7 @@ function equipment(): SingleInput[] {
   const loaded = PRINTERS.flatMap(({ id, filaments }) =>
     filaments.map((filament, n) => ({ filament, printer: id, slot: n + 1 })),
   );
-  const used = SLICES.map(({ filament }) => filament);
+  const used = PRINTERS.map(({ filament }) => filament);
   const stock = [...FILAMENTS, ...used];
   const spool = (n: number, filament: string, grams: number, location = ''): SingleInput => ({
     type: 'spool.create',
@@ -90,18 +90,41 @@ function equipment(): SingleInput[] {
   ];
 }
 
+function parts(fileId: FileIds): SingleInput[] {
+  const { current, earlier } = REVISION;
+  return [
+    ...PARTS.map(({ id, name }): SingleInput => {
+      const slices = [earlier, ...SLICES].filter(({ partId }) => partId === id);
+      return { type: 'part.create', id, name, plates: slices.map((slice) => ({ fileId: fileId(slice) })) };
+    }),
+    {
+      type: 'part.setPlate',
+      id: current.partId,
+      fileId: fileId(current),
+      replaces: { fileId: fileId(earlier) },
+    },
+  ];
+}
+
+/** What a job asks for to fill some plates of the printer's usual part, in the colour that is loaded. */
+const usualWork = ({ slice, filament }: (typeof PRINTERS)[number], plates: number) => ({
+  part: slice.partId,
+  parts: plates * slice.part.count,
+  colour: filament.colour,
+});
+
 /** One day of prints, recorded by hand. Returns the commands of the morning, and then those of each wave. */
-function pastDay(day: number, fileId: FileIds): SingleInput[][] {
+function pastDay(day: number): SingleInput[][] {
   const morning: SingleInput[] = [];
   const waves = WAVES.map((): SingleInput[] => []);
   const order = Math.floor(day / ORDER_DAYS);
   const step = day % ORDER_DAYS;
-  PRINTERS.forEach(({ id: printer, slice }, index) => {
+  PRINTERS.forEach((machine, index) => {
+    const { id: printer, slice } = machine;
     const n = order * PRINTERS.length + index;
     const id = numbered('J', n);
     const customer = cycle(CUSTOMERS, n);
-    if (step === 0)
-      morning.push({ type: 'job.create', id, fileId: fileId(slice), copies: ORDER_DAYS - 1, customer });
+    if (step === 0) morning.push({ type: 'job.create', id, ...usualWork(machine, ORDER_DAYS - 1), customer });
     // An order with a failure needs its spare day.
     const isSpare = step === n % ORDER_DAYS;
     const fails = isSpare && n % 7 === 0 && step < ORDER_DAYS - 1;
@@ -119,16 +142,14 @@ function pastDay(day: number, fileId: FileIds): SingleInput[][] {
 }
 
 /** The first jobs are those of the opening prints. A few of the others are overdue, urgent or on hold. */
-function openJobs(fileId: FileIds, now: number): SingleInput[] {
+function openJobs(now: number): SingleInput[] {
   return Array.from({ length: OPEN_JOBS - ORDER_JOBS }, (_, n): SingleInput[] => {
     const id = openingJob(n);
-    const slice = PRINTERS[n]?.slice ?? cycle(SLICES, n * 7);
     const days = n % 83 === 45 ? -1 - (n % 2) : 1 + ((n * 11) % 21);
     const create: SingleInput = {
       type: 'job.create',
       id,
-      fileId: fileId(slice),
-      copies: cycle([1, 2, 1, 1, 3, 1, 1, 2, 1, 1, 1, 1, 6], n),
+      ...usualWork(cycle(PRINTERS, n), cycle([1, 2, 1, 1, 3, 1, 1, 2, 1, 1, 1, 1, 6], n)),
       customer: cycle(CUSTOMERS, n * 3),
       dueAt: n % 5 === 4 ? null : Math.ceil(now / HOUR_MS) * HOUR_MS + days * DAY_MS,
       priority: n % 61 === 50 ? 1 : 0,
@@ -144,20 +165,20 @@ function openJobs(fileId: FileIds, now: number): SingleInput[] {
 /** Returns the farm's events in order. They all succeed on an empty shop whose library has the files. */
 export function farmEvents(fileId: FileIds, now: number): readonly Event[] {
   const days = Array.from({ length: HISTORY_DAYS }, (_, day) =>
-    pastDay(day, fileId).map((commands, wave) => ({
+    pastDay(day).map((commands, wave) => ({
       ago: (HISTORY_DAYS - day) * DAY_MS - (WAVES[wave - 1] ?? 0) * HOUR_MS,
       commands,
     })),
   );
-  const jobs = openJobs(fileId, now);
+  const jobs = openJobs(now);
   return [
-    { ago: (HISTORY_DAYS + 1) * DAY_MS, commands: equipment() },
+    { ago: (HISTORY_DAYS + 1) * DAY_MS, commands: [...equipment(), ...parts(fileId)] },
     ...days.flat(),
     ...Array.from({ length: Math.ceil(jobs.length / BATCH) }, (_, n) => ({
       ago: (12 - n) * HOUR_MS,
       commands: jobs.slice(n * BATCH, (n + 1) * BATCH),
     })),
-    { ago: 2 * HOUR_MS, commands: farmOrders(fileId, now) },
+    { ago: 2 * HOUR_MS, commands: farmOrders(now) },
   ].map(({ ago, commands }, n) => ({
     ago,
     operator: cycle(OPERATORS, n),

@@ -129,12 +129,12 @@ const printTime = (minutes: number, separator: string) =>
   `${Math.floor(minutes / 60)}h${separator}${minutes % 60}m`;
 
 function writeGcode(
-  { part, series, filament, top }: Slice,
+  { part, series, filament, top, isUnlabelled }: Slice,
   objects: readonly Placed[],
   thumbnail: Buffer,
 ): string {
   const { header, layer, label } = DIALECTS[series.slicer];
-  const [signature, ...declarations] = header(objects);
+  const [signature, ...declarations] = header(isUnlabelled ? [] : objects);
   const lengthMm = part.grams * MM_PER_GRAM;
   const extrusion = (lengthMm / (LAYERS * objects.length * 4)).toFixed(5);
   const filaments = top ? [filament, top] : [filament];
@@ -146,7 +146,8 @@ function writeGcode(
     ...objects.flatMap((object) => {
       const [start, end] = label(object);
       const moves = outline(object).map(([x, y]) => `G1 X${x} Y${y} E${extrusion}`);
-      return [start, `G1 X${object.x} Y${object.y + object.depth}`, ...moves, end];
+      const path = [`G1 X${object.x} Y${object.y + object.depth}`, ...moves];
+      return isUnlabelled ? path : [start, ...path, end];
     }),
   ]);
   const base64 = thumbnail.toString('base64');
@@ -211,6 +212,6 @@ export function writeSlicedFile(slice: Slice): { name: string; content: Uint8Arr
   const words = [part.name, `x${part.count}`, '0.4n_0.2mm', filament.material, series.prefix];
   const name = `${words.join('_')}_${printTime(part.minutes, '')}.gcode`;
   return series.slicer === 'BambuStudio'
-    ? { name: `${name}.3mf`, content: pack(slice, objects, gcode, thumbnail) }
+    ? { name: `${name}.3mf`, content: pack(slice, slice.isUnlabelled ? [] : objects, gcode, thumbnail) }
     : { name, content: Buffer.from(gcode) };
 }
