@@ -132,8 +132,8 @@ export const CONNECTION_REQUESTS = {
     params: z.object({
       text: z.string().max(MAX_SEARCH),
       status: z.enum(['Done', 'Cancelled']).nullable(),
-      /** Restricts the search to the jobs of one library file. */
-      fileId: Id.optional(),
+      /** Restricts the search to the jobs of one part, including those of parts that were merged into it. */
+      part: Id.optional(),
       /** Completion time range: `from` inclusive, `to` exclusive. */
       from: z.number().nullable(),
       to: z.number().nullable(),

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { ENTITY_TABLES, SHAPES } from '../domain/entities.ts';
 import type * as model from '../domain/model.ts';
 import { Principal } from '../domain/access/permissions.ts';
+import { Plate } from '../domain/files/schema.ts';
 import { Scope } from '../domain/access/schema.ts';
 import { Source, USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SPOOL_STATES } from '../domain/spools/warning.ts';
@@ -36,12 +37,19 @@ export const Job = z.object(SHAPES.jobs).meta({ id: 'Job' });
 export const Print = z
   .object({
     ...SHAPES.prints,
-    name: text.meta({ description: 'Its file, as the screens show it. Empty if the printer gave no name.' }),
+    name: text.meta({
+      description: 'Its part or file, as the screens show it. Empty if the printer gave no name.',
+    }),
     source: Source.nullable().meta({ description: 'The worst source in `usage`. Null while it is running.' }),
     questions: z.array(z.enum(USAGE_QUESTIONS)).meta({ description: 'What a person should check.' }),
   })
   .meta({ id: 'Print' });
-export const LibraryFile = z.object(SHAPES.files).meta({ id: 'File' });
+export const LibraryFile = z
+  .object({
+    ...SHAPES.files,
+    plates: z.array(Plate.extend({ part: text.nullable().meta({ description: 'The part that it makes.' }) })),
+  })
+  .meta({ id: 'File' });
 export const Order = z.object({ ...SHAPES.orders, ...OrderFigures.partial().shape }).meta({
   id: 'Order',
   description: 'The optional fields are computed, and are in every response to a GET.',

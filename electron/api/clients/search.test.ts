@@ -31,6 +31,8 @@ function shopsOf(jobs: readonly Job[]) {
   for (const job of jobs) [segmented, list].forEach((archive) => archive.add(job));
   return [segmented, list].map((archive) => {
     const tables = new Tables();
+    for (const [id, mergedInto] of Object.entries({ clip: null, lid: null, merged: 'clip' }))
+      tables.parts.set(id, makeRecord('parts', { id, name: id, plates: [], mergedInto, createdAt: 0 }));
     return Object.assign(tables, { archive: { ...tables.archive, jobs: archive } });
   });
 }
@@ -71,9 +73,14 @@ describe('searchJobs', () => {
     expect(await findIds(jobs, { text: 'completedAt' })).toEqual([]);
   });
 
-  it('filters by library file', async () => {
-    const jobs = [done(1, { fileId: 'abc' }), ...many.slice(1, 600), done(601, { note: 'abc' })];
-    expect(await findIds(jobs, { fileId: 'abc' })).toEqual(['J-1']);
+  it('matches the name of the part', async () => {
+    expect(await findIds([done(1, { name: 'Cable clip' }), done(2)], { text: 'cable' })).toEqual(['J-1']);
+  });
+
+  it('filters by part, including those that were merged into it', async () => {
+    const others = [done(601, { part: 'lid', note: 'clip' }), done(602, { part: 'clip' })];
+    const jobs = [done(1, { part: 'merged' }), ...many.slice(1, 600), ...others];
+    expect(await findIds(jobs, { part: 'clip' })).toEqual(['J-602', 'J-1']);
   });
 
   it('filters by status and completion time', async () => {

@@ -16,7 +16,7 @@ import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
 import { exclusiveTurn } from './turn-queue.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
-import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
+import { isSamePart } from '#shared/domain/parts/plates.ts';
 
 /** Maximum time to block the event loop. */
 const SLICE_MS = 4;
@@ -52,7 +52,7 @@ export async function searchJobs(
   };
   const matches = (job: Job) =>
     (params.status === null || job.status === params.status) &&
-    (params.fileId === undefined || fileIdsOf(workstation.shop, job).includes(params.fileId)) &&
+    (params.part === undefined || isSamePart(workstation.shop, job.part, params.part)) &&
     isCompletedWithin(job, params) &&
     matchesTerms(job, words, context());
   const found: Job[] = [];
@@ -94,23 +94,25 @@ const matchingPrinters = ({ printers }: Workstation['shop'], word: string) =>
   [...printers.values()].filter(({ id, name }) => `${id} ${name}`.toLowerCase().includes(word));
 
 /**
- * Builds a test on raw JSON that rules out records which cannot match the words, status and file. Quotes in values
+ * Builds a test on raw JSON that rules out records which cannot match the words, status and part. Quotes in values
  * are escaped, so field names match unambiguously. Yields per word, because each needs a scan of all
  * filaments.
  */
 function* buildPrefilter(
   shop: Workstation['shop'],
   words: readonly string[],
-  { status, fileId = '' }: SearchParams,
+  { status, part }: SearchParams,
 ): Generator<undefined, (text: string) => boolean> {
   const state = status === null ? '' : `"status":"${status}"`;
+  const partIds =
+    part === undefined ? [''] : [...shop.parts.keys()].filter((id) => isSamePart(shop, id, part));
   const terms: Readonly<{ mention: string; otherwise: (text: string) => boolean }>[] = [];
   for (const word of words) {
     terms.push({ mention: JSON.stringify(word).slice(1, -1), otherwise: buildIndirectFilter(shop, word) });
     yield;
   }
   return (text) => {
-    if (!text.includes(state) || !text.includes(fileId)) return false;
+    if (!text.includes(state) || !partIds.some((id) => text.includes(id))) return false;
     const lowerCase = terms.length === 0 ? '' : text.toLowerCase();
     return terms.every(({ mention, otherwise }) => lowerCase.includes(mention) || otherwise(text));
   };

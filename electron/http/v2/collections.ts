@@ -4,6 +4,8 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { KindName } from '#shared/contract/v2.ts';
 import type { Kind } from '#shared/domain/results.ts';
 import type { Activity, Entities, State } from '#shared/domain/model.ts';
+import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
+import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { worstSource } from '#shared/domain/prints/usage.ts';
@@ -56,6 +58,13 @@ export function present(shop: State, kind: KindName, record: object): object {
     const name = printName(print, jobOf(shop, print));
     return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
   }
+  if (kind === 'files') {
+    const { id: fileId, plates } = record as Records['files'];
+    const parts = [...shop.index.find('parts', byFile(fileId))];
+    const partOf = (plateIndex: number) =>
+      parts.find((id) => entryOf(shop.parts.get(id), { fileId, plateIndex })) ?? null;
+    return { ...record, plates: plates.map((plate) => ({ ...plate, part: partOf(plate.index) })) };
+  }
   if (kind === 'printers') {
     const printer = record as Records['printers'];
     return {
@@ -68,7 +77,7 @@ export function present(shop: State, kind: KindName, record: object): object {
   return kind === 'spools' ? { ...record, displayState: getSpoolState(record as Records['spools']) } : record;
 }
 
-/** Returns a record as the API presents it. Also searches the archive. */
+/** Returns a record as the API presents it. Also searches the archive, and follows a merged part. */
 export function findRecord(shop: State, kind: KindName, id: string): object | undefined {
   switch (kind) {
     case 'jobs':
@@ -76,6 +85,8 @@ export function findRecord(shop: State, kind: KindName, id: string): object | un
       const record = shop[kind].get(id) ?? shop.archive[kind].get(id);
       return record && present(shop, kind, record);
     }
+    case 'parts':
+      return findPart(shop, id);
     case 'activity':
       return shop.archive.activity.get(id);
     default: {

@@ -16,6 +16,7 @@ import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';
+import { findRecord } from './collections.ts';
 import { refusalToHttpError } from './errors.ts';
 import { StockQuery, readStock } from './stock.ts';
 import { toResponse, routeFor } from './writes.ts';
@@ -50,7 +51,7 @@ export function examples(): readonly Example[] {
 function uploadExample(tables: Tables, meta: Meta, { upload: body }: UploadStep) {
   const { changes, appends } = apply(tables, ADD_FILE, meta);
   tables.commit(changes, appends);
-  const response = { id: ADD_FILE.id, created: true, entity: tables.files.get(ADD_FILE.id) };
+  const response = { id: ADD_FILE.id, created: true, entity: findRecord(tables, 'files', ADD_FILE.id) };
   return {
     method: 'POST',
     path: '/api/v2/files',

@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import { type KindName, PRINTER_STATES } from '#shared/contract/v2.ts';
 import { ENTITY_TABLES } from '#shared/domain/entities.ts';
-import { JOB_STATUSES } from '#shared/domain/model.ts';
+import { JOB_STATUSES, type Shop } from '#shared/domain/model.ts';
+import { isSamePart } from '#shared/domain/parts/plates.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
 import { ORDER_STATES } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
@@ -16,7 +17,7 @@ type Query = Readonly<Record<string, string | undefined>>;
 type Field<E> = Readonly<{
   schema: z.ZodType<string, string>;
   /** @param query all query parameters */
-  matches: (record: E, expected: string, query: Query) => boolean;
+  matches: (record: E, expected: string, query: Query, shop: Shop) => boolean;
 }>;
 type Filters = { readonly [K in KindName]: Readonly<Record<string, Field<Records[K]>>> };
 
@@ -110,7 +111,10 @@ const FILTERS: Filters = {
     submittedBy: exact((job) => job.submittedBy),
     held: flag((job) => job.held),
     order: exact((job) => job.order),
-    part: exact((job) => job.part),
+    part: {
+      schema: Text,
+      matches: (job, expected, _query, shop) => isSamePart(shop, job.part, expected || null),
+    },
     customer: caseInsensitive((job) => job.customer),
   },
   prints: {
@@ -143,7 +147,10 @@ const FILTERS: Filters = {
     },
     retired: flag((product) => product.retired),
   },
-  parts: { fileId: exact((part) => part.fileId) },
+  parts: {
+    name: caseInsensitive((part) => part.name),
+    fileId: anyOf((part) => part.plates.map(({ fileId }) => fileId)),
+  },
   activity: {
     table: {
       schema: z.enum(ENTITY_TABLES),
@@ -168,11 +175,16 @@ export function filterShape(kind: KindName): Record<string, z.ZodOptional> {
   );
 }
 
-/** Builds a predicate from a query validated against `filterShape`. */
-export function buildFilter<K extends KindName>(kind: K, query: Query): (record: Records[K]) => boolean {
+/** Builds a predicate from a query validated against `filterShape`. A merged part never matches. */
+export function buildFilter<K extends KindName>(
+  kind: K,
+  query: Query,
+  shop: Shop,
+): (record: Records[K]) => boolean {
   const expected = Object.entries<Field<Records[K]>>(FILTERS[kind]).flatMap(([name, { matches }]) => {
     const value = query[name];
-    return value === undefined ? [] : [(record: Records[K]) => matches(record, value, query)];
+    return value === undefined ? [] : [(record: Records[K]) => matches(record, value, query, shop)];
   });
-  return (record) => expected.every((matches) => matches(record));
+  return (record) =>
+    !('mergedInto' in record && record.mergedInto) && expected.every((matches) => matches(record));
 }

@@ -39,7 +39,10 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
   files: { list: 'List library files, oldest first.', get: 'Get the metadata of a library file.' },
   orders: { list: 'List orders, oldest first.', get: 'Get an order.' },
   products: { list: 'List products, oldest first.', get: 'Get a product.' },
-  parts: { list: 'List the parts of products with their stock, oldest first.', get: 'Get a part.' },
+  parts: {
+    list: 'List parts with their plates and stock, oldest first.',
+    get: 'Get a part, or the one that it was merged into.',
+  },
   activity: { list: 'List the activity log, newest first.', get: 'Get an entry of the activity log.' },
 };
 

@@ -24,7 +24,7 @@ import { registerSession } from './session.ts';
 import { registerBackups } from './backups.ts';
 import { registerChannels } from './channels.ts';
 
-const DESCRIPTION = `Read and change the shop's filaments, spools, printers and jobs.
+const DESCRIPTION = `Read and change the shop's orders, parts, jobs, printers and filament.
 
 **Authentication.** Send \`Authorization: Bearer TOKEN\` with an API token or, on the workstation itself, the contents
 of \`api-token\` in its data folder. A 403 names the missing permission in \`params.permission\`.

@@ -76,7 +76,7 @@ const toStockRow = ({ filament, ...amounts }: FilamentStock): z.input<typeof Sto
 export function readStock(shop: Shop, index: number, query: StockParams): string {
   const page = new Page(query.limit ?? DEFAULT_PAGE_SIZE);
   const follows = afterCursor(query.cursor);
-  const matches = buildFilter('filaments', query as Readonly<Record<string, string | undefined>>);
+  const matches = buildFilter('filaments', query as Readonly<Record<string, string | undefined>>, shop);
   const rows = stockOf(shop)
     .filter((stock) => {
       const { filament } = stock;

@@ -16,9 +16,9 @@ import { openZip } from '../../platform/zip.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-export const FORMAT = 7;
+export const FORMAT = 8;
 /** The format that commit d0cef8e5 wrote. It must stay restorable when `FORMAT` is raised. */
-const BASELINE_FORMAT = 6;
+export const BASELINE_FORMAT = 6;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';

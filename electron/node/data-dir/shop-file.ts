@@ -18,7 +18,7 @@ import { writeAtomically } from '../../platform/files.ts';
  * Format of the data directory as a whole. Until the first release, raise it whenever the stored form changes. A
  * directory in an older format is left untouched, and its newest backup is offered (docs/development/backups.md).
  */
-const FORMAT = 9;
+const FORMAT = 10;
 
 const Header = z.object({ format: z.number() });
 

@@ -218,11 +218,11 @@ describe('data directory', () => {
   });
 
   it.each([
-    { name: 'not JSON', text: '{"format":9,', expected: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'malformed', text: '{"format":9,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'not JSON', text: '{"format":10,', expected: /shop\.json is damaged: it is not JSON\.$/ },
+    { name: 'malformed', text: '{"format":10,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
     {
       name: 'from a newer version',
-      text: '{"format":10}',
+      text: '{"format":11}',
       expected: /newer version of PrintRaft: please update this workstation\.$/,
     },
   ])('is left untouched if shop.json is $name', async ({ text, expected }) => {

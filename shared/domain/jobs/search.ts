@@ -7,7 +7,10 @@ export const normaliseQuery = (search: string): string => search.trim().toLowerC
 /** A key that is equal for spellings of a customer's name that differ only in case, spacing or punctuation. */
 export const customerKey = (name: string): string => name.toLowerCase().replace(/[\s.,'’-]/g, '');
 
-type SearchableJob = Pick<Job, 'id' | 'file' | 'printer' | 'note' | 'customer' | 'materials' | 'print'>;
+type SearchableJob = Pick<
+  Job,
+  'id' | 'name' | 'file' | 'printer' | 'note' | 'customer' | 'materials' | 'print'
+>;
 
 /** Related records that a search also looks at. */
 export type SearchContext = Readonly<{
@@ -34,9 +37,9 @@ export const splitTerms = (query: string): readonly string[] =>
  */
 export function matchesTerms(job: SearchableJob, terms: readonly string[], context: SearchContext): boolean {
   if (terms.length === 0) return true;
-  const { id, file, printer, note, customer, materials } = job;
+  const { id, name, file, printer, note, customer, materials } = job;
   const needs = materials.flatMap(({ spool, material, colour }) => [spool, material, colour]);
-  const own = [id, file, printer, note, customer, ...needs].map((text) => (text ?? '').toLowerCase());
+  const own = [id, name, file, printer, note, customer, ...needs].map((text) => (text ?? '').toLowerCase());
   const isIn = (texts: readonly string[], term: string) => texts.some((text) => text.includes(term));
   const unmatched = terms.filter((term) => !isIn(own, term));
   if (unmatched.length === 0) return true;

@@ -51,6 +51,10 @@ export function findPart(library: Pick<Library, 'parts'>, id: Id | null): Part |
   return part?.mergedInto ? findPart(library, part.mergedInto) : part;
 }
 
+/** Whether two ids mean one part, now that either may have been merged. */
+export const isSamePart = (library: Pick<Library, 'parts'>, a: Id | null, b: Id | null) =>
+  (findPart(library, a)?.id ?? a) === (findPart(library, b)?.id ?? b);
+
 export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | undefined =>
   part?.plates.find((entry) => isSamePlate(entry, plate));
 

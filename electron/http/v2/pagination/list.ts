@@ -79,7 +79,7 @@ function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
     stages: STAGES[kind],
     rows: kind === 'activity' ? [] : Array.from<Row>(shop[kind].values()),
     archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
-    matches: buildFilter(kind, query as Readonly<Record<string, string | undefined>>),
+    matches: buildFilter(kind, query as Readonly<Record<string, string | undefined>>, shop),
   };
   // All parts have the same record type, which the compiler cannot infer across the union.
   return parts as unknown as ListSource;
