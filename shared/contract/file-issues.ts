@@ -86,8 +86,8 @@ type SimpleIssues = Readonly<{
   idConflict: NoParams;
   filamentExists: Readonly<{ id: string }>;
   /* Orders and products. */
-  noSuchFile: Readonly<{ name: string }>;
-  ambiguousFile: Readonly<{ name: string }>;
+  noSuchPart: Readonly<{ name: string }>;
+  ambiguousPart: Readonly<{ name: string }>;
   etsySummary: NoParams;
   personalColumn: NoParams;
   notQuantity: NoParams;

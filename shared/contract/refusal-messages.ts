@@ -127,6 +127,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   plateQuantity: ({ t }, params) => t('refusals.plateQuantity', params),
   ownedFilament: ({ t }, params) => t('refusals.ownedFilament', params),
   notForOrder: ({ t }, params) => t('refusals.notForOrder', params),
+  miscounted: ({ t }, params) => t('refusals.miscounted', params),
   partFileDeleted: ({ t }, params) => t('refusals.partFileDeleted', params),
   ownedJob: ({ t }, params) => t('refusals.ownedJob', params),
   lastCopies: ({ t }, { name }) => t('refusals.lastCopies', { name }),

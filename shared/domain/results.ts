@@ -130,6 +130,7 @@ export type Refusal =
   | RefusalOf<'duplicateExternalId', { order: Id }>
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
+  | RefusalOf<'miscounted', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
   /** An order or a minimum stock decides how many parts the job prints. */
   | RefusalOf<'ownedJob', { job: Id }>

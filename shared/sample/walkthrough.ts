@@ -53,7 +53,7 @@ const REPEAT_JOB = 'J-0002';
 const PRINTER = 'MK4S-1';
 const ORDER = 'O-0001';
 const PRODUCT = 'PD-0001';
-const PART = 'PT-0001';
+const PART = 'clip';
 
 const step = (type: CommandType, id: string, body: object, summary: string): Step => ({
   summary,
@@ -75,8 +75,9 @@ const product = {
 
 const pendingJob = { file: 'vase.gcode', weightMg: 80_000, material: 'PETG', approval: 'pending' };
 
-/** The file states neither its material nor its weight. */
-const clip = { fileId: FILE, material: 'PETG', weightMg: 4_000 };
+/** The file does not state its material. */
+const clip = { part: PART, material: 'PETG' };
+const NO_PLATE = { fileId: null, plateIndex: null, colour: null, material: null };
 const waitingLine = {
   id: 1,
   name: 'Ring',
@@ -84,11 +85,8 @@ const waitingLine = {
   priceCents: null,
   sku: 'RING',
   product: null,
-  fileId: null,
-  plateIndex: null,
-  colour: null,
-  material: null,
-  weightMg: null,
+  part: null,
+  ...NO_PLATE,
 };
 
 export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)[] = [
@@ -229,12 +227,23 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   { summary: 'Upload it again, which gives the same ID.', upload: GCODE },
   step('file.edit', FILE, { tags: ['maintenance'] }, 'Tag the file.'),
   create(
+    'part.create',
+    { id: PART, name: 'Clip', plates: [{ fileId: FILE, quantity: 1 }] },
+    'Say which plates make a part, and how many each makes.',
+  ),
+  step(
+    'part.setPlate',
+    PART,
+    { fileId: FILE, weightMg: 4_000 },
+    'Give the weight that the file does not state.',
+  ),
+  create(
     'product.create',
     { sku: 'CLIP-2', name: 'Pair of clips', priceCents: 450, parts: [{ ...clip, quantity: 2 }] },
     'Add a product that takes two of one part.',
   ),
-  step('part.edit', PART, { name: 'Clip' }, 'Name the part.'),
-  step('part.count', PART, { stock: 6 }, 'Count six in stock.'),
+  step('part.edit', PART, { name: 'Cable clip' }, 'Rename the part.'),
+  step('part.count', PART, { stock: 6, material: 'PETG' }, 'Count six in stock.'),
   create(
     'order.create',
     { customer: 'Grace Hopper', externalId: 'shop-1001', lines: [{ sku: 'CLIP-2', quantity: 5 }] },
@@ -246,8 +255,9 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   create(
     'order.create',
     { customer: 'Ada Lovelace', dueAt: 1_800_000_000_000, lines: [{ ...clip, colour: 'Red', quantity: 8 }] },
-    'Order eight parts from a file.',
+    'Order eight of a part in red.',
   ),
+  step('print.accept', 'P-0001', {}, 'Rejected: only a print for an order can be accepted for it.'),
   step('order.cancel', 'O-0002', {}, 'Cancel that order.'),
   step('product.edit', PRODUCT, { minimumStock: 10 }, 'Keep ten pairs in stock.'),
   step('product.retire', PRODUCT, {}, 'Retire the product.'),
@@ -256,11 +266,9 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     'part.import',
     'hook',
     {
-      ...clip,
-      plateIndex: 1,
-      colour: 'Red',
       name: 'Hook',
-      stock: 12,
+      plates: [],
+      stock: [{ material: 'PLA', colours: [{ colour: 'Red', hex: null }], quantity: 12 }],
       printed: 0,
       printCost: NO_COST,
       createdAt: 0,
@@ -270,7 +278,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step(
     'product.import',
     'hooks',
-    { sku: 'HOOK', name: 'Hook', parts: [{ part: 'hook', quantity: 1 }], createdAt: 0 },
+    { sku: 'HOOK', name: 'Hook', parts: [{ ...NO_PLATE, part: 'hook', quantity: 1 }], createdAt: 0 },
     'Bring in its product.',
   ),
   step(
@@ -278,6 +286,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     'rings',
     { customer: 'Alan Turing', state: 'open', lines: [waitingLine], items: [], createdAt: 0 },
     'Bring in an order that waits for its SKU.',
+  ),
+  step(
+    'part.merge',
+    PART,
+    { parts: ['hook'] },
+    'Merge the hook into the clip, with its stock and its product.',
   ),
   step('filament.retire', FILAMENT, {}, 'Rejected: the filament still has active spools.'),
 ];

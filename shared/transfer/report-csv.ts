@@ -2,7 +2,7 @@ import type { Cost, Figures, ReportRow } from '../contract/reports.ts';
 import type { FullReport } from '../reports/report.ts';
 import { BYTE_ORDER_MARK, writeCsv } from './csv.ts';
 
-const NAME_HEADERS = { printer: 'Printer', job: 'File', person: 'Person', customer: 'Customer' };
+const NAME_HEADERS = { printer: 'Printer', job: 'Name', person: 'Person', customer: 'Customer' };
 
 const percent = (share: number | null) => (share === null ? null : (share * 100).toFixed(1));
 const money = ({ cents }: Cost) => (cents === null ? null : (cents / 100).toFixed(2));

@@ -1,4 +1,4 @@
-/** Parses a full export, skipping finished jobs and stock jobs. */
+/** Parses a full export, skipping finished jobs, and stock jobs, which their products queue again. */
 import { z } from 'zod';
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { zodIssueMessage, fileMessage } from '../contract/file-issues.ts';
@@ -9,7 +9,6 @@ import { isFinished } from '../domain/state/indexes.ts';
 import type { Change, State } from '../domain/model.ts';
 import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
-import { isStockJob } from './restore-orders.ts';
 import { MAX_ERRORS } from './limits.ts';
 
 /** An export may predate an optional field, which then gets its default. */
@@ -79,7 +78,7 @@ export function* readExport(json: unknown): Generator<undefined, State | ParseFa
         errors.push({ path: formatPath([table, position, ...issue.path]), ...zodIssueMessage(issue) });
       if (errors.length >= MAX_ERRORS) return { errors };
       // Each table has its own schema, but TypeScript cannot correlate them across a union.
-      if (entity !== undefined && !('status' in entity && (isFinished(entity) || isStockJob(entity))))
+      if (entity !== undefined && !('status' in entity && (isFinished(entity) || entity.stockKey !== null)))
         shop.commit([{ table, id: entity.id, entity } as Change]);
       yield;
     }

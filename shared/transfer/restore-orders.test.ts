@@ -1,10 +1,12 @@
 import { expect, it } from 'vitest';
 import { withoutHistory } from '../contract/full-export.ts';
+import { SingleSchema } from '../domain/commands.ts';
 import type { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
-import { file, plate } from '../domain/testing/files.ts';
-import { BOX, order, OrderShop, product } from '../domain/testing/orders.ts';
-import { ShopFixture } from '../domain/testing/shop-fixture.ts';
+import { file, fileId, plate } from '../domain/testing/files.ts';
+import { BOX, LID, order, OrderShop, product } from '../domain/testing/orders.ts';
+import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { DAY_MS } from '../lib/time.ts';
 import { exportShop } from './export.ts';
 import { planFileSteps } from './import-file.ts';
 
@@ -15,6 +17,16 @@ function restore(text: string, into: ShopFixture) {
   into.do(...plan.commands);
   return plan;
 }
+
+const LID_FILE = file('lid', { plates: [plate({ objectCount: 4 })] });
+
+/** A shop with only what the commands add, some time after the exported one. */
+function laterShop(...commands: Parameters<OrderShop['do']>): OrderShop {
+  const empty = Object.setPrototypeOf(new ShopFixture(), OrderShop.prototype) as OrderShop;
+  return empty.advance(DAY_MS).do(...commands);
+}
+
+const liveParts = (shop: Tables) => [...shop.parts.values()].filter(({ mergedInto }) => mergedInto === null);
 
 function busyShop(): OrderShop {
   const shop = new OrderShop().do(product({ minimumStock: 2 }), {
@@ -32,7 +44,7 @@ function busyShop(): OrderShop {
 
 it('restores orders, products and stock with their progress, once', () => {
   const shop = busyShop();
-  const into = new OrderShop();
+  const into = laterShop(file('box'), LID_FILE, printer('P1'), spool('S1', { totalMg: 10_000_000 }));
   expect(restore(exported(shop), into).errors).toEqual([]);
   for (const id of ['A', 'B', 'C', 'D']) {
     const { state, externalId, good, wanted, missing, cost, expectedCost, price, unknownSkus } =
@@ -49,10 +61,11 @@ it('restores orders, products and stock with their progress, once', () => {
       unknownSkus,
     });
   }
-  expect([into.stock(), into.products.get('PD')]).toEqual([1, shop.products.get('PD')]);
+  const { part = '' } = into.products.get('PD')?.parts[0] ?? {};
+  expect(into.parts.get(part)).toEqual({ ...shop.parts.get('PT-0001'), id: part });
   expect(into.openJobs()).toMatchObject([
     { order: 'B', parts: 2 },
-    { order: null, part: 'PT-0001', parts: 1 },
+    { order: null, part, parts: 1 },
   ]);
   expect(restore(exported(shop), into).commands).toEqual([]);
   expect(into.printPlates('J-0002', 2).order('B').state).toBe('ready');
@@ -63,7 +76,109 @@ it('restores them before their files, which are needed only to print', () => {
   expect(restore(exported(busyShop()), into).leftOut).toBeUndefined();
   const more = order('E', [{ sku: 'LID', quantity: 5 }]);
   expect([into.orders.size, into.refusal(more)]).toMatchObject([4, { code: 'partFileDeleted' }]);
-  expect(into.do(file('lid', { plates: [plate({ objectCount: 4 })] })).refusal(more)).toBe('accepted');
+  expect(into.do(LID_FILE, file('box')).refusal(more)).toBe('accepted');
+  expect(into.parts.size).toBe(2);
+  expect(into.job('J-0002')).toMatchObject({ order: 'B', part: 'PT-0002', fileId: BOX, parts: 2 });
+});
+
+const CLIP_FILES = ['old', 'new', 'mini'].map((name) =>
+  file(name, { plates: [plate({ objectCount: null })] }),
+);
+
+/** A clip with a revision, a plate for another printer, stock in two colours, and work that names it in every way. */
+const clipShop = () =>
+  new ShopFixture().do(
+    ...CLIP_FILES,
+    order('early', [{ part: 'PT-0003', quantity: 1 }]),
+    { type: 'order.cancel', id: 'early' },
+    {
+      type: 'part.create',
+      id: 'clip',
+      name: 'Clip',
+      plates: [
+        { fileId: fileId('old'), quantity: 4 },
+        { fileId: fileId('mini'), quantity: 2 },
+      ],
+    },
+    { type: 'part.setPlate', id: 'clip', fileId: fileId('new'), replaces: { fileId: fileId('old') } },
+    { type: 'part.count', id: 'clip', colour: 'Red', stock: 3 },
+    { type: 'part.count', id: 'clip', colour: 'Blue', stock: 5 },
+    product({ parts: [{ part: 'clip', quantity: 1 }], colours: ['Red', 'Blue'] }),
+    order('A', [{ sku: 'LID', colour: 'Blue', quantity: 2 }]),
+    { type: 'job.create', id: 'J', fileId: fileId('new'), parts: 8 },
+  );
+
+it.each([
+  ['before', CLIP_FILES.toReversed(), []],
+  ['after', [], CLIP_FILES],
+  ['partly before', CLIP_FILES.slice(1), CLIP_FILES.slice(0, 1)],
+])('keeps plates, revisions, quantities and colours, with the files added %s', (_, before, after) => {
+  const shop = clipShop();
+  const into = laterShop(...before);
+  expect(restore(exported(shop), into)).not.toHaveProperty('leftOut');
+  into.do(...after);
+  expect(liveParts(into)).toEqual(liveParts(shop));
+  expect(into.order('A').items).toEqual(shop.orders.get('A')?.items);
+  expect(into.order('early').items).toMatchObject([{ part: 'clip' }]);
+  expect(into.job('J')).toMatchObject({ parts: 8, copies: 2 });
+  expect(restore(exported(shop), into).commands).toEqual([]);
+});
+
+it('keeps what the importing shop has said about the plates, and its stock', () => {
+  const plates = [{ fileId: fileId('new'), quantity: 6 }, { fileId: LID }];
+  const into = laterShop(...CLIP_FILES, LID_FILE).do(
+    { type: 'part.create', id: 'clip', name: 'Ours', plates },
+    { type: 'part.count', id: 'clip', colour: 'Red', stock: 1 },
+  );
+  expect(restore(exported(clipShop()), into)).not.toHaveProperty('leftOut');
+  expect(liveParts(into)).toMatchObject([
+    { plates: [4, 2, 6, 4].map((quantity) => ({ quantity })), stock: [{ quantity: 4 }, { quantity: 3 }] },
+  ]);
+});
+
+it('restores a delivered order whose part has been deleted, without giving it another', () => {
+  const shop = new OrderShop().do(
+    { type: 'part.count', id: 'PT-0002', stock: 1 },
+    order('A', [{ fileId: BOX, quantity: 1 }]),
+  );
+  shop.do({ type: 'order.deliver', id: 'A' }, { type: 'file.delete', id: BOX });
+  const into = laterShop(...CLIP_FILES);
+  restore(exported(shop), into);
+  expect(into.order('A')).toMatchObject({ state: 'delivered', good: 1 });
+  expect(into.parts.has(into.order('A').items[0]?.part ?? '')).toBe(false);
+});
+
+it('survives a file whose merges or revisions form a cycle', () => {
+  const json = JSON.parse(exported(clipShop())) as {
+    parts: { id: string; mergedInto: unknown; plates: object[] }[];
+  };
+  for (const part of json.parts) {
+    part.mergedInto &&= part.id;
+    part.plates = part.plates.map((one) => ({
+      ...one,
+      replacedBy: { fileId: fileId('old'), plateIndex: 1 },
+    }));
+  }
+  const into = laterShop();
+  restore(JSON.stringify(json), into);
+  expect(liveParts(into)).toMatchObject([{ id: 'clip', plates: [] }]);
+});
+
+it('refuses commands with a repeated plate, a cycle of revisions, or good parts that do not add up', () => {
+  const { commands } = drain(
+    planFileSteps('everything', new TextEncoder().encode(exported(clipShop())), laterShop()),
+  );
+  const part = commands.find((one) => one.type === 'part.import');
+  const plates = part?.plates ?? [];
+  const isValid = (changed: unknown) => SingleSchema.safeParse({ ...part, plates: changed }).success;
+  expect(isValid(plates)).toBe(true);
+  expect(isValid([...plates, ...plates])).toBe(false);
+  expect(isValid(plates.map((one) => ({ ...one, replacedBy: one })))).toBe(false);
+
+  const last = commands.findLast((one) => one.type === 'order.import');
+  expect(last && laterShop(...commands.slice(0, -1)).refusal({ ...last, held: [] })).toMatchObject({
+    code: 'miscounted',
+  });
 });
 
 it('uploads every open order, and the latest thousand of the others with a warning', () => {

@@ -1,6 +1,8 @@
 /** Converts the parts, products and orders of a full export to commands. */
 import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
-import type { Job, Order, Part, Product, State } from '../domain/model.ts';
+import type { Order, Part, Product, State } from '../domain/model.ts';
+import { leadsToCurrent } from '../domain/orders/imports.ts';
+import type { Id } from '../domain/text.ts';
 import { isActive } from '../domain/orders/schema.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
 
@@ -11,21 +13,55 @@ export type OrderRecord = Readonly<{
   command: (shop: State) => UnvalidatedCommand;
 }>;
 
-/** A product queues its minimum stock again when it is restored. */
-export const isStockJob = ({ order, part }: Job) => part !== null && order === null;
-
 /** `withoutHistory` drops them before the upload, so the only sign is a count that is exactly at its limit. */
 export const mayLackOldOrders = (file: State) =>
   [...file.orders.values()].filter((order) => !isActive(order)).length === MAX_CLOSED_ORDERS;
 
-/** Each record comes after those that it refers to. Restore the jobs first, so that their orders find them. */
-export function* orderRecords(file: State): Generator<OrderRecord> {
-  for (const record of file.parts.values())
+/** Far more merges than one part goes through. A file may have a cycle of them. */
+const MAX_MERGES = 100;
+/** Leaves room in an id for a time in base 36. */
+const MAX_STEM = 50;
+
+/**
+ * The id that an exported part has in the shop. Every shop numbers its parts as files arrive, so a taken id is no
+ * conflict: it gets a suffix, which is the same each time that the file is imported.
+ */
+function partId(exported: Id, file: State, shop: State): Id {
+  let part = file.parts.get(exported);
+  for (let merges = 0; part?.mergedInto && merges < MAX_MERGES; merges += 1)
+    part = file.parts.get(part.mergedInto);
+  const { id, createdAt } = part ?? { id: exported, createdAt: 0 };
+  const suffixed = `${id.slice(0, MAX_STEM)}-${createdAt.toString(36)}`;
+  const isFree = part !== undefined && (shop.parts.get(id)?.createdAt ?? createdAt) === createdAt;
+  return isFree && !shop.parts.has(suffixed) ? id : suffixed;
+}
+
+/** Restore these before the jobs, which take their quantities from them. */
+export function* partRecords(file: State, shop: State): Generator<OrderRecord> {
+  for (const part of file.parts.values()) {
+    if (part.mergedInto !== null) continue;
+    // A plate whose revision has been deleted is not printed any more.
+    const record = { ...part, id: partId(part.id, file, shop), plates: part.plates.filter(leadsToCurrent) };
     yield { table: 'parts', record, command: () => ({ ...record, type: 'part.import' }) };
+  }
+}
+
+/** Restore these after the jobs, so that the orders find them. */
+export function* orderRecords(file: State, shop: State): Generator<OrderRecord> {
+  const inShop = <T extends Readonly<{ part: Id | null }>>(choice: T): T => ({
+    ...choice,
+    part: choice.part && partId(choice.part, file, shop),
+  });
   for (const record of file.products.values())
-    yield { table: 'products', record, command: () => ({ ...record, type: 'product.import' }) };
-  for (const record of file.orders.values())
-    yield { table: 'orders', record, command: (shop) => orderCommand(record, file, shop) };
+    yield {
+      table: 'products',
+      record,
+      command: () => ({ ...record, parts: record.parts.map(inShop), type: 'product.import' }),
+    };
+  for (const order of file.orders.values()) {
+    const record = { ...order, lines: order.lines.map(inShop), items: order.items.map(inShop) };
+    yield { table: 'orders', record, command: (restored) => orderCommand(record, file, restored) };
+  }
 }
 
 function orderCommand(order: Order, file: State, shop: State): UnvalidatedCommand {
@@ -38,5 +74,6 @@ function orderCommand(order: Order, file: State, shop: State): UnvalidatedComman
     );
   };
   const items = order.items.map((item) => ({ ...item, jobs: item.jobs.filter(isRestored) }));
-  return { ...order, items, type: 'order.import' };
+  const held = order.items.flatMap((one, item) => one.held.map((entry) => ({ ...entry, item })));
+  return { ...order, items, held, type: 'order.import' };
 }

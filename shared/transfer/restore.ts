@@ -1,5 +1,5 @@
 /**
- * Converts a full export to commands for its filaments, printers, spools, open jobs, products and orders, reusing
+ * Converts a full export to commands for its parts, filaments, printers, spools, open jobs, products and orders, reusing
  * each sheet's import logic. The file may be a shop's only backup, and users cannot repair or split it. So, unlike in a
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
@@ -15,7 +15,7 @@ import { usedSecondsOf } from '../domain/maintenance/due.ts';
 import type { Task } from '../domain/maintenance/schema.ts';
 import { DryRun, type DryRunError } from './dry-run.ts';
 import { readExport } from './restore-file.ts';
-import { mayLackOldOrders, type OrderRecord, orderRecords } from './restore-orders.ts';
+import { mayLackOldOrders, type OrderRecord, orderRecords, partRecords } from './restore-orders.ts';
 import { SHEETS } from './sheets/index.ts';
 import type { UnvalidatedCommand, Fields, Sheet } from './sheets/sheet.ts';
 import { failedJsonPlan, formatPath, JsonPlanBuilder, type JsonPlan } from './json-plan.ts';
@@ -47,6 +47,10 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
   if ('errors' in file) return failedJsonPlan(file.errors);
   const planner = new RestorePlanner(shop);
   planner.restoreSettings(file);
+  for (const record of partRecords(file, shop)) {
+    planner.restoreOrderRecord(record);
+    yield;
+  }
   for (const sheet of Object.values<Sheet>(SHEETS).filter(isRestoredByRows))
     for (const row of restoreOrder(sheet, file)) {
       planner.restore(sheet, row);
@@ -56,7 +60,7 @@ export function* restoreSteps(json: unknown, shop: State): Generator<undefined, 
     planner.restoreTask(task, file);
     yield;
   }
-  for (const record of orderRecords(file)) {
+  for (const record of orderRecords(file, shop)) {
     planner.restoreOrderRecord(record);
     yield;
   }

@@ -44,7 +44,6 @@ const CASES: Cases = {
   'part.edit': ['submitter', { id }],
   'part.setPlate': ['submitter', { id, fileId: id }],
   'part.merge': ['submitter', { id, parts: [id] }],
-  'print.accept': ['operator', { id }],
   'file.add': ['submitter', file('a.gcode')],
   'file.scan': ['nobody', { id: fileId(id), plates: [] }],
   'file.addHolder': ['nobody', holdings],

@@ -42,6 +42,8 @@ export const jobFields = {
   id: managed(z.string(), { csv: ['ID', 'job', 'job id', 'job_id'] }),
   name: managed(z.string().default(''), {
     description: 'What to call the job: the name of its part, or else `file`.',
+    csv: ['Name'],
+    exportOnly: true,
     derived: true,
   }),
   file: input(requiredLine(1024), { csv: ['File', 'filepath', 'path', 'file name'] }),

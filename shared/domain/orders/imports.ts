@@ -3,6 +3,7 @@
  * file has the same id when it is added again.
  */
 import { z } from 'zod';
+import { distinctBy } from '../../lib/arrays.ts';
 import { createSchema, newRecord } from '../fields.ts';
 import { Hex, MaterialName } from '../filaments/schema.ts';
 import { MAX_TOOLS, Sha256 } from '../files/schema.ts';
@@ -11,8 +12,12 @@ import { isOwned } from '../jobs/schema.ts';
 import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
-import { putPlate } from '../parts/handlers.ts';
-import { MAX_PART_PLATES, Name, partFields } from '../parts/schema.ts';
+import { formatPlateRef } from '../jobs/files.ts';
+import { mergeInto } from '../parts/handlers.ts';
+import { entryOf, partOf } from '../parts/plates.ts';
+import { isSamePlate, Name, partFields, PartPlate } from '../parts/schema.ts';
+import { countOf, withEntries } from '../parts/stock.ts';
+import { withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
 import { byExternalId } from '../state/keys.ts';
 import { withLines } from './lines.ts';
@@ -44,43 +49,69 @@ const Choice = z.object({
   colour: Colour.nullable(),
   material: MaterialName.nullable(),
 });
-const Stock = z
-  .array(
-    z.object({
-      material: MaterialName.nullable(),
-      colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
-      quantity: Amount.min(1),
-    }),
-  )
-  .max(MAX_ITEMS);
+const Entry = z.object({
+  material: MaterialName.nullable(),
+  colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
+  quantity: Amount.min(1),
+});
 const origin = { id: Id, createdAt: Timestamp };
 const options = (summary: string) =>
   ({ permission: 'data.import', summary, route: { creates: true } }) as const;
 
+/** Whether the plate is current, or its revisions lead to one of `plates` that is. */
+export function leadsToCurrent(plate: PartPlate, _position: number, plates: readonly PartPlate[]): boolean {
+  let entry: PartPlate | undefined = plate;
+  for (let steps = 0; entry?.replacedBy && steps < MAX_ITEMS; steps += 1)
+    entry = plates.find(isSamePlate.bind(null, entry.replacedBy));
+  return entry?.replacedBy === null;
+}
+
+const Plates = z
+  .array(
+    Plate.extend({
+      quantity: Parts,
+      quantityFrom: PartPlate.unwrap().shape.quantityFrom,
+      weightMg: PositiveMg.nullable(),
+      replacedBy: Plate.nullable(),
+    }),
+  )
+  .max(MAX_ITEMS)
+  .refine((plates) => distinctBy(plates, formatPlateRef).length === plates.length, 'must not repeat a plate')
+  .refine((plates) => plates.every(leadsToCurrent), 'must have the latest revision of each plate');
+
+/** What this shop's people have said about a plate comes first, then the export, unless that only repeats the file. */
+function reconcile(draft: Draft, imported: PartPlate): PartPlate {
+  const owner = partOf(draft, imported);
+  const own = entryOf(owner, imported);
+  if (owner === undefined || own === undefined) return imported;
+  const { quantity, quantityFrom } = [own, imported].find((one) => one.quantityFrom === 'person') ?? own;
+  const { replacedBy } = owner.plates.length > 1 ? own : imported;
+  return { ...own, quantity, quantityFrom, weightMg: own.weightMg ?? imported.weightMg, replacedBy };
+}
+
 export const importPart = command(
-  options('Add a part from a full export, with its stock.'),
+  options(
+    'Add a part from a full export, with its stock. Parts that have one of its plates are merged into it.',
+  ),
   z.object({
     ...origin,
     name: Name,
-    plates: z
-      .array(
-        Plate.extend({
-          quantity: Parts,
-          quantityFrom: z.enum(['guess', 'file', 'person']),
-          weightMg: PositiveMg.nullable(),
-          replacedBy: Plate.nullable(),
-        }),
-      )
-      .max(MAX_PART_PLATES),
-    stock: Stock,
+    plates: Plates,
+    stock: z.array(Entry).max(MAX_ITEMS),
     printed: Amount,
     printCost: Cost,
   }),
-  (draft, { plates, ...part }) => {
-    if (draft.isTaken('parts', part.id)) return duplicateId('parts', part.id);
-    draft.put('parts', newRecord(partFields, { ...part, plates: [] }));
-    for (const plate of plates) putPlate(draft, part.id, plate);
-    return accept(part.id);
+  (draft, part) => {
+    const { id } = part;
+    if (draft.isTaken('parts', id)) return duplicateId('parts', id);
+    const owners = part.plates.flatMap((plate) => partOf(draft, plate) ?? []);
+    const plates = [
+      ...part.plates.map((one) => reconcile(draft, one)),
+      ...owners.flatMap((one) => one.plates),
+    ];
+    draft.put('parts', newRecord(partFields, { ...part, plates: [], stock: withEntries([], part.stock) }));
+    for (const owner of new Set(owners)) mergeInto(draft, owner.id, id);
+    return edit(draft, 'parts', id, { plates: distinctBy(plates, formatPlateRef) });
   },
 );
 
@@ -119,7 +150,6 @@ const Line = Choice.extend({
 const Item = Choice.extend({
   line: Amount,
   name: Name,
-  held: Stock,
   perUnit: Parts,
   fromStock: Amount,
   printed: Amount,
@@ -129,14 +159,22 @@ const Item = Choice.extend({
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),
 });
 
-/** Makes the item the owner of its imported jobs, which arrive as ordinary ones. */
+/** Makes the item the owner of its imported jobs, which arrive as ordinary ones. One without its file has no part yet. */
 function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'jobs' | 'part'>): Id[] {
+  const name = draft.get('parts', part)?.name;
   return jobs.filter((id) => {
     const job = draft.get('jobs', id);
     const isFree = job?.status === 'Queued' && !isOwned(job) && job.print === null;
-    return isFree && edit(draft, 'jobs', id, { order, part, followsFile: false }).ok;
+    const fits = isFree && (job.part ?? part) === part;
+    return fits && edit(draft, 'jobs', id, { order, part, name, followsFile: false }).ok;
   });
 }
+
+const heldBy = (position: number, held: readonly (z.output<typeof Entry> & { item: number })[]) =>
+  withEntries(
+    [],
+    held.flatMap(({ item, ...entry }) => (item === position ? entry : [])),
+  );
 
 export const importOrder = command(
   options('Add an order from a full export, with its good parts and its cost so far.'),
@@ -144,26 +182,43 @@ export const importOrder = command(
     ...origin,
     lines: z.array(Line).min(1).max(MAX_ORDER_LINES),
     items: z.array(Item).max(MAX_ITEMS),
+    held: z
+      .array(Entry.extend({ item: Amount }))
+      .max(MAX_ITEMS)
+      .default([])
+      .meta({
+        description: 'What the good parts are made of. `item` is a position in `items`.',
+      }),
     state: z.enum(ORDER_STATES),
     needsApproval: z.boolean().default(false),
     readyAt: Timestamp.nullable().default(null),
     deliveredAt: Timestamp.nullable().default(null),
     cancelledAt: Timestamp.nullable().default(null),
   }),
-  (draft, body, meta) => {
+  (draft, { held, ...body }, meta) => {
     const { id, externalId } = body;
     if (draft.isTaken('orders', id)) return duplicateId('orders', id);
     const [other] = externalId === null ? [] : draft.find('orders', byExternalId(externalId));
     if (other !== undefined) return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
-    const part = unknownPart(draft, body.items);
+    const items = body.items
+      .map((item) => withCurrentPart(draft, item))
+      .map((item, position) => ({
+        ...item,
+        wanted: 0,
+        coming: 0,
+        held: heldBy(position, held),
+        jobs: adoptJobs(draft, id, item),
+      }));
+    const lines = body.lines.map((line) => withCurrentPart(draft, line));
+    const order = newRecord(orderFields, { ...body, ...withLines(items, lines) });
+    // A part that nothing needs any more may have been deleted.
+    const part = unknownPart(
+      draft,
+      order.items.filter(({ wanted }) => isActive(order) && wanted > 0),
+    );
     if (part !== null) return notFound('parts', part);
-    const items = body.items.map((item) => ({
-      ...item,
-      wanted: 0,
-      coming: 0,
-      jobs: adoptJobs(draft, id, item),
-    }));
-    const order = newRecord(orderFields, { ...body, ...withLines(items, body.lines) });
+    const miscounted = items.find((item) => countOf(item.held) !== item.fromStock + item.printed);
+    if (miscounted !== undefined) return refuse({ code: 'miscounted', params: { name: miscounted.name } });
     draft.put('orders', order);
     if (isActive(order)) resolveSkusOf(draft, order, meta);
     return accept(id);

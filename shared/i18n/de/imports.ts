@@ -68,6 +68,7 @@ export const imports: Translation<typeof english> = {
     recipient: 'Empfänger',
     sku: 'SKU',
     item: 'Artikelname',
+    lineColour: 'Farbe',
     variations: 'Varianten',
     quantity: 'Menge',
     currency: 'Währung',
@@ -311,8 +312,9 @@ export const imports: Translation<typeof english> = {
     noFilament: 'die Datei hat kein Filament {{number}}',
     materialUnknown: '„{{name}}“ hat kein Material: in Spoolman angeben und erneut importieren',
     filamentSkipped: 'das zugehörige Filament wurde nicht importiert',
-    noSuchFile: 'die Bibliothek hat keine Datei „{{name}}“: zuerst hinzufügen',
-    ambiguousFile: 'die Bibliothek hat mehrere Dateien „{{name}}“: die ID der Datei angeben',
+    noSuchPart: 'die Bibliothek hat kein Teil und keine Datei „{{name}}“: zuerst die Datei hinzufügen',
+    ambiguousPart:
+      'die Bibliothek hat mehrere Teile oder Dateien „{{name}}“: eines umbenennen oder die ID angeben',
     etsySummary:
       'Diese Etsy-Datei nennt keine Artikel. Bei Etsy die CSV-Datei mit den bestellten Artikeln („Order Items“) herunterladen.',
     personalColumn: 'Adressen, Kontakt- und Zahlungsdaten lassen sich nicht importieren',

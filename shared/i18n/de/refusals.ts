@@ -124,6 +124,7 @@ export const refusals: Translation<typeof english> = {
   ownedFilament:
     '{{job}} druckt für eine Bestellung oder fürs Lager. Für ein anderes Material oder eine andere Farbe die Bestellung oder das Produkt ändern.',
   notForOrder: '{{print}} wurde nicht für eine Bestellung gedruckt.',
+  miscounted: 'Die guten Teile von {{name}} ergeben nicht die Summe: erneut exportieren.',
   partFileDeleted: '{{name}} hat keine Platte in der Bibliothek: erst eine geslicte Datei hinzufügen.',
   ownedJob:
     '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',

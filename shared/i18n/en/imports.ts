@@ -69,6 +69,7 @@ export const imports = {
     recipient: 'Recipient',
     sku: 'SKU',
     item: 'Item name',
+    lineColour: 'Colour',
     variations: 'Variations',
     quantity: 'Quantity',
     currency: 'Currency',
@@ -313,8 +314,8 @@ export const imports = {
     noFilament: 'the file has no filament {{number}}',
     materialUnknown: '“{{name}}” has no material: set it in Spoolman and import again',
     filamentSkipped: 'its filament was not imported',
-    noSuchFile: 'the library has no file called “{{name}}”: add it first',
-    ambiguousFile: 'the library has several files called “{{name}}”: use the file’s ID',
+    noSuchPart: 'the library has no part or file called “{{name}}”: add its file first',
+    ambiguousPart: 'the library has several parts or files called “{{name}}”: rename one, or use its ID',
     etsySummary:
       'This Etsy file does not say what was ordered. In Etsy, download the CSV type “Order Items” instead of “Orders”.',
     personalColumn: 'addresses, contact and payment details cannot be imported',

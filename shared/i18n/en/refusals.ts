@@ -112,6 +112,7 @@ export const refusals = {
   ownedFilament:
     '{{job}} prints for an order or for stock. For another material or colour, change the order or the product.',
   notForOrder: '{{print}} was not printed for an order.',
+  miscounted: 'The good parts of {{name}} do not add up. Export the shop again.',
   partFileDeleted: '{{name}} has no plate in the library. Add a sliced file to it first.',
   ownedJob: '{{job}} prints for an order or for stock. For more parts, change that or duplicate the job.',
   lastCopies: 'Too few other workstations have a copy of {{name}}.',

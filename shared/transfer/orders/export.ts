@@ -27,6 +27,7 @@ function columnsOf(currency: string): Cells {
     ...cellsOf(LEADING_FIELDS.flatMap((name) => FIELD_COLUMNS.filter(({ field }) => field === name))),
     SKU: ({ part }) => part.line.sku,
     Item: ({ part }) => part.line.name,
+    Colour: ({ part }) => part.line.colour,
     Quantity: ({ part }) => part.line.quantity,
     'Unit price': ({ part }) => money(part.line.priceCents),
     'Line price': ({ part }) => money(part.totalCents),

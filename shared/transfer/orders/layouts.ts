@@ -45,6 +45,7 @@ export type OrderRow = Readonly<
     sku: string;
     item: string;
     variations: string;
+    lineColour: string;
     quantity: number;
     priceCents: number;
     currency: string;
@@ -100,6 +101,7 @@ const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]
   sku: ['SKU', nonEmptyText],
   item: ['Item', nonEmptyText],
   variations: ['Variations', nonEmptyText],
+  lineColour: ['Colour', nonEmptyText],
   quantity: ['Quantity', number('whole')],
   priceCents: ['Unit price', number('cents')],
   currency: ['Currency', nonEmptyText],

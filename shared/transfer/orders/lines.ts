@@ -65,5 +65,5 @@ export function toLine(shop: State, row: OrderRow, reference: string) {
   const own = isPlain ? row.sku : shorten(withOptions(row.sku ?? row.item ?? ''), MAX_SKU);
   const sku = isPersonalised ? personalisedSku(oneLine(row.sku ?? row.item ?? ''), checksum(reference)) : own;
   const name = row.item === undefined ? undefined : cut(withOptions(row.item), MAX_NAME);
-  return { sku, name, quantity: row.quantity, priceCents: row.priceCents };
+  return { sku, name, colour: row.lineColour, quantity: row.quantity, priceCents: row.priceCents };
 }

@@ -66,7 +66,11 @@ const oldestFirst = (orders: readonly FileOrder[]) =>
   orders.toSorted((a, b) => compareNatural(a.number, b.number));
 
 /** The field of a row that each input of `order.create` comes from, if its name differs. */
-const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = { externalId: 'order', name: 'item' };
+const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = {
+  externalId: 'order',
+  name: 'item',
+  colour: 'lineColour',
+};
 
 /** A guest may be known only by an e-mail address or a phone number. */
 const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);

@@ -56,6 +56,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   sku: 'item sku, product sku, lineitem sku, article number, artikelnummer',
   item: 'item name, product, product name, lineitem name, title, artikel, produkt',
   variations: 'variation, variant, lineitem variant, options, variante',
+  lineColour: 'item colour, filament colour, farbe',
   quantity: 'qty, lineitem quantity, count, anzahl, stückzahl, menge',
   personalised: 'personalization, personalisierung',
   cancelled: 'canceled at, cancelled at',

@@ -6,11 +6,7 @@ import { exportShop } from '../export.ts';
 import { restoreSteps } from '../restore.ts';
 import { applyCommands, csvOf, importCsv } from '../testing/import-csv.ts';
 
-const library = () =>
-  new ShopFixture().do(
-    file('clips', { plates: [plate({ objectCount: 12 })] }),
-    file('mini', { printerModel: 'MINI', plates: [plate(), plate({ index: 2 })] }),
-  );
+const library = () => new ShopFixture().do(file('clips', { plates: [plate({ objectCount: 12 })] }));
 const source = library().do(
   printer('P'),
   spool('S'),
@@ -18,14 +14,13 @@ const source = library().do(
     type: 'job.create',
     id: 'J',
     fileId: fileId('clips'),
-    alternateFiles: [{ fileId: fileId('mini'), plateIndex: 2 }],
     parts: 50,
     nozzleUm: null,
   },
   { type: 'job.start', id: 'J', printer: 'P', spool: 'S' },
   { type: 'job.finish', id: 'J', badParts: 3 },
 );
-const { materials, alternateFiles } = source.job('J');
+const { materials } = source.job('J');
 const remainder = { file: 'clips', parts: 41, copies: 4, partsPerPlate: 12, nozzleUm: null, materials };
 
 function restore(shop: ShopFixture) {
@@ -38,16 +33,16 @@ describe.each([
   ['CSV', (shop: ShopFixture) => importCsv('jobs', csvOf('jobs', source), shop)],
   ['JSON', restore],
 ])('a job with files and parts, through %s', (_, importInto) => {
-  it('keeps its files and asks for the remaining parts', () => {
+  it('keeps its file and asks for the remaining parts', () => {
     const shop = library();
     importInto(shop);
-    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: fileId('clips'), alternateFiles });
+    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: fileId('clips'), part: 'PT-0001' });
   });
 
   it('loses the files that the library lacks, with a warning', () => {
     const shop = new ShopFixture();
     expect(importInto(shop).warnings.at(-1)?.message).toContain('not in the library');
-    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: null, alternateFiles: [] });
+    expect(shop.job('J')).toMatchObject({ ...remainder, fileId: null, part: null });
   });
 
   it('is unchanged in its own shop', () => {

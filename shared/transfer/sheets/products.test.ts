@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { file } from '../../domain/testing/files.ts';
-import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
+import { file, fileId, plate } from '../../domain/testing/files.ts';
+import { order, OrderShop, product } from '../../domain/testing/orders.ts';
 import { detectFormat } from '../detect-format.ts';
 import { csvOf, importCsv } from '../testing/import-csv.ts';
 
@@ -11,8 +11,8 @@ it('adds a product once, and queues the orders that wait for it', () => {
   expect(detectFormat(KIT)).toEqual({ kind: 'products', sure: true });
   expect(importCsv('products', KIT, shop)).toMatchObject({ errors: [], creates: [{ line: 2 }] });
   expect(shop.order('A').items).toMatchObject([
-    { fileId: BOX, wanted: 2 },
-    { fileId: LID, wanted: 4, colour: 'Red' },
+    { part: 'PT-0002', wanted: 2 },
+    { part: 'PT-0001', wanted: 4, colour: 'Red' },
   ]);
   for (const csv of [KIT, csvOf('products', shop)])
     expect(importCsv('products', csv, shop)).toMatchObject({ commands: [], same: [{ id: 'PD-0001' }] });
@@ -26,9 +26,26 @@ it('changes only the columns that a file has', () => {
   expect(shop.products.get('PD')).toMatchObject({ priceCents: 600, parts: [{ quantity: 3 }] });
 });
 
+it('names a part, or else its file, and reads both back in a shop with other ids', () => {
+  const files = [file('a_x4.gcode'), file('b.gcode'), file('b.3mf', { plates: [plate({ index: 2 })] })];
+  const parts = files.map(({ id }) => ({ fileId: id, quantity: 2 }));
+  const csv = csvOf('products', new OrderShop().do(...files, product({ parts, colours: ['Red', 'Blue'] })));
+  expect(csv).toContain('Red; Blue,a | 2; b.gcode | 2 | 1; b.3mf | 2 | 2');
+
+  const shop = new OrderShop().do(...files.toReversed());
+  expect(importCsv('products', csv, shop).errors).toEqual([]);
+  expect(shop.products.get('PD-0001')).toMatchObject({
+    colours: ['Red', 'Blue'],
+    parts: [{ part: 'PT-0005' }, { fileId: fileId('b.gcode') }, { fileId: fileId('b.3mf') }],
+  });
+  expect(
+    importCsv('products', 'SKU,Parts\nLID,a_x4.gcode | 2; b.gcode | 2; b.3mf | 2\n', shop),
+  ).toMatchObject({ errors: [], commands: [] });
+});
+
 it.each([
-  ['NEW,cup', /no file called “cup”/],
-  ['NEW,box', /several files/],
+  ['NEW,cup', /no part or file called “cup”/],
+  ['NEW,box', /several parts or files/],
   ['NEW,', /is missing/],
   ['NEW,lid | 0', /at least 1/],
   ['CAP,lid', /CAP/],

@@ -1,6 +1,9 @@
-/** The products sheet. It holds the products that are on sale, and finds them by SKU. Files are named, never uploaded. */
+/** The products sheet. It holds the products that are on sale, and finds them by SKU. Its parts must be in the library. */
 import { fileMessage } from '../../contract/file-issues.ts';
-import type { Product, Shop, State } from '../../domain/model.ts';
+import { isSameValue } from '../../domain/canonical.ts';
+import type { LibraryFile, Part, Product, Shop, State } from '../../domain/model.ts';
+import { defaultPlate, findPart, lookUpPart } from '../../domain/parts/plates.ts';
+import { Draft } from '../../domain/state/draft.ts';
 import { bySku } from '../../domain/state/keys.ts';
 import { productFields } from '../../domain/orders/schema.ts';
 import { ok } from './cell-format.ts';
@@ -8,90 +11,91 @@ import { amount, type Codec, joinParts, list, splitParts } from './codecs.ts';
 import { planEdit } from './plan-edit.ts';
 import { columnsFor, inIdOrder, type RowIssue, type RowPlan, type Sheet } from './sheet.ts';
 
-/** `file` is a library file's name or id. */
-type PartCell = Readonly<{
-  file: string;
-  quantity: number;
-  plateIndex: number | null;
-  colour: string | null;
-  material: string | null;
-  weightMg: number | null;
-}>;
+/** `name` is the name or id of a part, or else of a library file. With a plate, it is always a file's. */
+type PartCell = Omit<Product['parts'][number], 'part' | 'fileId'> & Readonly<{ name: string }>;
 type ProductRow = Partial<Omit<Product, 'parts'> & Readonly<{ parts: readonly PartCell[] }>>;
 
 const whole = amount('whole');
-const grams = amount('mg');
 
-/** `file | quantity | plate | colour | material | grams`. Only the file is required. */
+/** `part | quantity | plate | colour | material`. Only the part is required. */
 const partCodec: Codec<PartCell> = {
-  write: ({ file, quantity, plateIndex, colour, material, weightMg }) =>
+  write: ({ name, quantity, plateIndex, colour, material }) =>
     joinParts([
-      file,
+      name,
       whole.write(quantity),
       plateIndex === null ? '' : whole.write(plateIndex),
       colour,
       material,
-      weightMg === null ? '' : grams.write(weightMg),
     ]),
   read(cell, format) {
-    const [file = '', quantityText = '', plateText = '', colour = '', material = '', gramsText = ''] =
-      splitParts(cell);
+    const [name = '', quantityText = '', plateText = '', colour = '', material = ''] = splitParts(cell);
     const quantity = whole.read(quantityText, format);
     if (!quantity.ok) return quantity;
     const plate = whole.read(plateText, format);
     if (!plate.ok) return plate;
-    const weight = grams.read(gramsText, format);
-    if (!weight.ok) return weight;
     return ok({
-      file,
+      name,
       quantity: quantity.value ?? 1,
       plateIndex: plate.value ?? null,
       colour: colour || null,
       material: material || null,
-      weightMg: weight.value ?? null,
     });
   },
 };
 const partsCodec = list(partCodec);
 
-/** The ids of the files that a cell may mean. */
-const filesNamed = ({ files }: Shop, text: string) =>
-  files.has(text) ? [text] : [...files.values()].filter(({ name }) => name === text).map(({ id }) => id);
+/** The parts or files that a cell may mean. */
+function meaningsOf({ parts, files }: Shop, { name, plateIndex }: PartCell) {
+  const isNamed = (record: Part | LibraryFile) => record.id === name || record.name === name;
+  const named = [...parts.values()].filter(
+    (part) => plateIndex === null && isNamed(part) && part.plates.length > 0,
+  );
+  return named.length > 0
+    ? named.map(({ id }) => ({ part: id, fileId: null }))
+    : [...files.values()].filter(isNamed).map(({ id }) => ({ part: null, fileId: id }));
+}
 
-/** Names a file by its id only if its name is ambiguous. */
-const cellsOf = (shop: Shop, product: Product): PartCell[] =>
-  product.parts.flatMap(({ part: id, quantity }) => {
-    const part = shop.parts.get(id);
-    if (part === undefined) return [];
-    const name = shop.files.get(part.fileId)?.name ?? '';
-    return [{ ...part, quantity, file: filesNamed(shop, name).length === 1 ? name : part.fileId }];
-  });
+/** Whether a cell means only this entry of a product, with the plate that gives it its material and colour. */
+function describes(shop: State, cell: PartCell, entry: Product['parts'][number]): boolean {
+  const [meaning, other] = meaningsOf(shop, cell);
+  const found = lookUpPart(new Draft(shop), { ...cell, ...meaning });
+  if (other !== undefined || 'code' in found) return false;
+  const given = { ...cell, fileId: null, ...found.entry, part: found.part.id };
+  return (
+    isSameValue(defaultPlate(shop, given), defaultPlate(shop, entry)) &&
+    (['quantity', 'colour', 'material'] as const).every((field) => cell[field] === entry[field])
+  );
+}
+
+/** Uses the part's name if that is enough, and otherwise the name or id of its file. */
+function cellOf(shop: State, entry: Product['parts'][number]): PartCell {
+  const byPart = { ...entry, name: findPart(shop, entry.part)?.name ?? entry.part, plateIndex: null };
+  const { file, plateIndex = null } = defaultPlate(shop, entry) ?? {};
+  const byFile = (file ? [file.name, file.id] : []).map((name) => ({ ...entry, name, plateIndex }));
+  return [byPart, ...byFile].find((cell) => describes(shop, cell, entry)) ?? byPart;
+}
 
 function resolveParts(shop: Shop, cells: readonly PartCell[]) {
   const issues: RowIssue[] = [];
-  const parts = cells.map(({ file, ...part }) => {
-    const [fileId, other] = filesNamed(shop, file);
-    if (fileId === undefined || other !== undefined)
-      issues.push({ field: 'parts', ...fileMessage(other ? 'ambiguousFile' : 'noSuchFile', { name: file }) });
-    return { ...part, fileId };
+  const parts = cells.map((cell) => {
+    const { name, ...choice } = cell;
+    const [meaning, other] = meaningsOf(shop, cell);
+    if (meaning === undefined || other !== undefined)
+      issues.push({ field: 'parts', ...fileMessage(other ? 'ambiguousPart' : 'noSuchPart', { name }) });
+    return { ...choice, ...meaning };
   });
   return { parts, issues };
 }
 
-/** Whether the cells describe the parts that a product has. An omitted plate means the file's first. */
-function hasParts(shop: Shop, product: Product, cells: readonly PartCell[]): boolean {
-  const own = cellsOf(shop, product);
-  const filled = cells.map((cell, n) => ({
-    ...cell,
-    plateIndex: cell.plateIndex ?? firstPlate(shop, own[n]),
-  }));
-  return partsCodec.write(filled) === partsCodec.write(own);
-}
-
-function firstPlate(shop: Shop, cell: PartCell | undefined): number | null {
-  const [id = ''] = filesNamed(shop, cell?.file ?? '');
-  return shop.files.get(id)?.plates[0]?.index ?? null;
-}
+/** Whether the cells describe the parts that a product has, even if their files are not in the library. */
+const hasParts = (shop: State, { parts }: Product, cells: readonly PartCell[]) =>
+  cells.length === parts.length &&
+  parts.every((entry, n) => {
+    const cell = cells[n];
+    return (
+      cell && (describes(shop, cell, entry) || partCodec.write(cell) === partCodec.write(cellOf(shop, entry)))
+    );
+  });
 
 function plan(given: ProductRow, shop: State): RowPlan {
   const { parts: cells = [], ...fields } = given;
@@ -134,7 +138,7 @@ export const productSheet: Sheet = {
   rows: (shop) =>
     inIdOrder(shop.products)
       .filter(({ retired }) => !retired)
-      .map((product) => ({ ...product, parts: cellsOf(shop, product) })),
+      .map((product) => ({ ...product, parts: product.parts.map((entry) => cellOf(shop, entry)) })),
   expander: (shop) => (given: ProductRow) => {
     const key = bySku(given.sku ?? '');
     const [id = ''] = shop.index.find('products', key);
