@@ -39,7 +39,11 @@ export const ADD_FILE = {
         filaments: [],
         objectCount: null,
         thumbnail: false,
-        scan: { heightMm: null, repeats: 1 },
+        scan: {
+          heightMm: null,
+          repeats: 1,
+          digest: '402d654d9b71bb3c71e0e3498b6a7b689a5acc29eef1e494f52153bfc7f131d5',
+        },
       },
     ],
   },

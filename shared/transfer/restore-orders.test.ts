@@ -44,7 +44,12 @@ function busyShop(): OrderShop {
 
 it('restores orders, products and stock with their progress, once', () => {
   const shop = busyShop();
-  const into = laterShop(file('box'), LID_FILE, printer('P1'), spool('S1', { totalMg: 10_000_000 }));
+  const into = laterShop(
+    file('box'),
+    LID_FILE,
+    printer('P1'),
+    spool('S1', { totalMg: 10_000_000, priceCents: 20_000 }),
+  );
   expect(restore(exported(shop), into).errors).toEqual([]);
   for (const id of ['A', 'B', 'C', 'D']) {
     const { state, externalId, good, wanted, missing, cost, expectedCost, price, unknownSkus } =

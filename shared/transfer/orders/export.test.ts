@@ -55,3 +55,14 @@ it('imports a new field from any row of an order, and exports it in all of them'
   shop.do({ type: 'batch', commands });
   expect(exportOf(shop).map((row) => row.split(',').at(-1))).toEqual(['Carrier', 'DHL', 'DHL']);
 });
+
+it.each(['Colour', 'Color', 'Farbe'])(
+  'imports the colour of a line from the column %s, and exports it',
+  (header) => {
+    const shop = newShop();
+    const csv = `Order,Name,SKU,Quantity,${header}\n7,Ada,LID,1,Red\n7,Ada,LID,2,\n`;
+    shop.do(...drain(planFileSteps('orders', new TextEncoder().encode(csv), shop)).commands);
+    expect(shop.order('O-0001').items).toMatchObject([{ colour: 'Red' }, { colour: null }]);
+    expect(exportOf(shop).join()).toMatch(/,Item,Colour,Quantity,.*,Lid,Red,1,.*,Lid,,2,/);
+  },
+);
