@@ -171,23 +171,28 @@ export function SuggestField({
 type SelectFieldProps = FieldProps &
   Readonly<{
     children: ReactNode;
+    icon?: ReactNode;
     /** Called when the user picks an option, but not when a draft is restored. */
     onPick?: (value: string) => void;
   }>;
 
-export function SelectField({ children, onPick, ...field }: SelectFieldProps) {
+export function SelectField({ children, icon, onPick, ...field }: SelectFieldProps) {
   const { register } = useFormContext<Record<string, string>>();
   return (
     <Field {...field}>
       {(control) => (
-        <select
-          {...control}
-          {...register(field.name, {
-            onChange: (event: ChangeEvent<HTMLSelectElement>) => onPick?.(event.target.value),
-          })}
-        >
-          {children}
-        </select>
+        <span className="suggest">
+          {' '}
+          <select
+            {...control}
+            {...register(field.name, {
+              onChange: (event: ChangeEvent<HTMLSelectElement>) => onPick?.(event.target.value),
+            })}
+          >
+            {children}
+          </select>
+          {icon}
+        </span>
       )}
     </Field>
   );

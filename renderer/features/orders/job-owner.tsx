@@ -7,9 +7,9 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 /** Names whom a job prints for. Empty if it is for nobody in particular. */
-export function formatOwner({ t }: Translator, { order, part, customer }: Job): string {
+export function formatOwner({ t }: Translator, { order, stockKey, customer }: Job): string {
   if (order !== null) return joinFacts(customer, order);
-  return part === null ? customer : t('orderScreens.forStock');
+  return stockKey === null ? customer : t('orderScreens.forStock');
 }
 
 /** An entry of a job's page, which links to its order. */

@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -11,6 +12,7 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
+import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { Money, OrderBadge, PartsBar } from './figures.tsx';
 import { OrderMenu } from './order-actions.tsx';
@@ -108,16 +110,23 @@ function orderColumns(translator: Translator, shop: Shop): Column<Order, OrderCo
 }
 
 function Customer({ order }: Readonly<{ order: Order }>) {
-  const { id, customer, lines } = order;
-  const detail = joinFacts(customerReferenceOf(order) ?? id, lines.map(({ name }) => name).join(', '));
+  const translator = useTranslator();
+  const { id, customer, lines, items } = order;
+  const names = lines.map(({ name, colour }) =>
+    colour === null ? name : `${name} (${formatMaterial(translator, { colour })})`,
+  );
+  const detail = joinFacts(customerReferenceOf(order) ?? id, names.join(', '));
   return (
-    <>
-      <a href={routeHref('orders', id)} className="truncate" title={customer}>
-        {customer}
-      </a>
-      <p className="job-detail truncate" title={detail}>
-        {detail}
-      </p>
-    </>
+    <div className="order-line-name">
+      <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part ?? null} />
+      <div>
+        <a href={routeHref('orders', id)} className="truncate" title={customer}>
+          {customer}
+        </a>
+        <p className="job-detail truncate" title={detail}>
+          {detail}
+        </p>
+      </div>
+    </div>
   );
 }

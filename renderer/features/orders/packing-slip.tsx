@@ -1,15 +1,12 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import type { LineSummary } from '#shared/domain/orders/summary.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
-import { splitName } from '../../lib/split-name.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { LineName } from './line-name.tsx';
 import { customerReferenceOf } from './selectors.ts';
 import { useSummary } from './use-summary.ts';
 
@@ -50,7 +47,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
 
 /** The slip itself. The customer reads it, so it shows neither money nor the order's note. */
 function PackingSlip({ order }: OrderProps) {
-  const { t, day } = useTranslator();
+  const { t, day, number } = useTranslator();
   const now = useNow();
   const shop = useShopName();
   const facts = [
@@ -83,42 +80,19 @@ function PackingSlip({ order }: OrderProps) {
           </tr>
         </thead>
         <tbody>
-          {useSummary(order).lines.map((summary) => (
-            <SlipLine key={summary.line.id} {...summary} />
+          {useSummary(order).lines.map(({ line, items }) => (
+            <tr key={line.id}>
+              <th scope="row">
+                <LineName line={line} items={items} onSlip />
+              </th>
+              <td>{number(line.quantity)}</td>
+              <td>
+                <span className="slip-box" />
+              </td>
+            </tr>
           ))}
         </tbody>
       </table>
     </div>
-  );
-}
-
-function withoutExtension(name: string): string {
-  const { head, tail, plate } = splitName(name);
-  return head + tail + plate;
-}
-
-function SlipLine({ line, items }: LineSummary) {
-  const translator = useTranslator();
-  const { number } = translator;
-  const hasContents = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
-  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) =>
-    colour && formatMaterial(translator, { colour });
-  return (
-    <tr>
-      <th scope="row">
-        <strong>{withoutExtension(line.name)}</strong>
-        <p>{joinFacts(line.sku !== line.name && line.sku, colourOf(line))}</p>
-        {hasContents &&
-          items.map((item, n) => (
-            <p key={n}>
-              {joinFacts(`${number(item.wanted)} × ${withoutExtension(item.name)}`, colourOf(item))}
-            </p>
-          ))}
-      </th>
-      <td>{number(line.quantity)}</td>
-      <td>
-        <span className="slip-box" />
-      </td>
-    </tr>
   );
 }

@@ -25,7 +25,8 @@ function* estimate(change: OrderChange): Generator<undefined, Result | null> {
   if (forecast === null) return null;
   const { input, jobs: baseline, now } = forecast;
   // A file that has just been dropped is newer than the forecast, and does not affect it.
-  const shop = yield* indexed({ ...input.shop, files: useReplica.getState().tables.files });
+  const { files, parts } = useReplica.getState().tables;
+  const shop = yield* indexed({ ...input.shop, files, parts });
   const estimated = yield* estimateOrder({ ...input, shop, baseline, principal: currentPrincipal() }, change);
   return { estimated, now };
 }

@@ -1,27 +1,54 @@
 import { useState } from 'react';
-import { z } from 'zod';
+import { useWatch } from 'react-hook-form';
 import type { Shop } from '#shared/domain/model.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
-import { hasUnknownSku, type Product, productFields } from '#shared/domain/orders/schema.ts';
+import {
+  hasUnknownSku,
+  MAX_PRODUCT_PARTS,
+  PartsPerProduct,
+  type Product,
+  productFields,
+} from '#shared/domain/orders/schema.ts';
+import { partName } from '#shared/domain/parts/name.ts';
+import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
 import { TextField } from '../../components/forms/fields.tsx';
-import { formatPriceInput } from '../../components/forms/format-input.ts';
+import { formatListInput, formatPriceInput } from '../../components/forms/format-input.ts';
 import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
+import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
+import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { partOfPlate, useLibrary } from '../files/parts.ts';
+import { asOneCommand } from '../files/queue-plates.ts';
 import { useFormUploads } from '../files/uploads/form-uploads.tsx';
 import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
-import { PartFields } from './part-fields.tsx';
-import { partList, partValues, platesOf } from './part-rows.ts';
-import { partsOf } from './selectors.ts';
+import { AddLines } from '../orders/form/add-lines.tsx';
+import { useShopColours } from '../orders/form/choice-fields.tsx';
+import { LineRows } from '../orders/form/line-rows.tsx';
+import {
+  addLines,
+  choiceIn,
+  lineKeys,
+  linesForFile,
+  lineTexts,
+  storedLineValues,
+} from '../orders/form/lines.ts';
+import { linesSchema, newLine } from '../orders/form/order-schema.ts';
+import { useSetValues } from '../orders/form/use-set-values.ts';
 
 function useProductSchema() {
   const { decimal } = useSchemas();
-  const files = useTable('files');
-  return z.intersection(formSchema(productFields, decimal), partList(files, decimal));
+  const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, PartsPerProduct).transform(
+    ({ lines, weights }) => ({
+      weights,
+      parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part),
+    }),
+  );
+  return formSchema(productFields, decimal).and(parts);
 }
 
 /** The newest line that waits for this SKU. It may have a name and a price from the online shop. */
@@ -42,26 +69,31 @@ export function CreateProduct({ sku = '', files = [] }: CreateProductProps) {
     const { tables } = useReplica.getState();
     const line = waitingLine(tables, sku);
     const chosen = files.flatMap((id) => tables.files.get(id) ?? []);
+    const [first] = chosen;
+    const part = first && partOfPlate(tables.parts, { fileId: first.id, plateIndex: null });
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line?.name ?? chosen[0]?.name.replace(/(\.gcode)?\.\w+$/, '') ?? '',
+      name: line?.name ?? part?.name ?? partName(first?.name ?? '', first),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
-      ...partValues(chosen.flatMap(platesOf), decimal),
+      ...storedLineValues([], decimal),
+      ...addLines(
+        {},
+        chosen.flatMap(linesForFile).map((one) => ({ ...one, quantity: '1' })),
+      ),
     };
   });
   return (
     <CommandForm
       title={t('products.new')}
       submit={t('products.add')}
+      wide
       schema={schema}
       isBlocked={() => isWaiting}
       defaults={defaults}
-      command={(body) => ({ type: 'product.create', ...body })}
+      command={({ weights, ...body }) => asOneCommand([...weights, { type: 'product.create', ...body }])}
     >
       <ProductFields />
-      <PartFields saved={[]} />
-      <AliasField />
     </CommandForm>
   );
 }
@@ -71,28 +103,34 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
   const { decimal } = useSchemas();
   const schema = useProductSchema();
   const isWaiting = useFormUploads().some(isUploading);
-  const parts = partsOf(useTable('parts'), product);
-  const rows = partValues(parts, decimal);
+  const rows = storedLineValues(
+    product.parts.map((part, id) => ({ ...part, id, sku: null, priceCents: null })),
+    decimal,
+  );
   return (
     <CommandForm
       title={t('products.editTitle', { name: product.name })}
       description={t('products.editText')}
       submit={t('products.save')}
       edits
+      wide
       schema={schema}
       isBlocked={() => isWaiting}
       defaults={{ ...formValues(productFields, decimal, product), ...rows }}
-      command={(body, changed) => ({
-        type: 'product.edit',
-        id: product.id,
-        ...pickChanged(body, (field) =>
-          field === 'parts' ? Object.keys(rows).some(changed) : changed(field),
-        ),
-      })}
+      command={({ weights, ...body }, changed) =>
+        asOneCommand([
+          ...weights,
+          {
+            type: 'product.edit',
+            id: product.id,
+            ...pickChanged(body, (field) =>
+              field === 'parts' ? Object.keys(rows).some(changed) : changed(field),
+            ),
+          },
+        ])
+      }
     >
       <ProductFields />
-      <PartFields saved={parts} />
-      <AliasField />
     </CommandForm>
   );
 }
@@ -105,15 +143,45 @@ function ProductFields() {
       <TextField name="sku" label={t('products.columns.sku')} width={2} />
       <TextField name="priceCents" label={t('products.columns.price')} width={2} numeric />
       <TextField name="minimumStock" label={t('products.fields.minimumStock')} width={2} numeric />
+      <AddLines inProduct />
+      <LineRows inProduct />
+      <ColoursField />
+      <MoreFields label={t('products.fields.aliases')} names={['aliases']}>
+        <TextField name="aliases" label={t('products.fields.aliases')} hint={t('products.aliasHint')} />
+      </MoreFields>
     </>
   );
 }
 
-function AliasField() {
+/** The colours in which the product is sold. They can be typed, or ticked among those of the shop's filaments. */
+function ColoursField() {
   const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const library = useLibrary();
+  const setValues = useSetValues();
+  const values = useWatch<Values>();
+  const offered = useShopColours(lineKeys(values).map((key) => choiceIn(library, lineTexts(values, key))));
+  const chosen = formSchema(productFields, decimal).shape.colours.safeParse(values.colours).data ?? [];
+  const choose = (colour: string, isChosen: boolean) => {
+    const others = chosen.filter((other) => !sameText(other, colour));
+    setValues(() => ({ colours: formatListInput(isChosen ? [...others, colour] : others) }));
+  };
   return (
-    <MoreFields label={t('products.fields.aliases')} names={['aliases']}>
-      <TextField name="aliases" label={t('products.fields.aliases')} hint={t('products.aliasHint')} />
-    </MoreFields>
+    <>
+      <TextField name="colours" label={t('products.fields.colours')} hint={t('products.coloursHint')} />
+      <fieldset className="choices" aria-label={t('products.shopColours')} hidden={offered.length === 0}>
+        {offered.map((colour) => (
+          <label key={colour}>
+            <input
+              type="checkbox"
+              checked={chosen.some((other) => sameText(other, colour))}
+              onChange={({ target }) => choose(colour, target.checked)}
+            />
+            <Swatch colour={colour} />
+            {colour}
+          </label>
+        ))}
+      </fieldset>
+    </>
   );
 }

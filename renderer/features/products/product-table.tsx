@@ -1,17 +1,20 @@
-import { Archive, ArchiveRestore, ClipboardList, FileSymlink, Pencil } from 'lucide-react';
+import { Archive, ArchiveRestore, Box, ClipboardList, Pencil } from 'lucide-react';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
+import { Swatch } from '../../components/swatch.tsx';
 import { toggleSort } from '../../lib/sorting.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { Thumbnail } from '../files/thumbnail.tsx';
+import { partHref } from '../files/parts.ts';
+import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter } from '../filters-store.ts';
 import { useMoney } from '../orders/figures.tsx';
 import type { ProductColumn, ProductFilter, ProductRow } from './selectors.ts';
@@ -64,11 +67,19 @@ function productColumns(
       align: 'end',
       cell: ({ product: { priceCents } }) => priceCents !== null && money(priceCents),
     },
-    { ...header('stock'), ...count, cell: (row) => <Stock {...row} /> },
+    {
+      ...header('stock'),
+      ...count,
+      cell: ({ product, stock, colours }) => (
+        <Stock product={product} stock={stock} lowest={Math.min(stock, ...colours.map((one) => one.stock))} />
+      ),
+    },
     {
       ...header('minimum'),
       ...count,
-      cell: ({ product: { minimumStock } }) => minimumStock > 0 && number(minimumStock),
+      cell: ({ product: { minimumStock, colours } }) =>
+        minimumStock > 0 &&
+        (colours.length > 1 ? t('products.each', { number: number(minimumStock) }) : number(minimumStock)),
     },
     { ...header('coming'), ...count, width: '8.7rem', cell: ({ coming }) => coming > 0 && number(coming) },
     actionsColumn(translator, 2, ({ product }) => (
@@ -79,36 +90,53 @@ function productColumns(
   ];
 }
 
-function Name({ product: { name, retired }, parts }: ProductRow) {
-  const { t } = useTranslator();
-  const [first] = parts;
-  const file = useReplica(({ tables }) => tables.files.get(first?.fileId ?? ''));
+function Name({ product, colours }: ProductRow) {
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const { name, retired, parts } = product;
   const partCount = sumBy(parts, 'quantity');
   return (
-    <div className="product-line">
-      {file && <Thumbnail file={file} plateIndex={first?.plateIndex} />}
-      <span className="truncate" title={name}>
-        {name}
-      </span>
-      {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}
-      {retired && <span className="tag">{t('products.retired')}</span>}
-    </div>
+    <>
+      <div className="product-line">
+        <PartThumbnail part={parts[0]?.part ?? null} />
+        <span className="truncate" title={name}>
+          {name}
+        </span>
+        {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}
+        {retired && <span className="tag">{t('products.retired')}</span>}
+      </div>
+      {colours.length > 0 && (
+        <p className="order-line-facts">
+          {colours.map(({ colour, stock, coming }) => (
+            <span key={colour} className="colour-name">
+              <Swatch colour={colour} />
+              {formatMaterial(translator, { colour })} <Stock product={product} stock={stock} />
+              {coming > 0 && ` ${t('products.coming', { number: number(coming) })}`}
+            </span>
+          ))}
+        </p>
+      )}
+    </>
   );
 }
 
-function Stock({ product, parts, stock }: ProductRow) {
+/** @param lowest the stock of the scarcest colour, which the minimum applies to */
+function Stock({
+  product,
+  stock,
+  lowest = stock,
+}: Readonly<{ product: Product; stock: number; lowest?: number }>) {
   const { t, number } = useTranslator();
-  const byPart = parts.map((part) => `${part.name}: ${number(part.stock)}`).join('\n');
-  const isLow = !product.retired && stock < product.minimumStock;
+  const isLow = !product.retired && lowest < product.minimumStock;
   return (
-    <span className="job-tone" data-tone={isLow ? 'task' : undefined} title={byPart}>
+    <span className="job-tone" data-tone={isLow ? 'task' : undefined}>
       {number(stock)}
       {isLow && <span className="sr-only"> {t('products.low')}</span>}
     </span>
   );
 }
 
-function ProductActions({ product: { id, name, retired } }: Readonly<{ product: Product }>) {
+function ProductActions({ product: { id, name, retired, parts } }: Readonly<{ product: Product }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const actions = (): readonly MenuAction[] => [
@@ -117,11 +145,11 @@ function ProductActions({ product: { id, name, retired } }: Readonly<{ product: 
       icon: <Pencil aria-hidden size={15} />,
       run: () => openDialog({ form: 'product.edit', id }),
     },
-    {
-      label: t('products.replace.action'),
-      icon: <FileSymlink aria-hidden size={15} />,
-      run: () => openDialog({ form: 'product.replaceFile', id }),
-    },
+    ...distinct(parts.map(({ part }) => part)).map((part) => ({
+      label: t('products.openPart', { name: useReplica.getState().tables.parts.get(part)?.name ?? part }),
+      icon: <Box aria-hidden size={15} />,
+      run: () => location.assign(partHref(part)),
+    })),
     {
       label: t(retired ? 'components.restore' : 'components.retire'),
       icon: retired ? <ArchiveRestore aria-hidden size={15} /> : <Archive aria-hidden size={15} />,

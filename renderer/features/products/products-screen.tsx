@@ -9,6 +9,7 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
+import { useCatalogue } from '../orders/line-name.tsx';
 import { OrdersHeader } from '../orders/orders-header.tsx';
 import { ProductTable } from './product-table.tsx';
 import { findProducts } from './selectors.ts';
@@ -16,13 +17,13 @@ import { findProducts } from './selectors.ts';
 export function ProductsScreen() {
   const { t } = useTranslator();
   const products = useTable('products');
-  const parts = useTable('parts');
+  const shop = useCatalogue();
   const jobs = useTable('jobs');
   const typed = useFilters((filters) => filters.products);
   const filter = useDeferredValue(typed);
   const rows = useMemo(
-    () => findProducts({ products, parts, jobs }, filter),
-    [products, parts, jobs, filter],
+    () => findProducts({ ...shop, products, jobs }, filter),
+    [shop, products, jobs, filter],
   );
   if (products.size === 0)
     return (

@@ -1,47 +1,99 @@
-/** The rows of the product list. */
+/** The stock of products, and the rows of their list. */
 import type { Shop } from '#shared/domain/model.ts';
-import type { Part, Product } from '#shared/domain/orders/schema.ts';
+import { inColour } from '#shared/domain/orders/choices.ts';
+import type { Product } from '#shared/domain/orders/schema.ts';
+import { usableBy } from '#shared/domain/orders/stock.ts';
+import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
+import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
+import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
+import { type Catalogue, requiredBy } from '../orders/colours.ts';
 
 export type ProductColumn = 'sku' | 'name' | 'price' | 'stock' | 'minimum' | 'coming';
 
 export type ProductFilter = Readonly<{ search: string; retired: boolean; order: SortOrder<ProductColumn> }>;
 
-/** `quantity` is for one product. */
-export type ProductPart = Part & Readonly<{ quantity: number }>;
+/** `stock` is in whole products. `coming` is how many more there will be once the stock jobs are done. */
+type Units = Readonly<{ stock: number; coming: number }>;
 
-export type ProductRow = Readonly<{
-  product: Product;
-  parts: readonly ProductPart[];
-  /** The whole products that the parts in stock make. */
-  stock: number;
-  /** How many more there will be once the stock jobs are done. */
-  coming: number;
-}>;
+export type ProductRow = Units &
+  Readonly<{ product: Product; colours: readonly (Units & Readonly<{ colour: string }>)[] }>;
 
-export const partsOf = (parts: Shop['parts'], product: Product): ProductPart[] =>
-  product.parts.flatMap(({ part: id, quantity }) => {
-    const part = parts.get(id);
-    return part ? { ...part, quantity } : [];
+/** A product's parts in one colour. */
+type Variant = Product['parts'];
+
+export const variantsOf = (shop: Catalogue, { parts, colours }: Product): Variant[] =>
+  colours.length > 0 ? colours.map((colour) => inColour(shop, parts, colour)) : [parts];
+
+/**
+ * How many whole products the parts in stock make, in these variants together. A part that they share counts once.
+ * @param extra further parts to count, by part id
+ */
+export function unitsInStock(
+  shop: Catalogue,
+  variants: readonly Variant[],
+  extra: (part: string) => Stock = () => [],
+): number {
+  const limits = (variants[0] ?? []).map(({ part, quantity }, position) => {
+    const filters = variants.map(
+      (parts) => parts[position] && usableBy(shop, parts[position], shop.settings.anyColour),
+    );
+    const stock = [...(shop.parts.get(part)?.stock ?? []), ...extra(part)];
+    return Math.floor(countOf(stock, (made) => filters.some((suits) => suits?.(made))) / quantity);
   });
+  const apart =
+    variants.length > 1 ? sumBy(variants, (parts) => unitsInStock(shop, [parts], extra)) : Infinity;
+  return Math.min(apart, ...limits);
+}
 
-/** The number of each part that the open stock jobs have yet to print, by part id. */
-const comingParts = weakMemo((jobs: Shop['jobs']) => {
-  const counts = new Map<string, number>();
-  for (const { part, order, completedAt, parts, copies, partsPerPlate, goodParts } of jobs.values())
-    if (part !== null && order === null && completedAt === null)
-      counts.set(part, (counts.get(part) ?? 0) + Math.max(0, (parts ?? copies * partsPerPlate) - goodParts));
-  return counts;
-});
+const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
+  groupBy(
+    [...jobs.values()].filter((job) => job.stockKey !== null && job.completedAt === null),
+    ({ part }) => part ?? '',
+  ),
+);
 
-function rowOf(shop: Pick<Shop, 'parts' | 'jobs'>, product: Product): ProductRow {
-  const parts = partsOf(shop.parts, product);
-  const units = (count: (part: Part) => number) =>
-    Math.min(...parts.map((part) => Math.floor(count(part) / part.quantity)));
-  const stock = units((part) => part.stock);
-  const coming = units((part) => part.stock + (comingParts(shop.jobs).get(part.id) ?? 0)) - stock;
-  return { product, parts, stock, coming };
+function rowOf(shop: Catalogue & Pick<Shop, 'jobs'>, product: Product): ProductRow {
+  const comingOf = (part: string): Stock =>
+    (stockJobsByPart(shop.jobs).get(part) ?? []).map(({ materials, parts, goodParts }) => ({
+      ...madeOf(materials),
+      quantity: Math.max(0, (parts ?? 0) - goodParts),
+    }));
+  const unitsOf = (variants: readonly Variant[]): Units => {
+    const stock = unitsInStock(shop, variants);
+    return { stock, coming: unitsInStock(shop, variants, comingOf) - stock };
+  };
+  return {
+    product,
+    ...unitsOf(variantsOf(shop, product)),
+    colours: product.colours.map((colour) => ({
+      colour,
+      ...unitsOf([inColour(shop, product.parts, colour)]),
+    })),
+  };
+}
+
+/** One entry of a part's stock. `field` is unique, and fit to name a form field. */
+type Count = StockEntry & Readonly<{ part: string; field: string }>;
+
+/** What there is to count for these choices: all of their parts' stock, and an empty entry for a choice that has none. */
+export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Count[] {
+  const counts = new Map<string, Count>();
+  for (const [part, wanted] of groupBy(choices, (choice) => choice.part)) {
+    const stock = shop.parts.get(part)?.stock ?? [];
+    const entries: StockEntry[] = [];
+    for (const choice of wanted) {
+      const suits = usableBy(shop, choice, shop.settings.anyColour);
+      entries.push([...entries, ...stock].find(suits) ?? { ...requiredBy(shop, choice), quantity: 0 });
+    }
+    for (const entry of [...entries, ...stock]) {
+      const field = `${part}/${stockKey(entry)}`.replace(/\W/g, (character) => `_${character.charCodeAt(0)}`);
+      counts.set(field, { ...entry, part, field });
+    }
+  }
+  return [...counts.values()];
 }
 
 const COLLATOR = new Intl.Collator(undefined, { numeric: true, sensitivity: 'base' });
@@ -55,19 +107,21 @@ const COMPARE: Readonly<Record<ProductColumn, (a: ProductRow, b: ProductRow) => 
   coming: (a, b) => a.coming - b.coming,
 };
 
-/** Each word of the search must be in a SKU, the name or a part's name. */
+/** Each word of the search must be in a SKU, the name, a colour or a part's name. */
 export function findProducts(
-  shop: Pick<Shop, 'products' | 'parts' | 'jobs'>,
+  shop: Catalogue & Pick<Shop, 'products' | 'jobs'>,
   { search, retired, order }: ProductFilter,
 ): ProductRow[] {
   const words = search.toLowerCase().split(/\s+/);
-  const matches = ({ product: { sku, aliases, name }, parts }: ProductRow) => {
-    const text = [sku, ...aliases, name, ...parts.map((part) => part.name)].join('\n').toLowerCase();
+  const matches = ({ sku, aliases, name, colours, parts }: Product) => {
+    const text = [sku, ...aliases, name, ...colours, ...parts.map(({ part }) => shop.parts.get(part)?.name)]
+      .join('\n')
+      .toLowerCase();
     return words.every((word) => text.includes(word));
   };
   return [...shop.products.values()]
     .filter((product) => retired || !product.retired)
-    .map((product) => rowOf(shop, product))
     .filter(matches)
+    .map((product) => rowOf(shop, product))
     .sort((a, b) => (order.descending ? -1 : 1) * COMPARE[order.column](a, b) || COMPARE.sku(a, b));
 }

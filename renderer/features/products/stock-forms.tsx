@@ -1,132 +1,109 @@
+/** Counts the stock of a product's parts, or of one part, by colour. */
 import { useState } from 'react';
-import { useFormContext } from 'react-hook-form';
 import { z } from 'zod';
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { plateName } from '#shared/domain/jobs/files.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
-import { type Part, type Product, StockCount } from '#shared/domain/orders/schema.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
+import { Colour, type Product, StockCount } from '#shared/domain/orders/schema.ts';
+import { defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
+import type { Part, PartChoice } from '#shared/domain/parts/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import type { Translator } from '#shared/i18n/translator.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
-import { SelectField, TextField } from '../../components/forms/fields.tsx';
-import { amount, WHOLE } from '../../components/forms/parse-input.ts';
-import type { Values } from '../../components/forms/resolver.ts';
+import { TextField } from '../../components/forms/fields.tsx';
+import { amount, blankAsNull, type Reason, WHOLE } from '../../components/forms/parse-input.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
-import { FormUploads } from '../files/uploads/form-uploads.tsx';
-import { partList, partValues, platesOf, rowValues } from './part-rows.ts';
-import { PlateFields } from './plate-fields.tsx';
-import { partsOf } from './selectors.ts';
+import { formatMadeOf } from '../orders/colours.ts';
+import { ColourField } from '../orders/form/choice-fields.tsx';
+import { useCatalogue } from '../orders/line-name.tsx';
+import { countsFor, variantsOf } from './selectors.ts';
 
-type ProductProps = Readonly<{ product: Product }>;
-
-/** The product's parts when the form opened, with their current stock. */
-function useParts(product: Product) {
-  const [opened] = useState(product);
-  return partsOf(useTable('parts'), opened);
+export function CountProduct({ product }: Readonly<{ product: Product }>) {
+  return <CountForm name={product.name} choices={variantsOf(useCatalogue(), product).flat()} />;
 }
 
-const partLabel = (translator: Translator, { name, material, colour }: Part) =>
-  joinFacts(name, formatMaterial(translator, { material: material ?? undefined, colour }));
+/** Lists the colours that the part is sold or stocked in, and takes one more. */
+export function CountPart({ part }: Readonly<{ part: Part }>) {
+  const shop = useCatalogue();
+  const sold = [...useTable('products').values()]
+    .flatMap((product) => (product.retired ? [] : variantsOf(shop, product).flat()))
+    .filter((choice) => choice.part === part.id);
+  const plain = { part: part.id, fileId: null, plateIndex: null, material: null, colour: null };
+  const sliced = platesOf(shop, part).map(({ filaments }) => ({
+    ...plain,
+    material: mainMaterial(filaments),
+  }));
+  return <CountForm name={part.name} choices={[...sold, plain, ...sliced]} other={plain} />;
+}
 
-const stockField = (position: number) => `stock${position}`;
+type CountFormProps = Readonly<{
+  name: string;
+  choices: readonly PartChoice[];
+  /** The part that can be counted in a further colour. */
+  other?: PartChoice;
+}>;
 
-export function CountStock({ product }: ProductProps) {
+function CountForm({ name, choices, other }: CountFormProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { decimal } = useSchemas();
-  const parts = useParts(product);
-  const shape = Object.fromEntries(
-    parts.map((_, at) => [stockField(at), amount(StockCount, WHOLE, decimal)]),
-  );
+  const shop = useCatalogue();
+  const current = countsFor(shop, choices);
+  const [rows] = useState(current);
+  // An order may have taken parts since the form opened.
+  const stockOf = (field: string) => current.find((row) => row.field === field)?.quantity ?? 0;
+  const count = amount(StockCount, WHOLE, decimal);
+  const params: Reason = { reason: 'empty' };
+  const further = z
+    .object({ colour: blankAsNull(Colour), stock: blankAsNull(count) })
+    .refine(({ colour, stock }) => colour !== null || stock === null, { path: ['colour'], params })
+    .refine(({ colour, stock }) => colour === null || stock !== null, { path: ['stock'], params });
+  const listed = z.object(Object.fromEntries(rows.map(({ field }) => [field, count])));
+  const isOnePart = rows.every(({ part }) => part === rows[0]?.part);
   return (
     <CommandForm
-      title={t('products.count.title', { name: product.name })}
+      title={t('products.count.title', { name })}
       description={t('products.count.text')}
       submit={t('products.save')}
       edits
-      schema={z.object(shape)}
-      defaults={Object.fromEntries(parts.map(({ stock }, at) => [stockField(at), String(stock)]))}
-      command={(counts, changed) => {
-        // An order may have taken parts since the form opened, so an untouched field gives the current stock.
-        const commands = parts.map(({ id, stock }, at) => ({
+      schema={z.intersection(
+        listed.transform((counts) => ({ counts })),
+        further,
+      )}
+      defaults={{
+        ...Object.fromEntries(rows.map(({ field }) => [field, String(stockOf(field))])),
+        colour: '',
+        stock: '',
+      }}
+      command={({ counts, colour, stock }, changed) => {
+        const commands = rows.map(({ field, part, material, colours }) => ({
           type: 'part.count' as const,
-          id,
-          stock: (changed(stockField(at)) ? counts[stockField(at)] : undefined) ?? stock,
+          id: part,
+          madeOf: { material, colours: [...colours] },
+          stock: (changed(field) ? counts[field] : undefined) ?? stockOf(field),
         }));
-        const edited = commands.filter((_, at) => changed(stockField(at)));
+        const edited: SingleInput[] = commands.filter((_, position) => changed(rows[position]?.field ?? ''));
+        if (other && stock !== null) edited.push({ type: 'part.count', id: other.part, colour, stock });
         return asOneCommand(edited.length > 0 ? edited : commands);
       }}
     >
-      {parts.map((part, at) => (
+      {rows.map((row) => (
         <TextField
-          key={part.id}
-          name={stockField(at)}
-          label={partLabel(translator, part)}
-          hint={part.quantity > 1 ? t('products.count.perProduct', { count: part.quantity }) : undefined}
+          key={row.field}
+          name={row.field}
+          label={
+            joinFacts(!isOnePart && findPart(shop, row.part)?.name, formatMadeOf(translator, row)) || name
+          }
+          width={3}
           numeric
         />
       ))}
+      {other && (defaultPlate(shop, other)?.filaments.length ?? 1) === 1 && (
+        <div role="group" className="fields count-other" aria-label={t('products.count.other')}>
+          <ColourField name="colour" parts={[other]} placeholder={t('products.count.other')} />
+          <TextField name="stock" label={t('products.columns.stock')} numeric />
+        </div>
+      )}
     </CommandForm>
   );
-}
-
-/** Gives one of the product's parts a file that was sliced again. */
-export function ReplaceFile({ product }: ProductProps) {
-  const { t } = useTranslator();
-  const { decimal } = useSchemas();
-  const files = useTable('files');
-  const parts = useParts(product);
-  return (
-    <CommandForm
-      title={t('products.replace.title', { name: product.name })}
-      description={t('products.replace.text')}
-      submit={t('products.replace.submit')}
-      schema={z.intersection(z.object({ part: z.string() }), partList(files, decimal))}
-      defaults={{ part: parts[0]?.id ?? '', ...partValues([], decimal) }}
-      command={({ part: id, parts: [chosen] }) => {
-        const { fileId, plateIndex, weightMg, material } = chosen ?? {};
-        const part = parts.find((one) => one.id === id);
-        const name = renamed(part, files.get(part?.fileId ?? ''), files.get(fileId ?? ''), plateIndex);
-        return { type: 'part.edit', id, fileId, plateIndex, weightMg, material: material ?? undefined, name };
-      }}
-    >
-      <ReplacementFields parts={parts} />
-    </CommandForm>
-  );
-}
-
-/** A part that is named after its file takes the new file's name. */
-function renamed(part?: Part, old?: LibraryFile, next?: LibraryFile, plateIndex?: number | null) {
-  const followsFile = part && (old === undefined || part.name === plateName(old, part.plateIndex));
-  return followsFile && next ? plateName(next, plateIndex ?? 1) : undefined;
-}
-
-function ReplacementFields({ parts }: Readonly<{ parts: readonly Part[] }>) {
-  const translator = useTranslator();
-  const { setValue, clearErrors } = useFormContext<Values>();
-  const choose = (file: LibraryFile) => {
-    for (const [name, value] of Object.entries(rowValues(0, platesOf(file)[0] ?? {}, '.')))
-      setValue(name, value, { shouldDirty: true });
-    clearErrors();
-  };
-  return (
-    <>
-      <SelectField name="part" label={translator.t('products.fields.part')}>
-        {parts.map((part) => (
-          <option key={part.id} value={part.id}>
-            {partLabel(translator, part)}
-          </option>
-        ))}
-      </SelectField>
-      <PlateFields row={0} />
-      <FormUploads onFile={choose} />
-    </>
-  );
-}
-
-export function CountPart({ id }: Readonly<{ id: string }>) {
-  return <p>{id}</p>;
 }

@@ -1,8 +1,8 @@
-/** The pickers for spools, parts and library files. */
+/** The pickers for spools, products, parts and library files. */
 import { useCallback } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { findPart, findPlate, type Library, platesOf } from '#shared/domain/parts/plates.ts';
-import type { LibraryFile, Shop } from '#shared/domain/model.ts';
+import type { LibraryFile, Product, Shop } from '#shared/domain/model.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -11,6 +11,7 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { PickerField, PickerList, type PickerProps } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
 import { Swatch } from '../../components/swatch.tsx';
+import { byName } from '../../lib/collections.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { PartThumbnail, Thumbnail } from '../files/thumbnail.tsx';
@@ -54,6 +55,21 @@ export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerPro
   const Picker = inline ? PickerList : PickerField;
   return <Picker {...field} describe={describe} />;
 }
+
+/** The ids of the products that are not retired, by name. */
+export const productsOnSale = (products: Shop['products']): string[] =>
+  [...products.values()]
+    .filter(({ retired }) => !retired)
+    .sort(byName)
+    .map(({ id }) => id);
+
+export const productOption = ({ id, name, sku, aliases, colours, parts }: Product): PickerOption => ({
+  value: id,
+  title: name,
+  detail: joinFacts(sku, colours.join(', ')),
+  icon: <PartThumbnail part={parts[0]?.part ?? null} />,
+  terms: aliases.join(' '),
+});
 
 /** The ids of the parts that have a plate to print, the newest first. */
 export const printableParts = (shop: Pick<Shop, 'parts' | 'files'>): string[] =>

@@ -20,12 +20,21 @@ export const addAlias = ({ id, aliases }: Product, sku: string): CommandInput =>
   aliases: [...aliases, sku],
 });
 
-/** Gives only these orders the product. Their lines keep the name and price that they were sold with. */
-export function replaceSku(orders: readonly Order[], sku: string, product: Product): CommandInput {
+/**
+ * Gives only these orders the product. Their lines keep the name and price that they were sold with.
+ * @param colour null keeps each line's own
+ */
+export function replaceSku(
+  orders: readonly Order[],
+  sku: string,
+  product: Product,
+  colour: string | null = null,
+): CommandInput {
   const replace = (line: OrderLine) => ({
     ...unchanged(line),
     ...(line.name !== line.sku && { name: line.name }),
     sku: product.sku,
+    colour: colour ?? line.colour,
     priceCents: line.priceCents,
   });
   return allOf(

@@ -1,6 +1,7 @@
 /** The ways to settle a SKU that no product has. */
 import { Link, Pencil, Plus, Trash2 } from 'lucide-react';
 import { useCallback, useState } from 'react';
+import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { isPersonalisedSku } from '#shared/domain/orders/personalised.ts';
@@ -10,9 +11,12 @@ import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { CheckboxField } from '../../components/forms/fields.tsx';
 import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
+import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
+import { ColourField } from '../orders/form/choice-fields.tsx';
+import { productOption, productsOnSale } from './record-pickers.tsx';
 import { addAlias, hasOnly, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
@@ -72,20 +76,11 @@ export function ChooseProduct({ sku }: SkuProps) {
   const { t } = useTranslator();
   const products = useTable('products');
   const orders = useWaitingOrders(sku);
-  const values = useCallback(
-    () =>
-      [...products.values()]
-        .filter(({ retired }) => !retired)
-        .sort((a, b) => a.name.localeCompare(b.name))
-        .map(({ id }) => id),
-    [products],
-  );
+  const values = useCallback(() => productsOnSale(products), [products]);
   const describe = useCallback(
     (value: string): PickerOption => {
       const product = products.get(value);
-      return product
-        ? { value, title: product.name, detail: product.sku }
-        : { value, title: t('tasks.sku.pick') };
+      return product ? productOption(product) : { value, title: t('tasks.sku.pick') };
     },
     [products, t],
   );
@@ -94,6 +89,7 @@ export function ChooseProduct({ sku }: SkuProps) {
       .string()
       .min(1)
       .transform((id) => products.get(id) ?? z.NEVER),
+    colour: z.string(),
     remember: z.string(),
   });
   const canRemember = !isPersonalisedSku(sku);
@@ -103,14 +99,36 @@ export function ChooseProduct({ sku }: SkuProps) {
       description={t('tasks.sku.waiting', { sku, count: orders.length })}
       submit={t('tasks.sku.chooseSubmit')}
       schema={schema}
-      defaults={{ product: '', remember: canRemember ? 'yes' : '' }}
-      command={({ product, remember }) =>
-        remember ? addAlias(product, sku) : replaceSku(orders, sku, product)
+      defaults={{ product: '', colour: '', remember: canRemember ? 'yes' : '' }}
+      command={({ product, colour, remember }) =>
+        remember && colour === ''
+          ? addAlias(product, sku)
+          : replaceSku(orders, sku, product, colour.trim() || null)
       }
     >
       <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
-      {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
+      <ProductDetails canRemember={canRemember} />
     </CommandForm>
+  );
+}
+
+/** Another SKU of a product has no colour, so a choice with one is not remembered. */
+function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
+  const { t } = useTranslator();
+  const [id, colour] = useWatch<Values>({ name: ['product', 'colour'] });
+  const product = useTable('products').get(id ?? '');
+  return (
+    <>
+      {product && (
+        <ColourField
+          name="colour"
+          parts={product.parts}
+          offered={product.colours}
+          placeholder={t('tasks.sku.asOrdered')}
+        />
+      )}
+      {canRemember && colour === '' && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
+    </>
   );
 }
 

@@ -34,6 +34,7 @@ export const tasks: Translation<typeof english> = {
     product: 'Produkt',
     pick: 'Wählen…',
     remember: 'Auch für künftige Bestellungen verwenden',
+    asOrdered: 'Wie bestellt',
     chooseSubmit: 'Produkt verwenden',
     removeTitle_one: 'Aus der Bestellung entfernen?',
     removeTitle_other: 'Aus {{count}} Bestellungen entfernen?',

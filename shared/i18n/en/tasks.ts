@@ -32,6 +32,7 @@ export const tasks = {
     product: 'Product',
     pick: 'Choose…',
     remember: 'Use it for future orders too',
+    asOrdered: 'As ordered',
     chooseSubmit: 'Use product',
     removeTitle_one: 'Remove from the order?',
     removeTitle_other: 'Remove from {{count}} orders?',

@@ -1,101 +1,71 @@
-import { Package } from 'lucide-react';
 import { useCallback } from 'react';
-import { useShallow } from 'zustand/react/shallow';
-import { plateName } from '#shared/domain/jobs/files.ts';
-import type { Shop } from '#shared/domain/model.ts';
+import type { Product } from '#shared/domain/model.ts';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../../components/forms/picker-rows.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
-import { byName } from '../../../lib/collections.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useTable } from '../../../store/replica/replica-store.ts';
+import { useLibrary } from '../../files/parts.ts';
 import { FormUploads } from '../../files/uploads/form-uploads.tsx';
-import { fileOption } from '../../today/record-pickers.tsx';
+import { partOption, printableParts, productOption, productsOnSale } from '../../today/record-pickers.tsx';
 import { useMoney } from '../figures.tsx';
-import {
-  addLines,
-  formatSource,
-  lineForProduct,
-  linesForFile,
-  type LineTexts,
-  parseSource,
-} from './lines.ts';
-import { ADD_FIELD } from './order-schema.ts';
+import { ADD_FIELD, addLines, lineForPart, lineForProduct, linesForFile, type NewLine } from './lines.ts';
 import { useSetValues } from './use-set-values.ts';
 
-/** Adds lines from the library, from the products, and from files that are dropped or chosen. */
-export function AddLines() {
-  const setValues = useSetValues();
-  const add = (lines: readonly LineTexts[]) =>
-    setValues((values) => ({ ...addLines(values, lines), [ADD_FIELD]: '' }));
-  return (
-    <FormUploads onFile={(file) => add(linesForFile(file))}>
-      <SourcePicker onPick={add} />
-    </FormUploads>
-  );
-}
+/** A part and a product can have the same id. */
+const PRODUCT_PREFIX = 'product:';
 
-type Catalogue = Pick<Shop, 'files' | 'products'>;
-
-/** Products by name, then every plate of the library, the newest first. A product's value is its id. */
-function sourcesOf({ files, products }: Catalogue): readonly string[] {
-  const onSale = [...products.values()].filter(({ retired }) => !retired).sort(byName);
-  const plates = [...files.values()]
-    .sort((a, b) => b.createdAt - a.createdAt)
-    .flatMap(({ id, plates }) => plates.map(({ index }) => formatSource({ fileId: id, plateIndex: index })));
-  return [...onSale.map(({ id }) => id), ...plates];
-}
-
-function plateOf({ files }: Pick<Shop, 'files'>, value: string) {
-  const source = parseSource(value);
-  const file = 'fileId' in source ? files.get(source.fileId) : undefined;
-  return file && 'fileId' in source ? { file, index: source.plateIndex ?? 1 } : undefined;
-}
-
-function SourcePicker({ onPick }: Readonly<{ onPick: (lines: readonly LineTexts[]) => void }>) {
+/**
+ * Adds lines from the parts, and from files that are dropped or chosen. An order's can also be products.
+ * @param inProduct whether the lines are a product's parts
+ */
+export function AddLines({ inProduct = false }: Readonly<{ inProduct?: boolean }>) {
   const translator = useTranslator();
+  const { t } = translator;
   const { decimal } = useSchemas();
   const money = useMoney();
-  const shop = useReplica(useShallow(({ tables: { files, products } }) => ({ files, products })));
-  const values = useCallback(() => sourcesOf(shop), [shop]);
+  const setValues = useSetValues();
+  const library = useLibrary();
+  const products = useTable('products');
+  const productOf = useCallback(
+    (value: string): Product | undefined =>
+      value.startsWith(PRODUCT_PREFIX) ? products.get(value.slice(PRODUCT_PREFIX.length)) : undefined,
+    [products],
+  );
+  const values = useCallback(
+    () => [
+      ...(inProduct ? [] : productsOnSale(products).map((id) => PRODUCT_PREFIX + id)),
+      ...printableParts(library),
+    ],
+    [inProduct, products, library],
+  );
   const describe = useCallback(
     (value: string): PickerOption => {
-      const product = shop.products.get(value);
-      const plate = plateOf(shop, value);
-      if (plate)
-        return {
-          value,
-          ...fileOption(translator, plate.file, plate.index),
-          title: plateName(plate.file, plate.index),
-        };
-      if (!product) return { value, title: translator.t('orderScreens.form.pick') };
-      const { name, sku, aliases, priceCents } = product;
-      const amount = priceCents === null ? undefined : money(priceCents);
-      return { value, title: name, detail: sku, terms: aliases.join(' '), amount, icon: <ProductIcon /> };
+      if (value === '') return { value, title: t(inProduct ? 'products.addPart' : 'orderScreens.form.pick') };
+      const product = productOf(value);
+      if (product === undefined) return partOption(translator, library, value);
+      const amount = product.priceCents === null ? undefined : money(product.priceCents);
+      return { ...productOption(product), value, amount };
     },
-    [shop, translator, money],
+    [inProduct, productOf, library, translator, t, money],
   );
+  const add = (lines: readonly NewLine[]) => {
+    const added = inProduct ? lines.map((line) => ({ ...line, quantity: '1' })) : lines;
+    setValues((current) => addLines(current, added));
+  };
   const pick = (value: string) => {
-    const product = shop.products.get(value);
-    const plate = plateOf(shop, value);
-    if (plate) onPick(linesForFile(plate.file, plate.index));
-    else onPick(product ? [lineForProduct(product, decimal)] : []);
+    const product = productOf(value);
+    add([product ? lineForProduct(product, decimal) : lineForPart(library, value)]);
   };
   return (
-    <PickerField
-      name={ADD_FIELD}
-      label={translator.t('orderScreens.form.lines')}
-      values={values}
-      describe={describe}
-      onPick={pick}
-    />
-  );
-}
-
-export function ProductIcon() {
-  return (
-    <span className="thumbnail" aria-hidden>
-      <Package strokeWidth={1.25} />
-    </span>
+    <FormUploads onFile={(file) => add(linesForFile(file))}>
+      <PickerField
+        name={ADD_FIELD}
+        label={t(inProduct ? 'products.fields.parts' : 'orderScreens.form.lines')}
+        values={values}
+        describe={describe}
+        onPick={pick}
+      />
+    </FormUploads>
   );
 }

@@ -1,73 +1,85 @@
+/** The lines of the order form and the product form. */
 import { X } from 'lucide-react';
 import { useFormContext, useWatch } from 'react-hook-form';
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { plateName } from '#shared/domain/jobs/files.ts';
-import { filamentsOf } from '#shared/domain/parts/plates.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
-import type { Plate } from '#shared/domain/files/schema.ts';
+import { inColour } from '#shared/domain/orders/choices.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
+import { findPart } from '#shared/domain/parts/plates.ts';
+import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { distinct } from '#shared/lib/arrays.ts';
-import { SuggestField, TextField } from '../../../components/forms/fields.tsx';
+import { TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { MiddleCut } from '../../../components/middle-cut.tsx';
-import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
-import { MaterialField } from '../../filament/forms/product-fields.tsx';
-import { coloursOf } from '../../filament/selectors.ts';
-import { Thumbnail } from '../../files/thumbnail.tsx';
-import { ProductIcon } from './add-lines.tsx';
-import { lineField, lineKeys, parseSource, removeLine, storedIdOf } from './lines.ts';
-import { ADD_FIELD, missingDetailsOf } from './order-schema.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { PartThumbnail } from '../../files/thumbnail.tsx';
+import { unitsInStock } from '../../products/selectors.ts';
+import { requiredBy } from '../colours.ts';
+import { useCatalogue } from '../line-name.tsx';
+import { ColourField, GuessedQuantities, PartDetails } from './choice-fields.tsx';
+import {
+  ADD_FIELD,
+  choiceIn,
+  lineField,
+  lineKeys,
+  lineTexts,
+  type LineTexts,
+  platesFor,
+  removeLine,
+  storedIdOf,
+} from './lines.ts';
 import { useSetValues } from './use-set-values.ts';
 
-const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
-
 type LineRowsProps = Readonly<{
-  order: Order | undefined;
+  order?: Order | undefined;
   /** The order has ended, so only its prices can change. */
-  isLocked: boolean;
+  isLocked?: boolean;
+  /** The lines are a product's parts. */
+  inProduct?: boolean;
 }>;
 
 export function LineRows(props: LineRowsProps) {
   const { t } = useTranslator();
-  const [stored, added, removed] = useWatch<Values>({ name: ['stored', 'added', 'removed'] });
-  const keys = lineKeys({ stored, added, removed });
+  const values = useWatch<Values>();
+  const keys = lineKeys(values);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;
+  const openColour = props.inProduct && values.colours ? t('products.ownColour') : undefined;
   return (
     <div className="order-lines">
       {keys.map((key) => (
-        <LineRow key={key} line={key} {...props} />
+        <LineRow key={key} line={key} texts={lineTexts(values, key)} openColour={openColour} {...props} />
       ))}
     </div>
   );
 }
 
-/** What the line orders, as far as the shop still has it. */
-function useSubject(line: string, order: Order | undefined) {
-  const source = parseSource(useValue(lineField(line, 'source')));
-  const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
-  const sku = 'sku' in source ? source.sku : null;
-  const fileId = 'sku' in source ? null : source.fileId;
-  const files = useTable('files');
-  const product = useReplica(({ tables }) =>
-    stored || sku === null
-      ? undefined
-      : [...tables.products.values()].find((one) => !one.retired && one.sku === sku),
-  );
-  const file = files.get(fileId ?? '');
-  const plate = file && 'fileId' in source ? findPlate(file, source.plateIndex) : undefined;
-  const name = stored?.name ?? product?.name ?? sku ?? (file && plate && plateName(file, plate.index));
-  return { name, sku, file, plate, missing: missingDetailsOf({ files }, source) };
-}
+type LineProps = LineRowsProps &
+  Readonly<{
+    line: string;
+    texts: LineTexts;
+    /** What a blank colour means, if not the plate's. */
+    openColour: string | undefined;
+  }>;
 
-function LineRow({ line, order, isLocked }: LineRowsProps & Readonly<{ line: string }>) {
-  const { t } = useTranslator();
+function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LineProps) {
+  const { t, number } = useTranslator();
   const { setFocus } = useFormContext<Values>();
   const setValues = useSetValues();
-  const { name = t('jobFiles.deleted'), sku, file, plate, missing } = useSubject(line, order);
+  const shop = useCatalogue();
+  const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
+  const product = useReplica(({ tables: { products } }) =>
+    stored
+      ? products.get(stored.product ?? '')
+      : [...products.values()].find(({ retired, sku }) => !retired && sku === texts.sku),
+  );
+  const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
+  const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
+  const parts = inColour(shop, uncoloured, texts.colour.trim() || null);
+  const name =
+    stored?.name ?? product?.name ?? findPart(shop, choice?.part ?? null)?.name ?? t('jobFiles.deleted');
+  const isOpen = !inProduct && !isLocked;
+  const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
+  // A stored line has taken its stock already.
+  const toPrint = isOpen ? Number(texts.quantity) - (stored ? 0 : stock) : 0;
   const remove = () => {
     setValues((values) => removeLine(values, line));
     setFocus(ADD_FIELD);
@@ -75,17 +87,37 @@ function LineRow({ line, order, isLocked }: LineRowsProps & Readonly<{ line: str
   return (
     <div role="group" className="order-line" aria-label={name}>
       <div className="order-line-name">
-        {file ? <Thumbnail file={file} plateIndex={plate?.index} /> : <ProductIcon />}
+        <PartThumbnail part={parts[0]?.part ?? null} />
         <div>
-          <MiddleCut text={name} />
-          <p className="hint truncate">{plate ? <PlateFacts line={line} plate={plate} /> : sku}</p>
+          <p className="truncate" title={name}>
+            {name}
+          </p>
+          <p className="hint">
+            {choice ? <PlateFacts choice={choice} quantity={toPrint} /> : texts.sku}
+            {isOpen &&
+              (product || stock > 0) &&
+              ` · ${t('orderScreens.form.inStock', { number: number(stock) })}`}
+          </p>
         </div>
       </div>
       {!isLocked && (
-        <TextField name={lineField(line, 'quantity')} label={t('orderScreens.quantity')} numeric />
+        <>
+          <TextField
+            name={lineField(line, 'quantity')}
+            label={t(inProduct ? 'products.fields.quantity' : 'orderScreens.quantity')}
+            numeric
+          />
+          <ColourField
+            name={lineField(line, 'colour')}
+            parts={uncoloured}
+            offered={product?.colours}
+            placeholder={openColour}
+          />
+        </>
       )}
-      {!isLocked && plate && filamentsOf(plate).length === 1 && <ColourField line={line} plate={plate} />}
-      <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
+      {!inProduct && (
+        <TextField name={lineField(line, 'priceCents')} label={t('orderScreens.unitPrice')} numeric />
+      )}
       {!isLocked && (
         <>
           <button
@@ -97,70 +129,35 @@ function LineRow({ line, order, isLocked }: LineRowsProps & Readonly<{ line: str
           >
             <X size={15} />
           </button>
-          {missing.length > 0 && <MissingDetails line={line} missing={missing} />}
-          {order && <StartsAgain line={line} order={order} />}
+          {choice && <PartDetails line={line} choice={choice} />}
+          <GuessedQuantities parts={parts} />
+          {order && <StartsAgain line={line} texts={texts} order={order} />}
         </>
       )}
     </div>
   );
 }
 
-type PlateProps = Readonly<{ line: string; plate: Plate }>;
-
-/** Says that the quantity counts parts, and how many a plate has. */
-function PlateFacts({ line, plate }: PlateProps) {
+/** How many parts a plate makes, and how many plates `quantity` takes. Both depend on the printers that are chosen. */
+function PlateFacts({ choice, quantity }: Readonly<{ choice: PartChoice; quantity: number }>) {
   const { t, number } = useTranslator();
-  const perPlate = plate.objectCount ?? 1;
-  const plates = Math.ceil(Number(useValue(lineField(line, 'quantity'))) / perPlate);
+  const shop = useCatalogue();
+  const perPlate = platesFor(shop, choice).map((plate) => plate.quantity);
+  if (perPlate.length === 0) return null;
+  const plates = perPlate.map((parts) => Math.ceil(quantity / parts));
+  const range = (values: readonly number[]) =>
+    [...new Set([Math.min(...values), Math.max(...values)])].map((value) => number(value)).join('–');
   return joinFacts(
-    distinct(plate.filaments.flatMap(({ material }) => material ?? [])).join(', '),
-    t('orderScreens.form.perPlate', { number: number(perPlate) }),
-    plates > 0 && t('orderScreens.form.plates', { count: plates }),
+    requiredBy(shop, choice).material,
+    t('orderScreens.form.perPlate', { number: range(perPlate) }),
+    quantity > 0 && t('orderScreens.form.plates', { number: range(plates), count: Math.max(...plates) }),
   );
 }
 
-function ColourField({ line, plate }: PlateProps) {
-  const translator = useTranslator();
-  const filaments = useTable('filaments');
-  const [filament] = plate.filaments;
-  const material = useValue(lineField(line, 'material')).trim() || filament?.material;
-  const colour = useValue(lineField(line, 'colour')).trim() || filament?.colourHex;
-  return (
-    <SuggestField
-      name={lineField(line, 'colour')}
-      label={translator.t('forms.fields.colour')}
-      placeholder={
-        filament?.colourHex
-          ? formatMaterial(translator, { colour: filament.colourHex })
-          : translator.t('forms.choose.anyColour')
-      }
-      suggestions={coloursOf(filaments, material ?? '')}
-      icon={colour && <Swatch colour={colour} />}
-    />
-  );
-}
-
-function MissingDetails({ line, missing }: Readonly<{ line: string; missing: readonly string[] }>) {
-  const { t } = useTranslator();
-  return (
-    <div className="order-line-details">
-      <p className="hint">{t('orderScreens.form.notStated')}</p>
-      {missing.includes('material') && (
-        <MaterialField name={lineField(line, 'material')} label={t('files.missing.material')} />
-      )}
-      {missing.includes('weightMg') && (
-        <TextField name={lineField(line, 'weightMg')} label={t('files.missing.weightMg')} numeric />
-      )}
-    </div>
-  );
-}
-
-/** Another colour or material makes it another part. */
-function StartsAgain({ line, order }: Readonly<{ line: string; order: Order }>) {
+/** The parts so far do not count for another colour or material. */
+function StartsAgain({ line, texts, order }: Readonly<{ line: string; texts: LineTexts; order: Order }>) {
   const { t } = useTranslator();
   const stored = order.lines.find(({ id }) => id === storedIdOf(line));
-  const colour = useValue(lineField(line, 'colour'));
-  const material = useValue(lineField(line, 'material'));
   const hasBegun = useReplica(({ tables }) =>
     order.items.some(
       (item) =>
@@ -170,7 +167,8 @@ function StartsAgain({ line, order }: Readonly<{ line: string; order: Order }>) 
     ),
   );
   const isSame =
-    sameText(colour.trim(), stored?.colour ?? '') && sameText(material.trim(), stored?.material ?? '');
+    sameText(texts.colour.trim(), stored?.colour ?? '') &&
+    sameText(texts.material.trim(), stored?.material ?? '');
   return (
     <p role="status" className="order-line-warning">
       {hasBegun && !isSame && t('orderScreens.form.startsAgain')}

@@ -1,32 +1,29 @@
 /**
- * An order's lines as form values, which are flat text. A stored line's key is its id. `added` lists the keys of new
- * lines and `removed` those of stored ones, so that a draft still fits after someone else has edited the order.
+ * An order's lines, or a product's parts, as form values, which are flat text. A stored line's key is its id. `added`
+ * lists the keys of new lines and `removed` those of stored ones, so that a draft still fits after someone else has
+ * edited the order.
  */
-import { formatPlateRef, parsePlateRef } from '#shared/domain/jobs/files.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
+import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
-import { formatNumberInput, formatPriceInput } from '../../../components/forms/format-input.ts';
-import { type DecimalSeparator, GRAMS } from '../../../components/forms/parse-input.ts';
+import { defaultPlate, findPart, isInMaterial, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
+import type { PartChoice } from '#shared/domain/parts/schema.ts';
+import { formatPriceInput } from '../../../components/forms/format-input.ts';
+import type { DecimalSeparator } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
+import { partOfPlate } from '../../files/parts.ts';
 
-export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg'] as const;
-type LineField = (typeof LINE_INPUTS)[number] | 'source';
+export type Library = Pick<Shop, 'parts' | 'files'>;
+
+/** The field that adds lines. It also shows what is wrong with their number. */
+export const ADD_FIELD = 'add';
+
+export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material'] as const;
+/** A line has a `sku`, or else a `part`, a `plate` or both. `weightMg` is for a plate that does not state it. */
+const LINE_FIELDS = [...LINE_INPUTS, 'weightMg', 'sku', 'part', 'plate'] as const;
+type LineField = (typeof LINE_FIELDS)[number];
 
 export const lineField = (key: string, field: LineField) => `line${key}-${field}`;
-
-/** What a line orders. */
-export type Source = Readonly<{ sku: string } | { fileId: string; plateIndex?: number }>;
-
-const SKU_PREFIX = 'sku:';
-
-export const formatSource = (source: Source) =>
-  'sku' in source ? SKU_PREFIX + source.sku : formatPlateRef(source);
-
-export const parseSource = (text: string): Source =>
-  text.startsWith(SKU_PREFIX)
-    ? { sku: text.slice(SKU_PREFIX.length) }
-    : (parsePlateRef(text) ?? { fileId: text });
 
 const splitKeys = (list = '') => list.split(',').filter(Boolean);
 
@@ -41,51 +38,92 @@ export function lineKeys(values: Partial<Values>): string[] {
 /** The id of a stored line, from its key. Undefined for a new line. */
 export const storedIdOf = (key: string) => (/^\d+$/.test(key) ? Number(key) : undefined);
 
-/** The text of a line's fields. Those that are left out are blank. */
-export type LineTexts = Readonly<Partial<Record<LineField, string>>>;
+export type LineTexts = Readonly<Record<LineField, string>>;
+/** The fields that are left out are blank. */
+export type NewLine = Partial<LineTexts>;
 
-const valuesOf = (key: string, texts: LineTexts) =>
-  [...LINE_INPUTS, 'source' as const].map((field) => [lineField(key, field), texts[field] ?? ''] as const);
+export const lineTexts = (values: Partial<Values>, key: string) =>
+  Object.fromEntries(LINE_FIELDS.map((field) => [field, values[lineField(key, field)] ?? ''])) as LineTexts;
 
-export function storedLineValues(lines: readonly OrderLine[], decimal: DecimalSeparator): Values {
-  const fields = lines.flatMap(({ id, sku, fileId, plateIndex, ...line }) =>
-    valuesOf(String(id), {
-      source: formatSource(
-        sku === null ? { fileId: fileId ?? '', plateIndex: plateIndex ?? undefined } : { sku },
-      ),
+const valuesOf = (key: string, texts: NewLine) =>
+  LINE_FIELDS.map((field) => [lineField(key, field), texts[field] ?? ''] as const);
+
+type StoredLine = Omit<OrderLine, 'name' | 'product'>;
+
+export function storedLineValues(lines: readonly StoredLine[], decimal: DecimalSeparator): Values {
+  const fields = lines.flatMap((line) =>
+    valuesOf(String(line.id), {
+      sku: line.sku ?? '',
+      part: line.part ?? '',
+      plate: line.fileId === null ? '' : formatPlateRef(line),
       quantity: String(line.quantity),
       priceCents: formatPriceInput(line.priceCents, decimal),
       colour: line.colour ?? '',
       material: line.material ?? '',
-      weightMg: formatNumberInput(line.weightMg, decimal, GRAMS.factor),
     }),
   );
-  return { ...Object.fromEntries(fields), stored: lines.map(({ id }) => id).join(), added: '', removed: '' };
+  const stored = lines.map(({ id }) => id).join();
+  return { ...Object.fromEntries(fields), ...addLines({}, []), stored, removed: '' };
 }
 
-/** A line for each plate, or for the one given. Its quantity is one full plate. */
-export function linesForFile(file: LibraryFile, plateIndex?: number): LineTexts[] {
-  const plates = plateIndex === undefined ? file.plates : [findPlate(file, plateIndex) ?? []].flat();
-  return plates.map(({ index, objectCount }) => ({
-    source: formatSource({ fileId: file.id, plateIndex: index }),
-    quantity: String(objectCount ?? 1),
+const NO_PLATE = { fileId: null, plateIndex: null };
+
+/** What a line without a SKU asks for. Its part is empty until a dropped file has reached this computer's records. */
+export function choiceIn(library: Library, texts: LineTexts): PartChoice {
+  const plate = parsePlateRef(texts.plate) ?? NO_PLATE;
+  const owner = partOfPlate(library.parts, plate);
+  return {
+    part: (owner ?? findPart(library, texts.part))?.id ?? texts.part,
+    // A part outlives the plate by which it was named.
+    ...(owner || texts.part === '' ? plate : NO_PLATE),
+    material: texts.material.trim() || null,
+    colour: texts.colour.trim() || null,
+  };
+}
+
+/** The plates that can print a choice. */
+export function platesFor(library: Library, choice: PartChoice) {
+  const material = mainMaterial(defaultPlate(library, choice)?.filaments ?? []);
+  return platesOf(library, findPart(library, choice.part)).filter((plate) => isInMaterial(plate, material));
+}
+
+/** What the person has to supply, because the choice's file does not state it. */
+export function missingFor(library: Library, choice: PartChoice) {
+  const plate = defaultPlate(library, choice);
+  return plate === undefined ? [] : missingFromPlate(plate);
+}
+
+/** A line for each plate, which names it so as to get its material and colour. Its quantity is one full plate. */
+export const linesForFile = ({ id, plates }: LibraryFile): NewLine[] =>
+  plates.map(({ index, partCount = 1 }) => ({
+    plate: formatPlateRef({ fileId: id, plateIndex: index }),
+    quantity: String(partCount),
   }));
-}
 
-export const lineForProduct = ({ sku, priceCents }: Product, decimal: DecimalSeparator): LineTexts => ({
-  source: formatSource({ sku }),
+export const lineForPart = (library: Library, part: string): NewLine => ({
+  part,
+  quantity: String(platesOf(library, findPart(library, part))[0]?.quantity ?? 1),
+});
+
+export const lineForProduct = (
+  { sku, priceCents, colours }: Product,
+  decimal: DecimalSeparator,
+): NewLine => ({
+  sku,
   quantity: '1',
   priceCents: formatPriceInput(priceCents, decimal),
+  colour: colours[0] ?? '',
 });
 
 /** Returns the form values that add these lines. */
-export function addLines(values: Partial<Values>, lines: readonly LineTexts[]): Values {
+export function addLines(values: Partial<Values>, lines: readonly NewLine[]): Values {
   const added = splitKeys(values.added);
   const next = Math.max(0, ...added.map((key) => Number(key.slice(1)))) + 1;
   const keyed = lines.map((texts, n) => [`n${next + n}`, texts] as const);
   return {
     ...Object.fromEntries(keyed.flatMap(([key, texts]) => valuesOf(key, texts))),
     added: [...added, ...keyed.map(([key]) => key)].join(),
+    [ADD_FIELD]: '',
   };
 }
 

@@ -21,7 +21,7 @@ import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
 import { addLines, linesForFile, storedLineValues } from './lines.ts';
-import { ADD_FIELD, orderCommand, orderSchema } from './order-schema.ts';
+import { orderCommand, orderSchema } from './order-schema.ts';
 
 type OrderFormProps = Readonly<{
   /** The order to edit. */
@@ -34,7 +34,7 @@ type OrderFormProps = Readonly<{
 export function OrderForm({ order, files = [] }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
-  const shop = useReplica(useShallow(({ tables }) => ({ files: tables.files, orders: tables.orders })));
+  const shop = useReplica(useShallow(({ tables: { parts, files, orders } }) => ({ parts, files, orders })));
   const id = order?.id;
   const schema = useMemo(() => orderSchema(decimal, shop, id), [decimal, shop, id]);
   const [firstLines] = useState(() =>
@@ -53,7 +53,6 @@ export function OrderForm({ order, files = [] }: OrderFormProps) {
         ...formValues(orderFields, decimal, order ?? null),
         ...storedLineValues(order?.lines ?? [], decimal),
         ...addLines({}, firstLines),
-        [ADD_FIELD]: '',
       }}
       isBlocked={() => isWaiting}
       command={(body, changed) => orderCommand(withKnownCustomer(body, order?.customer), changed, order)}

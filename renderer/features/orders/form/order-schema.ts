@@ -1,9 +1,8 @@
 /** Turns the order form's values into a command. */
 import { z } from 'zod';
-import type { CommandInput } from '#shared/domain/commands.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { missingFromPlate } from '#shared/domain/jobs/files.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
+import { defaultPlate } from '#shared/domain/parts/plates.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
@@ -18,30 +17,24 @@ import {
 } from '../../../components/forms/parse-input.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
+import { asOneCommand } from '../../files/queue-plates.ts';
 import {
+  ADD_FIELD,
+  choiceIn,
+  type Library,
   LINE_INPUTS,
   lineField,
   lineKeys,
-  parseSource,
+  lineTexts,
+  missingFor,
   removedKeys,
-  type Source,
   storedIdOf,
 } from './lines.ts';
 
-/** The field that adds lines. It also shows what is wrong with their number. */
-export const ADD_FIELD = 'add';
-
-/** What the person has to supply, because the line's file does not state it. */
-export function missingDetailsOf({ files }: Pick<Shop, 'files'>, source: Source) {
-  const file = 'fileId' in source ? files.get(source.fileId) : undefined;
-  const plate = file && 'fileId' in source ? findPlate(file, source.plateIndex) : undefined;
-  return plate === undefined ? [] : missingFromPlate(plate);
-}
-
-function lineSchema(decimal: DecimalSeparator, missing: readonly string[]) {
+function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: readonly string[]) {
   const weight = grams(PositiveMg, decimal);
   return z.object({
-    quantity: amount(Parts, WHOLE, decimal),
+    quantity: amount(quantity, WHOLE, decimal),
     priceCents: blankAsNull(amount(Price, MONEY, decimal)),
     colour: blankAsNull(Colour),
     material: missing.includes('material') ? MaterialName : blankAsNull(MaterialName),
@@ -49,31 +42,48 @@ function lineSchema(decimal: DecimalSeparator, missing: readonly string[]) {
   });
 }
 
-const Keys = z.array(z.string()).max(MAX_ORDER_LINES);
-
-function linesSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files'>) {
+/**
+ * Parses the lines of an order or a product. `weights` are the commands that store what their files do not state.
+ * @param quantity the rule for a line's quantity
+ */
+export function linesSchema(decimal: DecimalSeparator, library: Library, maxLines: number, quantity = Parts) {
   return z.custom<Partial<Values>>().transform((values, context) => {
     const keys = lineKeys(values);
     if (keys.length === 0)
       context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason: 'empty' } });
-    for (const issue of Keys.safeParse(keys).error?.issues ?? [])
+    for (const issue of z.array(z.string()).max(maxLines).safeParse(keys).error?.issues ?? [])
       context.addIssue({ ...issue, path: [ADD_FIELD] });
+    const weights: SingleInput[] = [];
     const lines = keys.flatMap((key) => {
-      const source = parseSource(values[lineField(key, 'source')] ?? '');
-      const texts = Object.fromEntries(LINE_INPUTS.map((name) => [name, values[lineField(key, name)] ?? '']));
-      const { data, error } = lineSchema(decimal, missingDetailsOf(shop, source)).safeParse(texts);
+      const texts = lineTexts(values, key);
+      const choice = choiceIn(library, texts);
+      const missing = storedIdOf(key) === undefined ? missingFor(library, choice) : [];
+      const { data, error } = lineSchema(decimal, quantity, missing).safeParse(texts);
       for (const issue of error?.issues ?? []) {
-        const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'quantity';
+        const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'weightMg';
         context.addIssue({ ...issue, path: [lineField(key, name)] });
       }
-      return data ? [{ key, source, inputs: data }] : [];
+      if (data === undefined) return [];
+      const { weightMg, ...inputs } = data;
+      const { part, fileId, plateIndex } = choice;
+      const plate = defaultPlate(library, choice);
+      if (plate && weightMg !== null)
+        weights.push({
+          type: 'part.setPlate',
+          id: part,
+          fileId: plate.fileId,
+          plate: plate.plateIndex,
+          weightMg,
+        });
+      const source = texts.sku === '' ? { part: part || null, fileId, plateIndex } : { sku: texts.sku };
+      return { key, source, inputs };
     });
-    return { lines, removed: removedKeys(values) };
+    return { lines, weights, removed: removedKeys(values) };
   });
 }
 
 /** @param id the order that is being edited, if any */
-export function orderSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files' | 'orders'>, id?: string) {
+export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop, 'orders'>, id?: string) {
   const fields = formSchema(orderFields, decimal);
   // The shop would answer with the order that has it, and the form would close as if it had been saved.
   const externalId = fields.shape.externalId.refine(
@@ -81,23 +91,29 @@ export function orderSchema(decimal: DecimalSeparator, shop: Pick<Shop, 'files' 
       text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
     { params: { reason: 'exists' } },
   );
-  return fields.extend({ externalId }).and(linesSchema(decimal, shop));
+  return fields.extend({ externalId }).and(linesSchema(decimal, shop, MAX_ORDER_LINES));
 }
 
 type OrderBody = z.output<ReturnType<typeof orderSchema>>;
 type Line = OrderBody['lines'][number];
 
-const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
+export const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
 
 /**
  * An edit sends only what was changed in the form, so it keeps what others have changed since the form opened.
  * @param order the order as it is now, or undefined for a new one
  */
-export function orderCommand(
-  { lines, removed, ...fields }: OrderBody,
+export const orderCommand = (
+  { weights, ...body }: OrderBody,
   changed: (field: string) => boolean,
   order?: Order,
-): CommandInput {
+): CommandInput => asOneCommand([...weights, orderChange(body, changed, order)]);
+
+function orderChange(
+  { lines, removed, ...fields }: Omit<OrderBody, 'weights'>,
+  changed: (field: string) => boolean,
+  order?: Order,
+): SingleInput {
   if (order === undefined) return { type: 'order.create', ...fields, lines: lines.map(newLine) };
   const edits = new Map(
     lines.flatMap(({ key, inputs }) => {

@@ -1,12 +1,10 @@
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
-import { goodPartsOf, hasUnknownSku } from '#shared/domain/orders/schema.ts';
+import { hasUnknownSku } from '#shared/domain/orders/schema.ts';
 import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { FileName } from '../../../components/file-name.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { JobPicture } from '../../jobs/job-row.tsx';
 import { Money } from '../figures.tsx';
+import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
 export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
@@ -34,36 +32,12 @@ export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
 }
 
 function Line(summary: LineSummary) {
-  const translator = useTranslator();
-  const { t, number } = translator;
+  const { t, number } = useTranslator();
   const { line, items, totalCents } = summary;
-  const [first = line] = items;
-  const colourOf = ({ colour }: Pick<typeof line, 'colour'>) =>
-    colour && formatMaterial(translator, { colour });
   return (
     <tr role="row">
       <th role="rowheader" scope="row">
-        <div className="order-line-name">
-          <JobPicture job={first} />
-          <div>
-            <p className="file">
-              <FileName file={line.name} />
-            </p>
-            <p className="job-detail file">
-              {joinFacts(line.sku !== line.name && line.sku, line.material, colourOf(line))}
-            </p>
-            {items.length > 1 &&
-              items.map((item, n) => (
-                <p key={n} className="job-detail file">
-                  {joinFacts(
-                    item.name,
-                    colourOf(item),
-                    t('jobs.copies', { done: number(goodPartsOf(item)), copies: number(item.wanted) }),
-                  )}
-                </p>
-              ))}
-          </div>
-        </div>
+        <LineName line={line} items={items} />
       </th>
       <td role="cell" data-label={t('orderScreens.quantity')}>
         {number(line.quantity)}

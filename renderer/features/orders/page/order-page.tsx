@@ -16,6 +16,7 @@ import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
 import { useSummary } from '../use-summary.ts';
 import { OrderLines } from './order-lines.tsx';
+import { Substitutes } from './substitutes.tsx';
 
 type OrderProps = Readonly<{ order: Order }>;
 
@@ -69,6 +70,9 @@ function Contents({ order }: OrderProps) {
       </header>
       <InlineNotice scope={`order:${id}`} />
       <Overview order={order} summary={summary} />
+      {order.items.map((item, position) => (
+        <Substitutes key={position} order={order} item={item} />
+      ))}
       <OrderLines summary={summary} />
       <Jobs order={order} />
     </>

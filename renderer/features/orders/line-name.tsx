@@ -1,0 +1,67 @@
+import { useShallow } from 'zustand/react/shallow';
+import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
+import type { LineSummary } from '#shared/domain/orders/summary.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { Swatch } from '../../components/swatch.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
+import { partHref } from '../files/parts.ts';
+import { PartThumbnail } from '../files/thumbnail.tsx';
+import { type Catalogue, contentsOf, formatMadeOf } from './colours.ts';
+
+export const useCatalogue = (): Catalogue =>
+  useReplica(useShallow(({ tables: { parts, files, settings } }) => ({ parts, files, settings })));
+
+/** The customer reads a slip, so it has no links or progress. */
+type SlipProps = Readonly<{ onSlip?: boolean }>;
+
+/** A line's picture, name and colour, and the parts of a product that has several. */
+export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'line' | 'items'> & SlipProps) {
+  const translator = useTranslator();
+  const { t, number } = translator;
+  const [first] = items;
+  const isKit = items.length > 1 || items.some(({ perUnit }) => perUnit > 1);
+  const linked = (name: string, item?: OrderItem) =>
+    item && !onSlip ? <a href={partHref(item.part)}>{name}</a> : name;
+  const amountOf = (item: OrderItem) =>
+    onSlip
+      ? `${number(item.wanted)} × `
+      : `${t('jobs.copies', { done: number(goodPartsOf(item)), copies: number(item.wanted) })} · `;
+  return (
+    <div className="order-line-name">
+      <PartThumbnail part={first?.part ?? null} />
+      <div className="file">
+        <strong>{linked(line.name, isKit ? undefined : first)}</strong>
+        <p className="order-line-facts">
+          <span>{joinFacts(line.sku !== line.name && line.sku, line.material, !first && line.colour)}</span>
+          {first && !isKit && <Colours item={first} onSlip={onSlip} />}
+        </p>
+        {isKit &&
+          items.map((item, position) => (
+            <p key={position} className="order-line-facts">
+              <span>
+                {amountOf(item)}
+                {linked(item.name, item)}
+              </span>
+              <Colours item={item} onSlip={onSlip} />
+            </p>
+          ))}
+      </div>
+    </div>
+  );
+}
+
+function Colours({ item, onSlip }: Readonly<{ item: OrderItem }> & SlipProps) {
+  const translator = useTranslator();
+  const contents = contentsOf(useCatalogue(), item);
+  const anyColour = onSlip && contents.length === 1 ? '' : translator.t('forms.choose.anyColour');
+  return contents.map((entry, position) => (
+    <span key={position} className="colour-name">
+      {entry.colours.map((one) => (
+        <Swatch key={one.colour} {...one} />
+      ))}
+      {contents.length > 1 && `${translator.number(entry.quantity)} × `}
+      {formatMadeOf(translator, entry) || anyColour}
+    </span>
+  ));
+}
