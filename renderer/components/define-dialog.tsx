@@ -27,7 +27,7 @@ export function dialog<S extends z.ZodRawShape>(
   return { params, Component };
 }
 
-type RecordKind = 'printer' | 'task' | 'filament' | 'spool' | 'job' | 'file' | 'order' | 'product';
+type RecordKind = 'printer' | 'task' | 'filament' | 'spool' | 'job' | 'file' | 'order' | 'product' | 'part';
 
 /**
  * Declares a dialog about the record with the parameter `id`. The component receives the current record in the prop

@@ -42,6 +42,7 @@ const PERSISTED = {
   'components/forms/fields.tsx': /useFormContext/,
   'features/jobs/forms/start-form.tsx': /useFormContext/,
   'features/ejection/ejection-forms.tsx': /<CommandForm/,
+  'features/products/product-forms.tsx': /<CommandForm/,
   'features/dispatch/hours-field.tsx': /useController/,
   'features/printers/connect/kind-field.tsx': /useController/,
   'features/filament/forms/weigh-spools.tsx': /useWeighing/,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { findProducts, type ProductFilter } from './selectors.ts';
+import { countsFor, findProducts, type ProductFilter, variantsOf } from './selectors.ts';
 
 const part = (name: string, quantity: number) => ({ fileId: fileId(name), quantity });
 const shop = new ShopFixture().do(
@@ -36,4 +36,52 @@ it('counts whole products by their scarcest part, and sorts SKUs by their number
 it('finds a product by another SKU or a part, and a retired one only on request', () => {
   expect(find({ search: 'etsy' })).toEqual(['T-9: 11 + 9']);
   expect(find({ search: 'TOP', retired: true })).toEqual(['A: 3 + 2', 'T-10: 2 + 3']);
+});
+
+/** A lamp is a shade in its colour, on two black feet. */
+const lampShop = () =>
+  new ShopFixture().do(
+    file('shade'),
+    file('foot'),
+    {
+      type: 'product.create',
+      id: 'Lamp',
+      sku: 'L',
+      name: 'Lamp',
+      minimumStock: 4,
+      colours: ['Red', 'Blue', 'No. 5'],
+      parts: [part('shade', 1), { ...part('foot', 2), colour: 'Black' }],
+    },
+    { type: 'part.count', id: 'PT-0001', colour: 'Pink', stock: 9 },
+    { type: 'part.count', id: 'PT-0001', colour: 'Red', stock: 5 },
+    { type: 'part.count', id: 'PT-0001', colour: 'Blue', stock: 1 },
+    { type: 'part.count', id: 'PT-0002', colour: 'Black', stock: 10 },
+  );
+
+it('counts each colour apart, and a part that they share only once in the total', () => {
+  const order = { column: 'sku', descending: false } as const;
+  expect(findProducts(lampShop(), { search: 'blue', retired: false, order })).toMatchObject([
+    {
+      stock: 5,
+      coming: 7,
+      colours: [
+        { colour: 'Red', stock: 5, coming: 0 },
+        { colour: 'Blue', stock: 1, coming: 3 },
+        { colour: 'No. 5', stock: 0, coming: 4 },
+      ],
+    },
+  ]);
+});
+
+it('offers to count each colour that is sold or in stock, once', () => {
+  const lamps = lampShop();
+  const counts = countsFor(lamps, variantsOf(lamps, lamps.products.get('Lamp')!).flat());
+  expect(counts.map(({ colours, quantity }) => `${quantity} ${colours[0]?.colour}`)).toEqual([
+    '5 Red',
+    '1 Blue',
+    '0 No. 5',
+    '9 Pink',
+    '10 Black',
+  ]);
+  expect(counts.filter(({ field }) => field.includes('.'))).toEqual([]);
 });

@@ -89,7 +89,10 @@ export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Coun
       entries.push([...entries, ...stock].find(suits) ?? { ...requiredBy(shop, choice), quantity: 0 });
     }
     for (const entry of [...entries, ...stock]) {
-      const field = `${part}/${stockKey(entry)}`.replace(/\W/g, (character) => `_${character.charCodeAt(0)}`);
+      const field = `${part}/${stockKey(entry)}`.replace(
+        /[.[\]"'|]/g,
+        (character) => `_${character.charCodeAt(0)}`,
+      );
       counts.set(field, { ...entry, part, field });
     }
   }

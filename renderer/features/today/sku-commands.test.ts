@@ -5,7 +5,7 @@ import { addAlias, ordersWaitingFor, removeSku, replaceSku } from './sku-command
 function waitingShop() {
   const shop = new OrderShop().do(
     product(),
-    order('A', [{ sku: 'CAP', quantity: 2, priceCents: 700, name: 'Cap' }]),
+    order('A', [{ sku: 'CAP', quantity: 2, priceCents: 700, name: 'Cap', colour: 'Red' }]),
     order('B', [
       { fileId: BOX, quantity: 1 },
       { sku: 'cap', quantity: 3 },
@@ -26,6 +26,14 @@ it.each([true, false])('gives the waiting lines a product at their own price; re
   });
   expect(shop.order('B')).toMatchObject({ wanted: 4, unknownSkus: [] });
   expect(shop.do(order('C', [{ sku: 'CAP', quantity: 1 }])).order('C').wanted).toBe(remember ? 1 : 0);
+});
+
+it("keeps a line's colour, unless another is chosen", () => {
+  const colourAfter = (colour: string | null) => {
+    const { shop, lid, orders } = waitingShop();
+    return shop.do(replaceSku(orders, 'CAP', lid, colour)).orders.get('A')?.items[0]?.colour;
+  };
+  expect([colourAfter(null), colourAfter('Blue')]).toEqual(['Red', 'Blue']);
 });
 
 it('removes the lines, and cancels an order that has no others', () => {

@@ -31,6 +31,7 @@ export const forms: Translation<typeof english> = {
     printer: 'Den Drucker {{id}} gibt es nicht mehr.',
     job: 'Den Auftrag {{id}} gibt es nicht mehr.',
     order: 'Die Bestellung {{id}} gibt es nicht mehr.',
+    part: 'Dieses Teil gibt es nicht mehr.',
     product: 'Dieses Produkt gibt es nicht mehr.',
     print: 'Einen laufenden Druck von {{job}} gibt es nicht mehr.',
     file: 'Diese Datei gibt es nicht mehr.',

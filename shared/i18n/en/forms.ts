@@ -31,6 +31,7 @@ export const forms = {
     printer: 'Printer {{id}} no longer exists.',
     job: 'Job {{id}} no longer exists.',
     order: 'Order {{id}} no longer exists.',
+    part: 'This part no longer exists.',
     product: 'This product no longer exists.',
     print: '{{job}} is no longer printing.',
     file: 'This file is no longer in the library.',

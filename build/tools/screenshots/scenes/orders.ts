@@ -45,7 +45,7 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
           fileId: bracket,
           quantity: 12,
           priceCents: 350,
-          name: 'corner-bracket_reinforced_0.4n_0.2mm_PETG_MK4S_1h12m.gcode',
+          name: 'Reinforced corner bracket for the shelves of the design workshop',
         },
         { fileId: clips, quantity: 50, priceCents: 40, colour: 'Black' },
         { sku: 'BOX-01', quantity: 3 },

@@ -13,6 +13,7 @@ export const sampleProducts = ({ bracket, clips }: SampleFiles): CommandInput[] 
     name: 'Shelf kit with four reinforced corner brackets and a dozen cable clips, black',
     priceCents: 129_900,
     minimumStock: 3,
+    colours: ['Black', 'Orange'],
     parts: [
       { fileId: bracket, quantity: 4 },
       { fileId: clips, quantity: 12, colour: 'Black' },
@@ -38,6 +39,6 @@ export const PRODUCTS: readonly Scene[] = [
 export const PRODUCT_FORMS = {
   'product.create': { name: 'products-new', ...onList, act: press('New product') },
   'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
-  'product.replaceFile': { name: 'products-replace', ...onList, act: menu(BOX, 'Replace a file…') },
+  'part.count': { name: 'parts-count', stage: 'orders', screen: 'files/PT-0001', act: press('Count stock') },
   'product.count': { name: 'products-count', ...onList, act: press(`Count stock of ${BOX}`) },
 } as const satisfies Readonly<Record<string, Scene>>;

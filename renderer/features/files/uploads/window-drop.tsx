@@ -19,8 +19,7 @@ function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
   const screen = useScreen();
   const allows = useAllows();
   if (form === 'order.create' || form === 'order.edit') return 'order';
-  if (form === 'product.create' || form === 'product.edit' || form === 'product.replaceFile')
-    return 'product';
+  if (form === 'product.create' || form === 'product.edit') return 'product';
   // Jobs must not appear unnoticed behind a dialog.
   if (form !== undefined || screen === 'files') return 'library';
   if (screen === 'products') return allows('product.create') ? 'product' : 'library';

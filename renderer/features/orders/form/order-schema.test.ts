@@ -1,10 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { orderFields } from '#shared/domain/orders/schema.ts';
 import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { part, plateFile } from '#shared/domain/testing/parts.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { formValues } from '../../../components/forms/entity-form.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { addLines, linesForFile, removeLine, storedLineValues } from './lines.ts';
+import {
+  addLines,
+  lineForPart,
+  lineForProduct,
+  linesForFile,
+  type NewLine,
+  removeLine,
+  storedLineValues,
+} from './lines.ts';
 import { orderCommand, orderSchema } from './order-schema.ts';
 
 const box = fileId('box');
@@ -13,7 +22,7 @@ const bare = fileId('bare');
 
 const createShop = () =>
   new ShopFixture().do(
-    file('box', { plates: [plate({ objectCount: 4 }), plate({ index: 3 })] }),
+    file('box', { plates: [plate({ objectCount: 4, partCount: 4 }), plate({ index: 3 })] }),
     file('clip'),
     file('bare', { plates: [plate({ filaments: [] })] }),
     {
@@ -40,6 +49,7 @@ function openForm(shop: ShopFixture, id?: string) {
   return {
     set: (changes: Values) => Object.assign(values, changes),
     add: (added: string) => Object.assign(values, addLines(values, linesForFile(shop.files.get(added)!))),
+    pick: (line: NewLine) => Object.assign(values, addLines(values, [line])),
     remove: (key: string) => Object.assign(values, removeLine(values, key)),
     invalid: () => parse().error?.issues.map(({ path }) => path.join()) ?? [],
     command: () =>
@@ -60,8 +70,51 @@ describe('a new order', () => {
     expect(shop.do(form.command()).orders.get('O-0001')?.lines).toMatchObject([
       { fileId: box, plateIndex: 1, quantity: 4, priceCents: null },
       { fileId: box, plateIndex: 3, quantity: 1, priceCents: 150 },
-      { fileId: bare, material: 'ASA', weightMg: 12_500 },
+      { fileId: bare, material: 'ASA' },
     ]);
+    form.add(bare);
+    form.set({ 'linen3-weightMg': '', 'linen4-material': 'PLA' });
+    expect(form.invalid(), 'the weight is asked for once').toEqual([]);
+    expect(shop.jobs.get('J-0005')).toMatchObject({ fileId: bare, weightMg: 12_500 });
+  });
+
+  it('takes a part in the chosen material, and a dropped plate in its own', () => {
+    const shop = new ShopFixture().do(...part('nut', { quantity: 4 }, { model: 'K1C', material: 'PETG' }));
+    const form = openForm(shop);
+    form.pick(lineForPart(shop, 'nut'));
+    form.pick(lineForPart(shop, 'nut'));
+    form.add(fileId('nut-K1C'));
+    form.set({ customer: 'Grace', 'linen1-quantity': '8', 'linen2-material': 'PETG' });
+    expect([...shop.do(form.command()).jobs.values()]).toMatchObject([
+      { part: 'nut', material: 'PLA', copies: 2 },
+      { part: 'nut', material: 'PETG', copies: 4 },
+      { part: 'nut', material: 'PETG', copies: 1 },
+    ]);
+  });
+
+  it('follows a part that is merged while the form is open', () => {
+    const shop = new ShopFixture().do(...part('nut', {}), plateFile('nut v2'));
+    const form = openForm(shop);
+    form.pick(lineForPart(shop, 'PT-0002'));
+    form.set({ customer: 'Grace' });
+    shop.do({ type: 'part.merge', id: 'nut', parts: ['PT-0002'] });
+    expect(form.command()).toMatchObject({ lines: [{ part: 'nut' }] });
+  });
+
+  it('takes a product in one of its colours', () => {
+    const shop = new ShopFixture().do(...part('nut', {}), {
+      type: 'product.create',
+      id: 'P',
+      sku: 'NUT',
+      name: 'Nut',
+      colours: ['Red', 'Blue'],
+      parts: [{ part: 'nut', quantity: 1 }],
+    });
+    const form = openForm(shop);
+    form.pick(lineForProduct(shop.products.get('P')!, ','));
+    form.pick(lineForProduct(shop.products.get('P')!, ','));
+    form.set({ customer: 'Grace', 'linen2-colour': 'Blue' });
+    expect([...shop.do(form.command()).jobs.values()].map(({ colour }) => colour)).toEqual(['Red', 'Blue']);
   });
 
   it('keeps nothing of a removed line', () => {
