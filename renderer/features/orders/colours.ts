@@ -3,22 +3,23 @@ import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { wantedBy } from '#shared/domain/orders/choices.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
-import { usableBy } from '#shared/domain/orders/stock.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
-import { countOf, madeOf, type Stock } from '#shared/domain/parts/stock.ts';
+import { countOf, madeOf, type Stock, suiting } from '#shared/domain/parts/stock.ts';
+import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
 export type Catalogue = Pick<Shop, 'parts' | 'files' | 'settings'>;
 
+const wantedIn = (shop: Catalogue, choice: PartChoice) => wantedBy(shop, choice, settingsOf(shop).anyColour);
+
+/** Accepts the parts that a choice can use. */
+export const suitsChoice = (shop: Catalogue, choice: PartChoice) => suiting(wantedIn(shop, choice));
+
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>
-  madeOf(
-    wantedBy(shop, choice, shop.settings.anyColour).map((one) =>
-      one.colourRequired ? one : { ...one, colour: null },
-    ),
-  );
+  madeOf(wantedIn(shop, choice).map((one) => (one.colourRequired ? one : { ...one, colour: null })));
 
 /** The colours' names, after the material if there is one. Empty if there is neither. */
 export function formatMadeOf(translator: Translator, { material, colours }: MadeOf): string {
@@ -33,7 +34,7 @@ export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>
 /** What the customer gets: the colours that were asked for, except for the parts that really have others. */
 export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
   const required = requiredBy(shop, item);
-  const suits = usableBy(shop, item, shop.settings.anyColour);
+  const suits = suitsChoice(shop, item);
   const isAsAsked = (made: MadeOf) =>
     suits(made) && (required.colours.length > 0 || made.colours.length === 0);
   const others = item.held.filter((entry) => !isAsAsked(entry));

@@ -74,7 +74,7 @@ export function CreateProduct({ sku = '', files = [] }: CreateProductProps) {
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line?.name ?? part?.name ?? partName(first?.name ?? '', first),
+      name: line?.name ?? part?.name ?? partName(first?.name ?? ''),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
       ...addLines(

@@ -2,14 +2,13 @@
 import type { Shop } from '#shared/domain/model.ts';
 import { inColour } from '#shared/domain/orders/choices.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
-import { usableBy } from '#shared/domain/orders/stock.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
-import { type Catalogue, requiredBy } from '../orders/colours.ts';
+import { type Catalogue, requiredBy, suitsChoice } from '../orders/colours.ts';
 
 export type ProductColumn = 'sku' | 'name' | 'price' | 'stock' | 'minimum' | 'coming';
 
@@ -37,9 +36,7 @@ export function unitsInStock(
   extra: (part: string) => Stock = () => [],
 ): number {
   const limits = (variants[0] ?? []).map(({ part, quantity }, position) => {
-    const filters = variants.map(
-      (parts) => parts[position] && usableBy(shop, parts[position], shop.settings.anyColour),
-    );
+    const filters = variants.map((parts) => parts[position] && suitsChoice(shop, parts[position]));
     const stock = [...(shop.parts.get(part)?.stock ?? []), ...extra(part)];
     return Math.floor(countOf(stock, (made) => filters.some((suits) => suits?.(made))) / quantity);
   });
@@ -85,7 +82,7 @@ export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Coun
     const stock = shop.parts.get(part)?.stock ?? [];
     const entries: StockEntry[] = [];
     for (const choice of wanted) {
-      const suits = usableBy(shop, choice, shop.settings.anyColour);
+      const suits = suitsChoice(shop, choice);
       entries.push([...entries, ...stock].find(suits) ?? { ...requiredBy(shop, choice), quantity: 0 });
     }
     for (const entry of [...entries, ...stock]) {

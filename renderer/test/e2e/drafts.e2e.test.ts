@@ -209,10 +209,7 @@ const PRODUCT_INPUTS: Fields = {
   sku: 'SP-2',
   minimumStock: '6',
   aliases: 'S2, SP2',
-  part: 'PT-0001',
-  part0_fileId: SPACER,
-  part0_colour: 'Teal',
-  part0_material: 'PETG',
+  colours: 'Teal, Red',
 };
 
 /** Adds a product unless it exists, and returns its row. */
@@ -294,27 +291,35 @@ const FORMS: {
   'product.create': {
     title: 'New product',
     open: async (page) => openByButton(await selectedFile(page), 'Make a product', 'New product'),
-    refused: { ...PRODUCT_INPUTS, part0_quantity: '0' },
+    refused: {
+      ...PRODUCT_INPUTS,
+      'linen1-quantity': '0',
+      'linen1-colour': 'Teal',
+      'linen1-material': 'PETG',
+    },
     expectedError: /at least/,
   },
   'product.edit': {
     title: 'Edit Spacer',
     open: async (page) => openByMenu(await productRow(page), 'Spacer', 'Edit', 'Edit Spacer'),
-    refused: { ...PRODUCT_INPUTS, part0_quantity: '0' },
+    refused: { ...PRODUCT_INPUTS, 'line0-quantity': '0', 'line0-colour': 'Teal', 'line0-material': 'PETG' },
     expectedError: /at least/,
   },
-  'product.replaceFile': {
-    title: 'Replace a file of Spacer',
-    open: async (page) =>
-      openByMenu(await productRow(page), 'Spacer', 'Replace a file…', 'Replace a file of Spacer'),
-    refused: { ...PRODUCT_INPUTS, part0_material: 'x'.repeat(90) },
-    expectedError: /at most/,
+  'part.count': {
+    title: 'Count stock of spacer',
+    async open(page) {
+      await (await fileRow(page)).waitFor();
+      await page.evaluate(() => (location.hash = '#/files/PT-0001'));
+      return openByButton(page, 'Count stock', 'Count stock of spacer');
+    },
+    refused: { 'PT-0001/': '2', 'PT-0001/PLA': '3', colour: 'Teal', stock: '-1' },
+    expectedError: /at least 0/,
   },
   'product.count': {
     title: 'Count stock of Spacer',
     open: async (page) =>
       openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
-    refused: { stock0: '-1' },
+    refused: { 'PT-0001/PLA': '-1' },
     expectedError: /at least 0/,
   },
   'files.move': {

@@ -24,25 +24,27 @@ export function Substitutes({ order, item }: Readonly<{ order: Order; item: Orde
     (print) => print.substitute && item.jobs.includes(print.job ?? '') && partsOn(print) > 0,
   );
   if (neededParts(order, item) <= 0) return null;
-  return [...groupBy(prints, ({ outcome, madeOf }) => outcome + stockKey(madeOf))].map(([key, group]) => {
-    const [first] = group;
-    if (first === undefined) return null;
-    const accept = asOneCommand(group.map(({ id }) => ({ type: 'print.accept', id })));
-    return (
-      <div key={key} className="card order-substitute">
-        <p className="file">
-          {t(`orderScreens.page.${first.outcome === 'running' ? 'printingOther' : 'printedOther'}`, {
-            name: item.name,
-            count: sumBy(group, partsOn),
-            colour: formatMadeOf(translator, comparedWith(required, first.madeOf)),
-          })}
-        </p>
-        <Allowed needs="print.accept">
-          <button type="button" className="button" onClick={() => runCommand(accept, `order:${order.id}`)}>
-            {t('orderScreens.page.accept')}
-          </button>
-        </Allowed>
-      </div>
-    );
-  });
+  return [...groupBy(prints, ({ outcome, madeOf }) => outcome + stockKey(madeOf ?? required))].map(
+    ([key, group]) => {
+      const [first] = group;
+      if (!first?.madeOf) return null;
+      const accept = asOneCommand(group.map(({ id }) => ({ type: 'print.accept', id })));
+      return (
+        <div key={key} className="card order-substitute">
+          <p className="file">
+            {t(`orderScreens.page.${first.outcome === 'running' ? 'printingOther' : 'printedOther'}`, {
+              name: item.name,
+              count: sumBy(group, partsOn),
+              colour: formatMadeOf(translator, comparedWith(required, first.madeOf)),
+            })}
+          </p>
+          <Allowed needs="print.accept">
+            <button type="button" className="button" onClick={() => runCommand(accept, `order:${order.id}`)}>
+              {t('orderScreens.page.accept')}
+            </button>
+          </Allowed>
+        </div>
+      );
+    },
+  );
 }
