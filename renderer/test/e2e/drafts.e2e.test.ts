@@ -605,7 +605,7 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
     if (name === undefined) return;
     done.add(name);
     const value = refused[name] ?? INPUTS[name];
-    const field = dialog.locator(`[name=${name}]`);
+    const field = dialog.locator(`[name="${name}"]`);
     const isSelect = (await field.evaluate((element) => element.tagName)) === 'SELECT';
     // Workstation ids are random.
     if (isSelect && name === 'by')
