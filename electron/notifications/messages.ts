@@ -7,7 +7,7 @@ import type { Printer, Shop, State } from '#shared/domain/model.ts';
 import { summariseJob } from '#shared/domain/notifications/outbox.ts';
 import type { EventType, ShopEvent } from '#shared/domain/notifications/schema.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
-import { printName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { Language } from '#shared/i18n/language.ts';
 import { createTranslator, type Translator } from '#shared/i18n/translator.ts';
@@ -84,7 +84,7 @@ function describe(translator: Translator, { type, data }: Event): string {
     return t('channels.messages.order.ready', { number: order?.id ?? '', name: order?.customer ?? '' });
   const located = (subject: string) =>
     printer ? t('channels.messages.onPrinter', { subject, name }) : subject;
-  const file = job?.file || print?.name || t('history.unnamed');
+  const file = job?.name || print?.name || t('history.unnamed');
   const work = job?.customer ? `${file} (${job.customer})` : file;
   return t(`channels.messages.${type}`, {
     name,
@@ -148,7 +148,7 @@ function printerState(
     reported: printer.connection === null ? null : (live?.state ?? 'offline'),
     attention: stop?.action === 'release' ? 'fault' : stop ? attentionOf(stop) : null,
     job: job ? summariseJob(job) : null,
-    print: running ? { id: running.id, name: printName(running, job) } : null,
+    print: running ? { id: running.id, name: nameOfPrint(shop, running) } : null,
     progressPercent: round(live?.progress, 100),
     remainingMinutes: round(live?.remainingSeconds, 1 / 60),
     nozzleC: celsius('nozzle'),

@@ -1,5 +1,6 @@
 import { LoaderCircle } from 'lucide-react';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { partName } from '../store/replica/names.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { pendingFor, type RecordType, usePendingCommands } from '../store/commands/pending-store.ts';
@@ -51,7 +52,7 @@ function nameOf({ t }: Translator, command: CommandInput): string | null {
     case 'spool.create':
       return command.id ?? t('components.aSpool');
     case 'job.create':
-      return command.file ?? null;
+      return command.part ? partName(command.part) : (command.file ?? null);
     default:
       return null;
   }

@@ -1,7 +1,9 @@
 /** Formats field names and values for the activity log. */
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
+import type { Part } from '#shared/domain/parts/schema.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
 import type { Duration, Figure } from '#shared/domain/prints/usage-schema.ts';
 import { fields as catalogue } from '#shared/i18n/en/fields.ts';
@@ -9,6 +11,7 @@ import { forms } from '#shared/i18n/en/forms.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { formatMaterialNeed, formatPriority } from './format-job.ts';
+import { partName } from '../store/replica/names.ts';
 import { shopTimeZone } from '../store/replica/time-zone.ts';
 
 /** Ordering and derived fields, which are of no interest to users. */
@@ -20,7 +23,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
   products: new Set(['id', 'createdAt']),
-  parts: new Set(['id', 'createdAt', 'counted']),
+  parts: new Set(['id', 'createdAt']),
   jobs: new Set([
     'id',
     'createdAt',
@@ -32,6 +35,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'anyColour',
     'ownColourRule',
     'askedColours',
+    'stockKey',
   ]),
   prints: new Set([
     'id',
@@ -48,6 +52,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'reports',
     'attempt',
     'decision',
+    'madeOf',
   ]),
 };
 
@@ -77,6 +82,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'duration') return translator.duration((value as Duration).seconds * 1_000);
   if (typeof value !== 'string') return JSON.stringify(value);
   if (field === 'printer') return translator.printerName(value);
+  if (field === 'part' || field === 'mergedInto') return partName(value);
   if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
   if (field === 'fileId') return value.slice(0, 8);
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
@@ -97,7 +103,16 @@ function formatList(translator: Translator, field: string, values: readonly unkn
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
-  if (field === 'alternateFiles') return number(values.length);
+  if (field === 'plates')
+    return (values as Part['plates'])
+      .flatMap((one) => (one.replacedBy ? [] : number(one.quantity)))
+      .join(' / ');
+  if (field === 'stock')
+    return (values as Part['stock'])
+      .map((one) =>
+        t('orderActivity.line', { quantity: number(one.quantity), name: formatMadeOf(translator, one) }),
+      )
+      .join(' + ');
   if (field === 'nozzlesUm')
     return t('fields.mm', { numbers: values.map((um) => number(Number(um) / 1_000)).join(', ') });
   return values.map(String).join(', ');

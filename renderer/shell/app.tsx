@@ -15,6 +15,8 @@ import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { closeDialog, showMessage } from '../store/ui-store.ts';
+import { findPart } from '#shared/domain/parts/plates.ts';
+import { partOfPlate } from '../features/files/parts.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { selectHasRecords, useReplica, useShopName } from '../store/replica/replica-store.ts';
@@ -110,7 +112,9 @@ function AppFrame() {
   const recordName = useReplica(({ tables }) =>
     screen === 'orders'
       ? tables.orders.get(item ?? '')?.customer
-      : (tables.files.get(item ?? '')?.name ?? tables.jobs.get(item ?? '')?.file),
+      : screen === 'files'
+        ? (findPart(tables, item) ?? partOfPlate(tables.parts, { fileId: item, plateIndex: null }))?.name
+        : tables.jobs.get(item ?? '')?.name,
   );
   const shop = useShopName();
 

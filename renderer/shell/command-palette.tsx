@@ -5,7 +5,8 @@ import { useRef, useState } from 'react';
 import { MAX_SEARCH } from '#shared/contract/protocol.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
-import { MiddleCut } from '../components/middle-cut.tsx';
+import { PartThumbnail } from '../features/files/thumbnail.tsx';
+import { OneLine } from '../components/one-line.tsx';
 import { setFilter } from '../features/filters-store.ts';
 import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
@@ -32,7 +33,7 @@ const ICONS = {
   job: ListChecks,
   spool: Layers,
   filament: Layers,
-  file: FileBox,
+  part: FileBox,
 } as const;
 
 /** Searches all actions and records by name. */
@@ -136,13 +137,17 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
     <Command.Group heading={t(`actions.search.found.${section.of}`)}>
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
-          <Icon size={14} />
+          {found.kind === 'part' || found.kind === 'job' ? (
+            <PartThumbnail part={found.kind === 'job' ? (jobs.get(found.id)?.part ?? null) : found.id} />
+          ) : (
+            <Icon size={14} />
+          )}
           {found.kind === 'job' ? (
             <JobResult job={jobs.get(found.id)} />
           ) : (
             <>
-              {found.kind !== 'file' && <span className="id">{found.name}</span>}
-              <span className={found.kind === 'file' ? 'truncate' : 'truncate muted'}>
+              {found.kind !== 'part' && <span className="id">{found.name}</span>}
+              <span className={found.kind === 'part' ? 'truncate' : 'truncate muted'}>
                 {found.description}
               </span>
             </>
@@ -163,7 +168,7 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   ];
   return (
     <div className="palette-job">
-      <MiddleCut text={job.file} />
+      <OneLine text={job.name} />
       <p className="muted truncate">{joinFacts(...facts)}</p>
     </div>
   );
@@ -182,7 +187,7 @@ function OlderJobs({ text, onRecord }: Pick<ResultGroupProps, 'onRecord'> & Read
         <Command.Item
           key={job.id}
           value={`older:${job.id}`}
-          onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: job.file })}
+          onSelect={() => onRecord({ kind: 'job', id: job.id, name: job.id, description: job.name })}
         >
           <ListChecks size={14} />
           <JobResult job={job} />

@@ -12,7 +12,7 @@ export type PaletteSection =
 const MAX_RECORDS_PER_KIND = 5;
 const MAX_SPOOLS = 20;
 const MAX_ACTIONS = 6;
-const KINDS: readonly RecordKind[] = ['printer', 'order', 'job', 'spool', 'filament', 'file'];
+const KINDS: readonly RecordKind[] = ['printer', 'order', 'job', 'spool', 'filament', 'part'];
 
 /** Returns all actions by group for an empty query, otherwise the matches, best first. */
 export function searchPalette(
@@ -80,8 +80,8 @@ export function getRecordRoute({ kind, id }: Omit<RecordMatch, 'name'>): Readonl
     case 'spool':
     case 'filament':
       return { address: '#/filament', search: 'filament' };
-    case 'file':
-      return { address: `#/files/${id}`, search: null };
+    case 'part':
+      return { address: `#/files/${encodeURIComponent(id)}`, search: null };
     case 'order':
       return { address: `#/orders/${encodeURIComponent(id)}`, search: null };
     case 'job':

@@ -1,11 +1,12 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
+import { platesOf } from '#shared/domain/parts/plates.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { keywordsOf, sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 
-export type RecordKind = 'printer' | 'order' | 'job' | 'spool' | 'filament' | 'file';
+export type RecordKind = 'printer' | 'order' | 'job' | 'spool' | 'filament' | 'part';
 export type RecordMatch = Readonly<{
   kind: RecordKind;
   id: string;
@@ -50,7 +51,7 @@ const filaments = weakMemo((table: Shop['filaments']) =>
     toSearchEntry('filament', record.id, productName(record), [record.note, record.article]),
   ),
 );
-const jobEntry = (job: Job) => toSearchEntry('job', job.id, job.file, [job.note, job.customer]);
+const jobEntry = (job: Job) => toSearchEntry('job', job.id, job.name, [job.file, job.note, job.customer]);
 const jobs = weakMemo((table: Shop['jobs']) =>
   [...table.values()].filter(({ completedAt }) => completedAt === null).map(jobEntry),
 );
@@ -65,9 +66,16 @@ const orderEntry = weakMemo((order: Order) =>
   toSearchEntry('order', order.id, order.customer, keywordsOf(order)),
 );
 const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(orderEntry));
-/** A file's id is a hash, so it is neither searched nor shown. */
-const files = weakMemo((table: Shop['files']) =>
-  [...table.values()].map(({ id, name, tags }) => ({ ...toSearchEntry('file', '', name, tags), id })),
+/** A part is also found by its files. Its id is neither searched nor shown. */
+const partsOf = weakMemo((files: Shop['files']) =>
+  weakMemo((parts: Shop['parts']) =>
+    [...parts.values()]
+      .filter(({ plates, stock }) => plates.length + stock.length > 0)
+      .map((part) => {
+        const keywords = platesOf({ files, parts }, part).flatMap(({ file }) => [file.name, ...file.tags]);
+        return { ...toSearchEntry('part', '', part.name, keywords), id: part.id };
+      }),
+  ),
 );
 const spoolsOf = weakMemo((products: Shop['filaments']) =>
   weakMemo((table: Shop['spools']) =>
@@ -85,7 +93,7 @@ function activeRecords<E extends Retirable>(table: ReadonlyMap<string, E>): read
   return [...table.values()].filter(({ retired }) => !retired);
 }
 
-type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'orders' | 'files'>;
+type Tables = Pick<Shop, 'printers' | 'filaments' | 'spools' | 'jobs' | 'orders' | 'files' | 'parts'>;
 
 function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
   switch (kind) {
@@ -95,8 +103,8 @@ function entriesOf(tables: Tables, kind: RecordKind): readonly SearchEntry[] {
       return orders(tables.orders);
     case 'job':
       return jobs(tables.jobs);
-    case 'file':
-      return files(tables.files);
+    case 'part':
+      return partsOf(tables.files)(tables.parts);
     case 'spool':
       return spoolsOf(tables.filaments)(tables.spools);
     case 'filament':

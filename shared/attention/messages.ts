@@ -6,7 +6,6 @@ import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
-import { cutInMiddle } from '../domain/prints/names.ts';
 import { attention } from '../i18n/en/attention.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
@@ -28,7 +27,7 @@ function formatNames({ t, andList }: Translator, names: readonly string[]): stri
   return andList(more > 0 ? [...names.slice(0, MAX_LISTED), t('attention.more', { count: more })] : names);
 }
 
-const namesOf = (list: readonly Named[]) => list.map(({ name }) => cutInMiddle(name));
+const namesOf = (list: readonly Named[]) => list.map(({ name }) => name);
 
 /** Returns a fault in the printer's own words, with its code. */
 const quote = (fault: PrinterFault | null) =>
@@ -151,7 +150,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.print && translator.isolate(item.print.customer),
           item.spoolFirst
             ? t('attention.spoolFirst')
-            : item.next && t('attention.next', { file: cutInMiddle(item.next.name) }),
+            : item.next && t('attention.next', { file: item.next.name }),
         ]
           .filter(Boolean)
           .join(' · '),
@@ -305,7 +304,7 @@ function formatWaiting(translator: Translator, item: ItemOf<'waiting'>): string 
 function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>): [string, string] {
   const { t, andList } = translator;
   const spools = andList(item.loads.map(({ name }) => name));
-  const file = cutInMiddle(item.job.name);
+  const file = item.job.name;
   return [
     t(`attention.titles.${item.action}`),
     spools === '' ? t('attention.next', { file }) : t('attention.spoolsFor', { spools, file }),

@@ -52,7 +52,7 @@ type Facts = Readonly<{
 
 export const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer', id, name });
 
-export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.file ?? id });
+export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.name ?? id });
 
 function summarise(shop: Shop, print: Print): PrintSummary {
   const job = shop.jobs.get(print.job ?? '');

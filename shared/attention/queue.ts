@@ -18,8 +18,8 @@ export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
   const wanted = new Set(plan.agenda?.held.values());
   const hasPrinters = [...shop.printers.values()].some(({ retired }) => !retired);
   return [
-    ...open.filter(awaitsApproval).map(({ id, file, customer }): AttentionItem => ({
-      ...about('approval', 'task', { type: 'job', id, name: file }),
+    ...open.filter(awaitsApproval).map(({ id, name, customer }): AttentionItem => ({
+      ...about('approval', 'task', { type: 'job', id, name }),
       action: 'approve',
       customer,
     })),

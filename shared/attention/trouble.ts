@@ -4,7 +4,7 @@ import { faultDetail } from '../contract/printer-status.ts';
 import { hasPrint } from '../dispatch/waits.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
-import { printName } from '../domain/prints/names.ts';
+import { nameOfPrint } from '../domain/prints/names.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import type { AttentionItem, ItemKind } from './item.ts';
 import { type AttentionInput, attentionItems } from './items.ts';
@@ -87,7 +87,12 @@ export function unrecordedFailures({ shop, statuses }: AttentionInput): Attentio
         outcome: 'failed',
         subject: { type: 'printer', id, name },
         reason: faultDetail(status.faults[0]),
-        print: { id: print.id, name: printName(print, job), job: print.job, customer: job?.customer ?? '' },
+        print: {
+          id: print.id,
+          name: nameOfPrint(shop, print),
+          job: print.job,
+          customer: job?.customer ?? '',
+        },
       },
     ];
   });

@@ -2,6 +2,7 @@
 import { colourName, isHex } from '../domain/filaments/matching.ts';
 import type { Blocker, Product } from '../domain/preflight/schema.ts';
 import { PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
+import type { MadeOf } from '../domain/parts/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 
@@ -9,6 +10,12 @@ import { distinct } from '../lib/arrays.ts';
 export function formatMaterial({ t }: Translator, { material, colour }: Partial<Product>): string {
   const name = colour && isHex(colour) ? t(`materials.colours.${colourName(colour)}`) : colour;
   return [material, name].filter(Boolean).join(' ');
+}
+
+/** Such as `PLA Black`, or `PLA Red/White`. */
+export function formatMadeOf(translator: Translator, { material, colours }: MadeOf): string {
+  const colour = colours.map((one) => formatMaterial(translator, one)).join('/');
+  return formatMaterial(translator, { material, colour });
 }
 
 /** Two shades may have one everyday name, and then only their values tell them apart. */

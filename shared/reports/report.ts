@@ -6,7 +6,7 @@ import type { Report, ReportQuery, ReportRow, ReportScope } from '../contract/re
 import { customerKey } from '../domain/jobs/search.ts';
 import type { Job, Print, State } from '../domain/model.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
-import { printName } from '../domain/prints/names.ts';
+import { nameOfPrint } from '../domain/prints/names.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { sumBy } from '../lib/arrays.ts';
 import { compareNatural } from '../lib/strings.ts';
@@ -45,7 +45,7 @@ function labelOf(shop: State, by: ReportScope['by'], print: Print, job: Job | un
     case 'printer':
       return { id: print.printer, name: shop.printers.get(print.printer)?.name ?? '' };
     case 'job':
-      return { id: print.job, name: job?.file ?? printName(print, job) };
+      return { id: print.job, name: job?.name ?? nameOfPrint(shop, print) };
     case 'customer':
       return { ...named(job?.customer ?? ''), key: customerKey(job?.customer ?? '') };
     case 'person': {

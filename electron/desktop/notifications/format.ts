@@ -8,7 +8,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { sanitiseLine } from '../native-text.ts';
 import type { AppNotification } from './types.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
-import { printName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { formatLine } from '../attention.ts';
 
@@ -18,21 +18,20 @@ const MAX_TITLE_LENGTH = 60;
 const MAX_BODY_LENGTH = 200;
 const MAX_NAME_LENGTH = 48;
 
-/** `shop` is used to name printers and the filament on a spool. */
+/** The records that name printers, prints and the filament on a spool. */
+type Names = Pick<Shop, 'filaments' | 'printers' | 'jobs' | 'parts'>;
+
 export function formatNotification(
   translator: Translator,
   notification: AppNotification,
-  shop: Pick<Shop, 'filaments' | 'printers'>,
+  shop: Names,
 ): NotificationText {
   const { title, body } = formatRaw(translator, notification, shop);
   return { title: sanitiseLine(title, MAX_TITLE_LENGTH), body: sanitiseLine(body, MAX_BODY_LENGTH) };
 }
 
-function formatRaw(
-  translator: Translator,
-  notification: AppNotification,
-  { filaments, printers }: Pick<Shop, 'filaments' | 'printers'>,
-): NotificationText {
+function formatRaw(translator: Translator, notification: AppNotification, shop: Names): NotificationText {
+  const { filaments, printers } = shop;
   const { t } = translator;
   switch (notification.kind) {
     case 'lost':
@@ -55,7 +54,7 @@ function formatRaw(
     case 'attention':
       return formatAlarms(translator, notification.items);
     case 'finished': {
-      const file = sanitiseName(notification.job.file);
+      const file = sanitiseName(notification.job.name);
       const { printer } = notification;
       return {
         title: t('desktop.notices.finished'),
@@ -70,7 +69,7 @@ function formatRaw(
       return {
         title: t(`desktop.notices.outcomes.${print.outcome === 'running' ? 'unknown' : print.outcome}`),
         body: t(`desktop.notices.${usageQuestions(print).length > 0 ? 'endedUnchecked' : 'endedOn'}`, {
-          file: sanitiseName(printName(print, undefined) || t('history.unnamed')),
+          file: sanitiseName(nameOfPrint(shop, print) || t('history.unnamed')),
           printer: sanitiseName(printerNames(printers)(print.printer)),
         }),
       };

@@ -9,7 +9,7 @@ import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
 import { worstSource } from '#shared/domain/prints/usage.ts';
-import { printName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { jobOf } from '#shared/reports/report.ts';
 import { getSpoolState } from '#shared/domain/spools/warning.ts';
@@ -55,7 +55,7 @@ export function present(shop: State, kind: KindName, record: object): object {
   }
   if (kind === 'prints') {
     const print = record as Records['prints'];
-    const name = printName(print, jobOf(shop, print));
+    const name = nameOfPrint(shop, print, jobOf(shop, print));
     return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
   }
   if (kind === 'files') {

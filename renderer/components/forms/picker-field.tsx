@@ -5,7 +5,6 @@ import { Popover } from 'radix-ui';
 import { useId, useMemo, useState } from 'react';
 import { useController } from 'react-hook-form';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { MiddleCut } from '../middle-cut.tsx';
 import { hasTouchScreen } from '../modal.tsx';
 import { Field, type FieldProps, useFieldError } from './fields.tsx';
 import { type PickerOption, pickerRows } from './picker-rows.ts';
@@ -175,7 +174,7 @@ function Option({ option, count = 1 }: Readonly<{ option: PickerOption; count?: 
     <>
       {icon}
       <span className="picker-text" title={title}>
-        {option.isFile ? <MiddleCut text={title} /> : <span className="truncate">{title}</span>}
+        <span className="truncate">{title}</span>
         {detail && <span className="truncate picker-detail">{detail}</span>}
       </span>
       {amount && (

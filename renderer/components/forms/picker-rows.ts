@@ -4,8 +4,6 @@ export type PickerOption = Readonly<{
   /** The field's value. Empty means "none". */
   value: string;
   title: string;
-  /** The title is a file's name, whose end matters too. */
-  isFile?: boolean;
   /** A second line, such as a location. */
   detail?: string;
   /** Shown at the end of the row. */

@@ -10,7 +10,8 @@ import type { Task } from '#shared/domain/maintenance/schema.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
-import { jobName, printName } from '../../store/replica/names.ts';
+import { jobName, partName, printName } from '../../store/replica/names.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '#shared/domain/results.ts';
@@ -29,7 +30,7 @@ export function formatActivity(translator: Translator, activity: Activity, origi
 
 /** Activities that come from a printer's reports, not from a person. */
 const AUTOMATIC =
-  /^(?:job\.dispatch|folder\.import|print\.(?!(?:correct|assign|fail|cancel)$)|printer\.(?:run|identify))/;
+  /^(?:job\.dispatch|folder\.import|print\.(?!(?:correct|assign|accept|fail|cancel)$)|printer\.(?:run|identify))/;
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
 export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {
@@ -119,6 +120,7 @@ function nameOf({ translator, printer }: FormatContext, table: LoggedTable, id: 
   if (table === 'printers') return printer(id);
   if (table === 'spools') return spoolName(translator, id);
   if (table === 'prints') return printName(id);
+  if (table === 'parts') return partName(id);
   return table === 'jobs' ? jobName(id) : id;
 }
 
@@ -414,7 +416,10 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
   return withDetail(context.translator, message, used > 0 ? t('activity.used', { grams: grams(used) }) : '');
 }
 
-const fileOf = (activity: Activity) => jobName(idOf(activity, 'jobs'), text(after(activity, 'jobs', 'file')));
+/** An archived job is not in the replica, but the activity has the name of its file. */
+const newJobOf = (activity: Activity) =>
+  useReplica.getState().tables.jobs.get(idOf(activity, 'jobs'))?.name ??
+  runName(text(after(activity, 'jobs', 'file')));
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
@@ -446,9 +451,9 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'task.retire': taskChange('retire'),
   'task.restore': taskChange('restore'),
   'job.create': ({ translator: { t } }, activity) =>
-    t('activity.phrases.added.jobs', { id: fileOf(activity) }),
+    t('activity.phrases.added.jobs', { id: newJobOf(activity) }),
   'job.repeat': ({ translator: { t } }, activity) =>
-    t('activity.phrases.repeated', { file: fileOf(activity) }),
+    t('activity.phrases.repeated', { file: newJobOf(activity) }),
   'job.edit': edited('jobs'),
   'job.hold': ({ translator: { t } }, activity) =>
     t(`activity.phrases.${after(activity, 'jobs', 'held') === true ? 'held' : 'resumed'}`, {

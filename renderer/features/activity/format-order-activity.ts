@@ -12,7 +12,9 @@ export function formatOrderAction(translator: Translator, activity: Activity): s
   const { action, note } = activity;
   if (!hasPhrase(action)) return null;
   const change =
-    action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
+    action.endsWith('.edit') || ['part.count', 'part.setPlate'].includes(action)
+      ? subjectOf(activity, action)
+      : undefined;
   const phrase = translator.t(`orderActivity.phrases.${action}`, { name: note });
   return withDetail(translator, phrase, change ? formatFieldChanges(translator, change) : '');
 }

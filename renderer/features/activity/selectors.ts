@@ -8,7 +8,7 @@ import { isStillAsLeft, subjectOf } from '#shared/domain/activity/orders.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { accessActionKey, formatActivity, formatAction, type ActivityLookup } from './format-activity.ts';
-import { fileOfJob } from '../../store/replica/names.ts';
+import { jobName } from '../../store/replica/names.ts';
 import { startOfDay } from '../../lib/dates.ts';
 import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
 
@@ -95,12 +95,12 @@ function getSearchText(translator: Translator, activity: Activity, original: Act
   return text;
 }
 
-/** The ids and full names of its jobs, and its spools, which its text may leave out. */
+/** The ids and names of its jobs, and its spools, which its text may leave out. */
 const recordsIn = ({ changes }: Activity) =>
   changes.flatMap(({ table, id, after }) => {
     if (table === 'spools') return id;
     const job = table === 'jobs' ? id : after?.job;
-    return typeof job === 'string' ? [job, fileOfJob(job) ?? ''] : [];
+    return typeof job === 'string' ? [job, jobName(job)] : [];
   });
 
 /** Whether older activities could also match the filter. */

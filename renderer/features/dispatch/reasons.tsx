@@ -61,7 +61,7 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
       <strong>
         <TextWithIds>
           {t(isLater ? 'schedule.plate.startsLater' : 'schedule.plate.starts', {
-            file: job.file,
+            file: job.name,
           })}
         </TextWithIds>
       </strong>{' '}

@@ -3,7 +3,7 @@ import { useDeferredValue, useState } from 'react';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { worstSource } from '#shared/domain/prints/usage.ts';
-import { printName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { ReportsHeader } from '../reports/reports-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
@@ -36,7 +36,9 @@ export function PrintsScreen() {
     const spools = print.usage.flatMap(({ spool, material }) => [spool, material]);
     const words = [
       print.id,
-      printName(print, job),
+      nameOfPrint(useReplica.getState().tables, print, job),
+      print.outside?.file,
+      job?.file,
       printerName(print.printer),
       print.job,
       job?.customer,

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Job, Print } from '#shared/domain/model.ts';
-import { printName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { openArchive } from '../../store/archive/archive-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
@@ -43,6 +43,7 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
 
   const prints = useTable('prints');
   const jobs = useTable('jobs');
+  const parts = useTable('parts');
   const archived = useStore(archives.prints.store);
   const archivedJobs = jobsById(useStore(archives.jobs.store).loaded?.records ?? []);
   const jobOf = ({ job }: Print) => jobs.get(job ?? '') ?? archivedJobs.get(job ?? '');
@@ -62,7 +63,7 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
 
   return {
     prints: endedPrints(matches, prints.values(), archived.loaded?.records ?? []),
-    nameOf: (print) => printName(print, jobOf(print)),
+    nameOf: (print) => nameOfPrint({ jobs, parts }, print, jobOf(print)),
     hasMore: archiveOpen
       ? archived.loaded !== null && archived.loaded.next !== null
       : mayHaveArchivedPrints({ jobs, prints }),

@@ -10,12 +10,13 @@ import { CancelJob, FailJob, FinishPrint } from './forms/print-forms.tsx';
 import { StartPrint } from './forms/start-form.tsx';
 
 /** The replica has no archived jobs, so this supplies what the form shows. */
-const FinishedJob = z.object({ file: z.string(), goodParts: z.int() });
+const FinishedJob = z.object({ name: z.string(), goodParts: z.int() });
 
 export const JOB_DIALOGS = {
   'job.create': dialog(NewJob, {
     printer: z.string().optional(),
     spool: z.string().optional(),
+    part: z.string().optional(),
     fileId: z.string().optional(),
     plateIndex: z.int().optional(),
   }),

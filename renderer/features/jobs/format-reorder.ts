@@ -5,7 +5,7 @@ import { formatPriority } from '../../lib/format-job.ts';
 import { type MoveEffects, getMoveEffects, dropOn, applyMove, positionOf } from './queue-moves.ts';
 import { shopTimeZone } from '../../store/replica/time-zone.ts';
 
-const nameIn = (queue: readonly Job[], id: string) => queue.find((job) => job.id === id)?.file ?? id;
+const nameIn = (queue: readonly Job[], id: string) => queue.find((job) => job.id === id)?.name ?? id;
 
 const positionParams = ({ number }: Translator, queue: readonly Job[], id: string) => ({
   job: nameIn(queue, id),

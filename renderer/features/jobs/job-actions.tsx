@@ -52,7 +52,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
         </Allowed>
       )}
       <Allowed needs="job.repeat" job={job}>
-        <ActionMenu label={t('jobs.more', { job: job.file })} actions={menu} />
+        <ActionMenu label={t('jobs.more', { job: job.name })} actions={menu} />
       </Allowed>
     </div>
   );

@@ -63,7 +63,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
       label: t('jobs.again'),
       icon: <CopyPlus size={ICON_SIZE} />,
       needs: 'job.repeat',
-      run: () => openDialog({ form: 'job.repeat', id, file: job.file, copies: job.copies }),
+      run: () => openDialog({ form: 'job.repeat', id, name: job.name, copies: job.copies }),
     };
     if (!isOpen(status)) return [edit, ...rejectActions(translator, job), repeat];
     const hold: MenuAction = {

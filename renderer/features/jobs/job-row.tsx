@@ -1,12 +1,11 @@
 /** The cells of a job's row. */
-import { Box } from 'lucide-react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Column } from '../../components/data-table.tsx';
-import { MiddleCut } from '../../components/middle-cut.tsx';
+import { OneLine } from '../../components/one-line.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
@@ -16,7 +15,7 @@ import { liveStateOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { Thumbnail } from '../files/thumbnail.tsx';
+import { PartThumbnail } from '../files/thumbnail.tsx';
 import { formatOwner } from '../orders/job-owner.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
@@ -51,10 +50,10 @@ export function jobColumns(
       isRowHeader: true,
       cell: (job) => (
         <>
-          <JobPicture job={job} />
+          <PartThumbnail part={job.part} />
           <div>
             <a href={routeHref('jobs', job.id)}>
-              <MiddleCut text={job.file} />
+              <OneLine text={job.name} />
             </a>
             <Byline job={job} />
           </div>
@@ -132,19 +131,6 @@ function Parts({ job }: JobProps) {
           : failed > 0 && t('jobs.failed', { failed: number(failed) })}
       </p>
     </>
-  );
-}
-
-/** The slicer's picture, or an icon for a job without a library file. */
-export function JobPicture({
-  job: { fileId, plateIndex },
-}: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
-  const file = useReplica(({ tables }) => tables.files.get(fileId ?? ''));
-  if (file) return <Thumbnail file={file} plateIndex={plateIndex} />;
-  return (
-    <span className="thumbnail" aria-hidden>
-      <Box strokeWidth={1.25} />
-    </span>
   );
 }
 

@@ -1,14 +1,14 @@
-import { plateName } from '#shared/domain/jobs/files.ts';
 import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type { Job, Print } from '#shared/domain/model.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { FileName } from '../../components/file-name.tsx';
 import { MaterialChips, type ShownMaterial } from './material-chips.tsx';
+import { useLibrary } from '../files/parts.ts';
 import { JobThumbnail } from '../files/thumbnail.tsx';
 
 type JobSummaryProps = Readonly<{
@@ -20,25 +20,21 @@ type JobSummaryProps = Readonly<{
   spools?: readonly Omit<MappedMaterial, 'loadInto'>[];
 }>;
 
-/** A job's file, materials and weight on one printer. An alternate file is shown under its own name. */
+/** A job's name, with the plate, materials and weight that it has on one printer. */
 export function JobSummary({ job, printer: printerId, print, spools = [] }: JobSummaryProps) {
   const translator = useTranslator();
   const printer = useRecord('printers', printerId);
-  const variant = printer === undefined ? job : variantFor(useReplica.getState().tables, job, printer);
-  const { fileId, plateIndex } = print ?? variant;
-  const alternate = useReplica(({ tables }) =>
-    fileId === null || fileId === job.fileId ? undefined : tables.files.get(fileId),
-  );
-  const name = alternate === undefined ? job.file : plateName(alternate, plateIndex ?? 1);
+  const library = useLibrary();
+  const variant = printer === undefined ? job : variantFor(library, job, printer);
   const materials: readonly ShownMaterial[] =
     spools.length > 0 && spools.every(({ spool }) => spool !== null) ? spools : variant.materials;
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">
-      <JobThumbnail job={{ fileId, plateIndex }} />
-      <p className="file" title={name}>
+      <JobThumbnail job={print ?? variant} />
+      <p className="file" title={job.name}>
         <a href={routeHref('jobs', job.id)}>
-          <FileName file={name} />
+          <FileName file={job.name} />
         </a>
       </p>
       <p className="job-spool">

@@ -191,7 +191,7 @@ export function JobList({
       rows={jobs}
       columns={columns}
       getKey={idOf}
-      rowLabel={({ file }) => t('jobs.row', { job: file })}
+      rowLabel={({ name }) => t('jobs.row', { job: name })}
       rowHeight={ROW_HEIGHT}
       rowComponent={placeCell && SortableRow}
       stackAt={68}

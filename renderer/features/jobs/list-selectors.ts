@@ -104,7 +104,7 @@ function sortValue(job: Job, column: JobColumn, context: ListContext): number | 
     case 'place':
       return 0;
     case 'name':
-      return job.file;
+      return job.name;
     case 'customer':
       return job.customer || null;
     case 'parts':

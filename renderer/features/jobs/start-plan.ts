@@ -18,6 +18,7 @@ import { allBlockers, type Preflight, preflight } from '#shared/domain/preflight
 import type { Requirements } from '#shared/domain/preflight/requirements.ts';
 import type { MachineStatus } from '#shared/domain/machines/status.ts';
 import type { SlotState } from '#shared/domain/machines/slot-states.ts';
+import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { toolField } from '../../components/forms/schemas/material-list.ts';
@@ -63,7 +64,7 @@ export const slotValue = (slot: number) => `/${slot}`;
 
 /**
  * Returns null until a printer is chosen.
- * @param values the form's `printer`, its `supply`, and for each tool a spool or `slotValue`, or else a blank
+ * @param values the form's `printer`, `supply` and `acceptParts`, and for each tool a spool or `slotValue`, or else a blank
  * @param next the planner's next jobs, whose spools are suggested
  */
 export function planStart(
@@ -86,10 +87,11 @@ export function planStart(
     chosen: chosen.length === 0 && planned?.job === job.id ? planned.chosen : chosen,
     shelf: true,
   });
-  const first = supplyOf(shop, job, printer, suggested, suggested.mapping.filter(needsLoad));
+  const acceptParts = values.acceptParts === 'yes';
+  const first = supplyOf(shop, job, printer, suggested, suggested.mapping.filter(needsLoad), acceptParts);
   const asLoaded =
     first.loads > 0 && [preflight(facts, job, printer, { chosen }), suggested].find(printsAsLoaded);
-  const supplies = asLoaded ? [first, supplyOf(shop, job, printer, asLoaded, [])] : [first];
+  const supplies = asLoaded ? [first, supplyOf(shop, job, printer, asLoaded, [], acceptParts)] : [first];
   const picked = asLoaded ? supplies.find(({ key }) => key === values.supply) : first;
   const { slots } = facts.about(printer);
   return { requirements, slots, supplies, shown: picked ?? first, canStart: picked?.blockers.length === 0 };
@@ -108,6 +110,7 @@ function supplyOf(
   printer: Printer,
   checked: Preflight,
   loads: readonly MappedMaterial[],
+  acceptParts: boolean,
 ): Supply {
   const { mapping, requirements } = checked;
   const moves = new Map<string, number>();
@@ -147,6 +150,7 @@ function supplyOf(
     spools,
     cleared: clearPlate,
     ...(warnings.length > 0 && { anyway: true, seen: warnings.map(acceptanceKey) }),
+    ...(acceptParts && isSubstitute(job, warnings) && { acceptParts }),
   };
   const commands = [...moves].flatMap(([id, slot]): SingleInput[] => {
     const move = { type: 'spool.move', id, printer: printer.id, slot, replace: true } as const;

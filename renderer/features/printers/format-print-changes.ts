@@ -11,7 +11,7 @@ export function formatPrintChanges(
 ): readonly string[] {
   if (before.printers === after.printers) return [];
   const fileOf = ({ prints, jobs }: PrintTables, print: string) =>
-    jobs.get(prints.get(print)?.job ?? '')?.file;
+    jobs.get(prints.get(print)?.job ?? '')?.name;
   return [...after.printers.values()].flatMap(({ id: printer, print }) => {
     const previous = before.printers.get(printer)?.print ?? null;
     if (print === previous) return [];

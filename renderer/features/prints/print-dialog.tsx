@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
-import type { Print } from '#shared/domain/model.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
@@ -22,6 +22,7 @@ import { SpoolLabel } from '../filament/spool-label.tsx';
 import { correctionSchema, correctionValues, OUTCOMES } from './correction-form.ts';
 import { FigureFields } from './figure-fields.tsx';
 import { PrintFacts } from './print-facts.tsx';
+import { nameKey, partName } from '#shared/domain/parts/name.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 
@@ -176,17 +177,17 @@ function JobField({ print }: PrintProps) {
   const { t } = useTranslator();
   const jobs = useTable('jobs');
   const chosen = useWatch<Values>({ name: 'job' });
-  const stem = (file: string) => file.replace(/^.*[/\\]|(?:\.gcode)?\.\w+$/gi, '').toLowerCase();
-  const name = stem(print.outside?.file ?? '');
+  const key = nameKey(partName(useTitle(print)));
+  const matches = (job: Job) => Number(nameKey(partName(job.name)) === key);
   const options = [...jobs.values()]
     .filter((job) => holdsStock(job) || job.id === print.job || job.id === chosen)
-    .sort((a, b) => Number(stem(b.file) === name) - Number(stem(a.file) === name) || inQueueOrder(a, b));
+    .sort((a, b) => matches(b) - matches(a) || inQueueOrder(a, b));
   return (
     <SelectField name="job" label={t('usage.fields.job')}>
       <option value="">{t('usage.fields.noJob')}</option>
-      {options.map(({ id, file, customer }) => (
+      {options.map(({ id, name, customer }) => (
         <option key={id} value={id}>
-          {joinFacts(file, customer, id)}
+          {joinFacts(name, customer, id)}
         </option>
       ))}
     </SelectField>

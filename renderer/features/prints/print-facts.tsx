@@ -26,6 +26,7 @@ export function PrintFacts({ print }: Props) {
   const origin = [
     job !== null && outside !== null && t('usage.ofJob', { job }),
     outside !== null && t('usage.outside'),
+    outside?.file,
     t('usage.title', { id: print.id }),
   ];
   return (

@@ -18,5 +18,5 @@ export const TASK_DIALOGS = {
   'print.fail': dialog(FailureDialog, BY_ID),
   'sku.choose': dialog(ChooseProduct, { sku: z.string() }),
   'sku.remove': dialog(RemoveSku, { sku: z.string() }),
-  'job.repeat': dialog(RepeatJob, { ...BY_ID, file: z.string(), copies: z.int() }),
+  'job.repeat': dialog(RepeatJob, { ...BY_ID, name: z.string(), copies: z.int() }),
 };

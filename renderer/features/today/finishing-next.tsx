@@ -1,6 +1,7 @@
-import { runName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint, runName } from '#shared/domain/prints/names.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
-import { MiddleCut } from '../../components/middle-cut.tsx';
+import { JobThumbnail } from '../files/thumbnail.tsx';
+import { OneLine } from '../../components/one-line.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useLiveShop } from '../../store/live/use-live-shop.ts';
@@ -23,8 +24,15 @@ export function FinishingNext() {
           ? statuses.get(id)?.state === 'printing'
           : (entry?.endAt ?? 0) > (forecast?.now ?? 0);
         if (!isRunning || !isMoving || !entry.estimated) return [];
-        const file = tables.jobs.get(entry.job ?? '')?.file ?? runName(external?.file ?? '');
-        return { id, file, endAt: entry.endAt };
+        const print = tables.prints.get(entry.print ?? external?.print ?? '');
+        const name = print ? nameOfPrint(tables, print) : runName(external?.file ?? '');
+        return {
+          id,
+          name,
+          fileId: print?.fileId ?? null,
+          plateIndex: print?.plateIndex ?? null,
+          endAt: entry.endAt,
+        };
       })
       .sort((a, b) => a.endAt - b.endAt)
       .slice(0, SHOWN),
@@ -34,7 +42,7 @@ export function FinishingNext() {
     <section className="today-next" aria-label={t('today.finishing')}>
       <h2 className="section-title">{t('today.finishing')}</h2>
       <ol className="card today-list">
-        {prints.map(({ id, file, endAt }) => (
+        {prints.map(({ id, name, endAt, ...plate }) => (
           <li key={id} className="today-row">
             <a className="today-name truncate" href={routeHref('printers', id)}>
               {printerName(id)}
@@ -45,7 +53,8 @@ export function FinishingNext() {
                 : t('today.left', { duration: duration(endAt - forecast.now) })}
             </p>
             <div className="today-what">
-              <MiddleCut text={file} />
+              <JobThumbnail job={plate} />
+              <OneLine text={name} />
             </div>
             <p className="today-action muted">
               <Timestamp at={endAt} />

@@ -88,7 +88,7 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const current = useLivePrinter(id, clearCommand);
   const parts = useReplica(({ tables }) => (print ? partsToCheck(tables, print) : 0));
   const next = useAgenda((agenda) => agenda.next.get(id)?.job);
-  const nextName = useReplica(({ tables }) => tables.jobs.get(next ?? '')?.file);
+  const nextName = useReplica(({ tables }) => tables.jobs.get(next ?? '')?.name);
   const start = useDirectStart(id, isAutomatic(printer) ? null : next);
   const resume = current?.resume ?? false;
   return (

@@ -102,7 +102,6 @@ export function fileOption(
   const materials = distinct(plate?.filaments.map(({ material }) => material) ?? []);
   return {
     title: name,
-    isFile: true,
     detail: joinFacts(printerModel, nozzleUm && millimetres(nozzleUm), ...materials),
     amount: plate?.estimateSeconds ? duration(plate.estimateSeconds * 1_000) : undefined,
     icon: <Thumbnail file={file} plateIndex={plateIndex} />,

@@ -7,13 +7,13 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 
 /** The dialog that repeats a job. It takes what it shows as parameters, because the replica has no archived jobs. */
-export function RepeatJob({ id, file, copies }: Readonly<{ id: string; file: string; copies: number }>) {
+export function RepeatJob({ id, name, copies }: Readonly<{ id: string; name: string; copies: number }>) {
   const { t, number } = useTranslator();
   const { decimal } = useSchemas();
   return (
     <CommandForm
       title={t('jobs.again')}
-      description={file}
+      description={name}
       submit={t('tasks.repeat.submit')}
       schema={z.object({ copies: amount(Copies, WHOLE, decimal) })}
       defaults={{ copies: '1' }}

@@ -3,7 +3,7 @@ import { memo, useId } from 'react';
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { formatItem, needsFullDetail } from '#shared/attention/messages.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
-import { MiddleCut } from '../../components/middle-cut.tsx';
+import { OneLine } from '../../components/one-line.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
@@ -60,7 +60,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
       </p>
       <div className="today-what">
         <PlatePicture item={item} />
-        {what !== '' && <MiddleCut text={what} />}
+        {what !== '' && <OneLine text={what} />}
         {detail !== '' && (
           <p className={needsFullDetail(item) ? 'muted today-full' : 'muted truncate'} title={detail}>
             {detail}

@@ -46,6 +46,10 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'part.create':
     case 'part.setPlate':
     case 'part.merge':
+    case 'part.edit':
+    case 'part.count':
+    case 'part.import':
+      return t('shell.pending.subject.part');
     case 'folder.dismiss':
     case 'file.edit':
     case 'file.delete':
@@ -67,10 +71,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
     case 'product.edit':
     case 'product.retire':
     case 'product.restore':
-    case 'part.edit':
-    case 'part.count':
     case 'product.import':
-    case 'part.import':
       return t('shell.pending.subject.product');
     case 'print.fail':
     case 'print.cancel':

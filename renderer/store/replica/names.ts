@@ -1,18 +1,18 @@
-/** What this window calls printers, jobs and prints. A record that it does not have keeps its id. */
+/** What this window calls printers, jobs, parts and prints. A record that it does not have keeps its id. */
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import { cutInMiddle, nameOfPrint } from '#shared/domain/prints/names.ts';
+import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
 import { type Replica, useReplica } from './replica-store.ts';
 
-export const fileOfJob = (id: string) => useReplica.getState().tables.jobs.get(id)?.file;
+export const jobName = (id: string): string => useReplica.getState().tables.jobs.get(id)?.name ?? id;
 
-export const jobName = (id: string, file = fileOfJob(id)): string => cutInMiddle(file ?? id);
+export const partName = (id: string): string => useReplica.getState().tables.parts.get(id)?.name ?? id;
 
 export function printName(id: string): string {
   const { tables } = useReplica.getState();
   const print = tables.prints.get(id);
-  return cutInMiddle((print && nameOfPrint(tables, print)) || id);
+  return (print && nameOfPrint(tables, print)) || id;
 }
 
 /**
@@ -21,8 +21,7 @@ export function printName(id: string): string {
  */
 export function trackNames(replica: StoreApi<Replica>, onChange: (names: Names) => void): void {
   let known = new Map<string, string>();
-  const report = () =>
-    onChange({ printerName: (id) => known.get(id) ?? id, jobName: (id) => jobName(id), printName });
+  const report = () => onChange({ printerName: (id) => known.get(id) ?? id, jobName, printName });
   report();
   replica.subscribe(({ tables: { printers } }, previous) => {
     if (printers === previous.tables.printers) return;

@@ -42,7 +42,7 @@ export const dispatchJob = command(
       confirmation: confirmation && { ...confirmation, usedBy: print },
       consent,
     });
-    draft.event = { action: 'job.dispatch', printer: printer.id, note: job.file };
+    draft.event = { action: 'job.dispatch', printer: printer.id, note: job.name };
     return result;
   },
 );

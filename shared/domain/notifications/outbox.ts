@@ -1,6 +1,7 @@
 /** Queues events in the same log entry as the change that caused them, so that none can be lost in between. */
 import { obstacleOf } from '../ejection/rules.ts';
 import type { Job, Order, Print, Spool } from '../model.ts';
+import { partOf } from '../parts/plates.ts';
 import { worstSource } from '../prints/usage.ts';
 import { printName } from '../prints/names.ts';
 import { usageQuestions } from '../prints/questions.ts';
@@ -99,8 +100,9 @@ export function eventsIn(draft: Draft): readonly NewEvent[] {
   return [...prints, ...located];
 }
 
-export const summariseJob = ({ id, file, customer, copies, done }: Job) => ({
+export const summariseJob = ({ id, name, file, customer, copies, done }: Job) => ({
   id,
+  name,
   file,
   customer,
   copies,
@@ -120,7 +122,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
     data: {
       printer: { id: printer.id, name: printer.name },
       ...(job && { job: summariseJob(job) }),
-      print: { id, name: printName(print, job), startedAt, endedAt, usedMg, source },
+      print: { id, name: printName(print, job, partOf(draft, print)), startedAt, endedAt, usedMg, source },
       ...(before === undefined && endedAt !== null && { late: true }),
       ...(type === 'print.failed' && { detail: print.rejects[0]?.reason ?? print.failureReason }),
       ...(type === 'print.finished' && obstacle !== null && { obstacle }),

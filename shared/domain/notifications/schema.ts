@@ -36,7 +36,7 @@ const Named = z.object({ id: z.string(), name: z.string() });
 const EventData = z
   .object({
     printer: Named,
-    job: z.object({ id: z.string(), file: z.string(), customer: z.string(), copies: Count, done: Count }),
+    job: Named.extend({ file: z.string(), customer: z.string(), copies: Count, done: Count }),
     print: z.object({
       id: z.string(),
       name: z.string(),

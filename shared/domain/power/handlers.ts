@@ -161,7 +161,7 @@ export const wakePrinter = command(
       allBlockers(preflight(factsIn(draft), job, up)).length === 0;
     if (!isPermitted) return STALE_REPORT;
     enter(draft, printer.id, plug, 'switchingOn', 'auto', meta);
-    draft.event = { action: 'printer.wake', printer: printer.id, note: job.file };
+    draft.event = { action: 'printer.wake', printer: printer.id, note: job.name };
     return accept(printer.id);
   },
 );

@@ -114,7 +114,7 @@ export const advanceAttempt = command(
     );
     if (to === 'unknown') deductEstimate(draft, draft.get('prints', print.id) ?? print);
     draft.event =
-      to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.file } : 'unlogged';
+      to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.name } : 'unlogged';
     return accept(print.id);
   },
 );
@@ -197,7 +197,7 @@ export const releaseAttempt = command(
       editConnection(draft, printer.id, { failure: { ...reason, job: job.id } });
     if (mayTryAgain(draft, printer, print, reason)) returnConfirmation(draft, print);
     const isWithdrawn = print.attempt.cancelRequested || WITHDRAWN.includes(reason.code);
-    draft.event = { action: 'print.release', printer: printer.id, note: job.file };
+    draft.event = { action: 'print.release', printer: printer.id, note: job.name };
     const result = release(draft, job, { ...print, attempt: { ...print.attempt, reason } }, meta);
     if (print.decision === null || isWithdrawn) return result;
     // Further copies of a job that is at fault may have been under way. Their printers are not to blame.
@@ -272,7 +272,7 @@ export const endAttempt = command(
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     renewConsent(draft, printer.id, 'print');
-    draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.file };
+    draft.event = { action: `print.${outcome}`, printer: printer.id, note: job.name };
     if (outcome === 'done') confirmByEjection(draft, printer, subject.print, meta.at, ending);
     if (outcome === 'done') return finishCopy(draft, job, print, BadParts.parse({}), meta.at);
     const failed = job.failed + Number(outcome === 'failed');
@@ -308,7 +308,7 @@ function attemptCommand(action: PrinterAction, summary: string, handle: typeof r
     const print = runningPrint(draft, job, body.print);
     if (isResult(print)) return print;
     if (!hasLiveAttempt(print)) return refuse({ code: 'manualPrint', params: { job: job.id } });
-    draft.event = { action, printer: print.printer, note: job.file };
+    draft.event = { action, printer: print.printer, note: job.name };
     return handle(draft, job, print, meta);
   });
 }

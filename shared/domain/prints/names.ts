@@ -1,16 +1,27 @@
 /** What to call a print. Every list, message and export asks these functions. */
 import type { Job, Print, Shop } from '../model.ts';
+import { partName } from '../parts/name.ts';
+import { entryOf } from '../parts/plates.ts';
+import type { Part } from '../parts/schema.ts';
 
-const FILE_EXTENSION = /\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz)$/i;
+const FILE_EXTENSION = /(?:\.(?:b?gcode|bgc|gco|gx?|3mf|ufp|gz))+$/i;
 /** What `job.start` adds to make an upload's name unique. */
 const UPLOAD_SUFFIX = /-P-\d{4,}-[0-9a-z]+(?=\.[\w.]+$)/;
 
-/** A printer's name for a run as a person knows it: without folders, URL escapes or the suffix of an upload. */
+/**
+ * A printer's name for a run as a person knows it: without folders, URL escapes, the suffix of an upload, or a slicer's
+ * settings. A name that no slicer has added to is somebody's choice, and keeps its spelling.
+ */
 export function runName(reported: string): string {
   // A title, such as "1/4 inch adapter", is no path.
-  if (!FILE_EXTENSION.test(reported)) return reported;
-  return unescaped(reported.split(/[/\\]/).at(-1) ?? reported).replace(UPLOAD_SUFFIX, '');
+  const file = FILE_EXTENSION.test(reported)
+    ? unescaped(reported.split(/[/\\]/).at(-1) ?? reported).replace(UPLOAD_SUFFIX, '')
+    : reported;
+  const name = partName(file);
+  return wordsOf(name) === wordsOf(file) ? file : name;
 }
+
+const wordsOf = (name: string) => name.replace(FILE_EXTENSION, '').replace(/[_ ]+/g, ' ').trim();
 
 function unescaped(name: string): string {
   try {
@@ -20,21 +31,32 @@ function unescaped(name: string): string {
   }
 }
 
-/** A print's name. Empty if the printer gave no name and there is no job. */
-export const printName = ({ outside }: Pick<Print, 'outside'>, job: Pick<Job, 'file'> | undefined): string =>
-  outside?.file ? runName(outside.file) : (job?.file ?? '');
+/**
+ * A print's name: that of its part, or else the printer's for it, or else its job's. Empty if there is none.
+ * @param part the part of its plate, for a print whose job has none
+ */
+export function printName(
+  { outside }: Pick<Print, 'outside'>,
+  job: Pick<Job, 'name' | 'part'> | undefined,
+  part?: Pick<Part, 'name'>,
+): string {
+  if (job?.part) return job.name;
+  return part?.name ?? (outside?.file ? runName(outside.file) : (job?.name ?? ''));
+}
 
-/** Like `printName`, but looks up the job and falls back on the library file. Empty if nothing names the print. */
-export const nameOfPrint = ({ jobs, files }: Pick<Shop, 'jobs' | 'files'>, print: Print): string =>
-  printName(print, jobs.get(print.job ?? '')) || (files.get(print.fileId ?? '')?.name ?? '');
-
-const HEAD = 32;
-const TAIL = 14;
-
-/** Shortens a job's or print's name for a sentence. Slicers put what tells files apart at both ends. */
-export function cutInMiddle(name: string): string {
-  const letters = Array.from(name);
-  return letters.length > HEAD + TAIL + 1
-    ? letters.toSpliced(HEAD, letters.length - HEAD - TAIL, '…').join('')
-    : name;
+/**
+ * Like `printName`, but looks up the job and the part.
+ * @param job its job, if that may be archived
+ */
+export function nameOfPrint(
+  { jobs, parts }: Pick<Shop, 'jobs' | 'parts'>,
+  print: Print,
+  job = jobs.get(print.job ?? ''),
+): string {
+  const isLinked = print.fileId !== null && !job?.part;
+  return printName(
+    print,
+    job,
+    isLinked ? [...parts.values()].find((part) => entryOf(part, print)) : undefined,
+  );
 }

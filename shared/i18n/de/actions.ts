@@ -55,7 +55,7 @@ export const actions: Translation<typeof english> = {
     none: 'Nichts gefunden',
     found: {
       order: 'Bestellungen',
-      file: 'Dateien',
+      part: 'Teile',
       printer: 'Drucker',
       spool: 'Spulen',
       filament: 'Filament',

@@ -4,9 +4,10 @@ import type { jobFiles as english } from '../en/job-files.ts';
 export const jobFiles: Translation<typeof english> = {
   none: 'Keine Datei',
   deleted: 'Gelöschte Datei',
-  name: 'Auftragsname',
-  alternate: 'Datei für ein anderes Druckermodell',
-  nextAlternate: 'Datei für ein anderes Druckermodell ({{number}})',
+  part: 'Teil',
+  ownPlates: 'Jeder Drucker nutzt seine eigene Platte. Die Angaben hier gelten für {{name}}.',
+  setByOrder: 'Menge, Material und Farbe kommen aus der Bestellung und lassen sich dort ändern.',
+  setByStock: 'Menge, Material und Farbe kommen aus dem Produkt und lassen sich dort ändern.',
   noSuchModel:
     'Kein Drucker passt. Leer lassen oder bei einem Drucker unter „Nimmt auch Dateien für“ eintragen.',
   slicerModelsHint: 'Andere Modelle, deren Dateien dieser Drucker drucken kann, oder sein Name im Slicer.',

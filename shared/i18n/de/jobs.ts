@@ -42,7 +42,16 @@ export const jobs: Translation<typeof english> = {
     Cancelled: { title: 'Abgebrochen', name: 'Abgebrochene Aufträge' },
   },
   row: 'Auftrag {{job}}',
+  plateOf_one: '{{count}} Teil auf der Platte',
+  plateOf_other: '{{count}} Teile auf der Platte',
+  substitute: {
+    toStock:
+      'Die Teile kommen in den Bestand ihres Materials und ihrer Farbe, und dieser Auftrag druckt erneut.',
+    accept: 'Stattdessen für die Bestellung zählen',
+    mark: 'Anderes Filament: fürs Lager',
+  },
   page: {
+    addPlate: 'Dem Teil eine Platte hinzufügen',
     back: 'Alle Aufträge',
     missing: 'Dieser Auftrag wurde nicht gefunden.',
     expected: 'Voraussichtlich fertig',
@@ -232,6 +241,7 @@ export const jobs: Translation<typeof english> = {
     failed: 'Nicht gespeichert: {{message}}',
   },
   activityPhrases: {
+    'print.accept': 'die Teile von {{id}} für ihre Bestellung gezählt',
     'job.move': 'Auftrag {{id}} verschoben',
     'job.approve': 'Auftrag {{id}} freigegeben',
     'job.decline': 'Auftrag {{id}} abgelehnt',

@@ -93,6 +93,7 @@ export const shell: Translation<typeof english> = {
       file: 'eine Datei',
       order: 'eine Bestellung',
       product: 'ein Produkt',
+      part: 'ein Teil',
       newFilament: 'neues Filament',
       newSpool: 'neue Spule',
       newPrinter: 'neuer Drucker',

@@ -54,7 +54,7 @@ export const actions = {
     none: 'No results',
     found: {
       order: 'Orders',
-      file: 'Files',
+      part: 'Parts',
       printer: 'Printers',
       spool: 'Spools',
       filament: 'Filament',

@@ -1,10 +1,11 @@
-/** The library files in the job form. */
+/** The part in the job form. */
 export const jobFiles = {
   none: 'No file',
   deleted: 'Deleted file',
-  name: 'Job name',
-  alternate: 'File for another printer model',
-  nextAlternate: 'File for another printer model ({{number}})',
+  part: 'Part',
+  ownPlates: 'Each printer uses its own plate. The figures here are for the {{name}}.',
+  setByOrder: 'The order sets the quantity, material and colour. To change them, edit the order.',
+  setByStock: 'The product sets the quantity, material and colour. To change them, edit the product.',
   noSuchModel: 'No printer matches. Clear this, or add it to a printer under “Also accepts files for”.',
   slicerModelsHint: 'Other models whose files this printer can print, or your slicer’s name for it.',
 } as const;

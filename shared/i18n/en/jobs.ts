@@ -35,7 +35,16 @@ export const jobs = {
     Cancelled: { title: 'Cancelled', name: 'Cancelled jobs' },
   },
   row: 'Job {{job}}',
+  plateOf_one: '{{count}} part on the plate',
+  plateOf_other: '{{count}} parts on the plate',
+  substitute: {
+    toStock:
+      'The parts will go to the stock of their own material and colour, and this job will print again.',
+    accept: 'Count them for the order instead',
+    mark: 'Other filament: for stock',
+  },
   page: {
+    addPlate: 'Add a plate to the part',
     back: 'All jobs',
     missing: 'This job could not be found.',
     expected: 'Expected finish',
@@ -223,6 +232,7 @@ export const jobs = {
     failed: 'Not saved: {{message}}',
   },
   activityPhrases: {
+    'print.accept': 'counted the parts of {{id}} for their order',
     'job.move': 'moved job {{id}}',
     'job.approve': 'approved job {{id}}',
     'job.decline': 'declined job {{id}}',

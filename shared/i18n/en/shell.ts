@@ -94,6 +94,7 @@ export const shell = {
       file: 'a file',
       order: 'an order',
       product: 'a product',
+      part: 'a part',
       newFilament: 'new filament',
       newSpool: 'new spool',
       newPrinter: 'new printer',

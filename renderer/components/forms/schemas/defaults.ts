@@ -7,7 +7,6 @@ import { formValues } from '../entity-form.ts';
 import { printerFormFields, spoolFormFields } from './entity-schemas.ts';
 import { materialValues } from './material-list.ts';
 import type { DecimalSeparator } from '../parse-input.ts';
-import { alternateValues } from './job-files.ts';
 
 export const printerDefaults = (decimal: DecimalSeparator, printer: Printer | null) =>
   formValues(printerFormFields, decimal, printer);
@@ -20,6 +19,5 @@ export const spoolDefaults = (decimal: DecimalSeparator, spool: Spool | null) =>
 
 export const jobDefaults = (decimal: DecimalSeparator, job: Job | null) => ({
   ...formValues(jobFields, decimal, job),
-  ...alternateValues([]),
   ...materialValues(job?.materials ?? [], decimal),
 });

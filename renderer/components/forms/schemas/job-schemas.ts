@@ -5,7 +5,6 @@ import { jobFields } from '#shared/domain/jobs/schema.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 import { materialList, SHORTHAND, toolField } from './material-list.ts';
-import { alternateList } from './job-files.ts';
 import { Parts } from '#shared/domain/quantities.ts';
 import type { Values } from '../resolver.ts';
 
@@ -30,10 +29,10 @@ export function jobSchemas(decimal: DecimalSeparator) {
     const { shape, read } = usage(tools);
     return z.object(shape).transform((values) => ({ materials: read(values) }));
   };
-  const lists = materialList(decimal).and(alternateList);
+  const materials = materialList(decimal);
   return {
-    jobEdit: z.preprocess(withoutHiddenCopies, order.and(lists)),
-    jobCreate: z.preprocess(withoutHiddenCopies, order.extend({ id: optionalId }).and(lists)),
+    jobEdit: z.preprocess(withoutHiddenCopies, order.and(materials)),
+    jobCreate: z.preprocess(withoutHiddenCopies, order.extend({ id: optionalId }).and(materials)),
     jobParts: order.pick({ parts: true, partsPerPlate: true }),
     jobFinish: (tools: Tools) =>
       printUsage(tools).and(

@@ -42,7 +42,7 @@ export function ArchiveSection({ jobs, summary, progress = '', children }: Archi
 /** The actions that work on a finished job even if it is archived. */
 export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
   const { t } = useTranslator();
-  const { id, file, goodParts, status } = job;
+  const { id, name, goodParts, status } = job;
   return (
     <div className="actions">
       {status === 'Done' && goodParts > 0 && (
@@ -52,7 +52,7 @@ export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
             className="button icon quiet"
             aria-label={t('parts.reject.action')}
             title={t('parts.reject.action')}
-            onClick={() => openDialog({ form: 'job.reject', id, finished: { file, goodParts } })}
+            onClick={() => openDialog({ form: 'job.reject', id, finished: { name, goodParts } })}
           >
             <PackageX aria-hidden size={15} />
           </button>
@@ -62,7 +62,7 @@ export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
         <button
           type="button"
           className="button quiet"
-          onClick={() => openDialog({ form: 'job.repeat', id, file, copies: job.copies })}
+          onClick={() => openDialog({ form: 'job.repeat', id, name, copies: job.copies })}
         >
           <CopyPlus aria-hidden size={14} />
           {t('jobs.again')}

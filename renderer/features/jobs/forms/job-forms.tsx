@@ -12,25 +12,39 @@ import { MaterialFields } from './material-fields.tsx';
 import { materialFieldNames } from '../../../components/forms/schemas/material-list.ts';
 import { endedJobEdit } from '../../../components/forms/schemas/job-schemas.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
-import { ALTERNATE_FIELDS, PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
-import { useRecord, useShopSetting } from '../../../store/replica/replica-store.ts';
-import { FileFields } from './file-fields.tsx';
-import { PartsFields } from './parts-forms.tsx';
+import { isOwned } from '#shared/domain/jobs/schema.ts';
+import { defaultPlate } from '#shared/domain/parts/plates.ts';
+import { PLATE_FIELDS, plateValues } from '../../../components/forms/schemas/job-files.ts';
+import { useShopSetting } from '../../../store/replica/replica-store.ts';
+import { partOfPlate, useLibrary } from '../../files/parts.ts';
+import { PartFields } from './part-fields.tsx';
+import { QuantityFields } from './parts-forms.tsx';
 
-type NewJobProps = Readonly<{ printer?: string; spool?: string; fileId?: string; plateIndex?: number }>;
+type NewJobProps = Readonly<{
+  printer?: string;
+  spool?: string;
+  part?: string;
+  fileId?: string;
+  plateIndex?: number;
+}>;
 
-/** The shop works out the copies of a job that counts parts. */
-const withoutDerivedCopies = <B extends Pick<Job, 'copies' | 'parts'>>(body: B) =>
-  body.parts === null ? body : { ...body, copies: undefined };
+/** The shop works out the copies of a job that counts parts, and takes a part's file and quantity from its plate. */
+const withoutDerived = <B extends Pick<Job, 'copies' | 'parts' | 'part'>>(body: B) => ({
+  ...body,
+  ...(body.parts !== null && { copies: undefined }),
+  ...(body.part !== null && { file: undefined, partsPerPlate: undefined }),
+});
 
-/** Preselects the printer, spool or file that the form was opened from. */
-export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps) {
+/** Preselects the printer, spool, part or plate that the form was opened from. */
+export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
   const { t } = useTranslator();
   const { jobCreate, decimal } = useSchemas();
-  const file = useRecord('files', fileId);
+  const library = useLibrary();
   const anyColour = useShopSetting('anyColour');
-  const plate = file && findPlate(file, plateIndex);
+  const { fileId = null } = given;
+  const plateIndex = given.plateIndex ?? library.files.get(fileId ?? '')?.plates[0]?.index ?? null;
+  const part = given.part ?? partOfPlate(library.parts, { fileId, plateIndex })?.id ?? '';
+  const plate = defaultPlate(library, { part, fileId, plateIndex, material: null });
   return (
     <CommandForm
       title={t('forms.job.new')}
@@ -38,16 +52,17 @@ export function NewJob({ printer, spool, fileId = '', plateIndex }: NewJobProps)
       schema={jobCreate}
       defaults={{
         ...jobDefaults(decimal, null),
-        ...(plate && plateValues(file, plate, decimal, anyColour)),
-        printer: printer ?? '',
-        spool: spool ?? '',
+        ...(plate && { ...plateValues(plate, decimal, anyColour), part }),
+        ...(plate && fileId && { fileId: plate.fileId, plateIndex: String(plate.plateIndex) }),
+        printer,
+        spool,
         id: '',
       }}
-      command={(body) => ({ type: 'job.create', ...withoutDerivedCopies(withKnownCustomer(body)) })}
+      command={(body) => ({ type: 'job.create', ...withoutDerived(withKnownCustomer(body)) })}
     >
-      <FileFields anyColour={anyColour} />
+      <PartFields anyColour={anyColour} canChoose />
       <MaterialFields />
-      <PartsFields />
+      <QuantityFields />
       <OrderFields priority={0}>
         <TextField name="id" label={t('forms.fields.id')} placeholder={t('forms.numbered')} />
       </OrderFields>
@@ -72,20 +87,25 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       command={(body, changed) => {
         const touched = (name: string) => {
           // The shop would fill in anything left out from the new file, whatever the form shows.
-          if (PLATE_FIELDS.has(name) && (changed('fileId') || changed('plateIndex'))) return true;
-          if (name === 'alternateFiles') return ALTERNATE_FIELDS.some(changed);
+          if (PLATE_FIELDS.has(name) && changed('file') && body.part !== null) return true;
           return name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
         };
         return {
           type: 'job.edit',
           id,
-          ...pickChanged(withoutDerivedCopies(withKnownCustomer(body, job.customer)), touched),
+          ...pickChanged(withoutDerived(withKnownCustomer(body, job.customer)), touched),
         };
       }}
     >
-      <FileFields anyColour={job.anyColour} />
-      <MaterialFields />
-      <PartsFields job={id} />
+      <PartFields anyColour={job.anyColour} canChoose={job.part === null && !job.recordOnly} />
+      <MaterialFields fixed={isOwned(job) ? job.materials : undefined} />
+      {isOwned(job) ? (
+        <p className="material-note hint">
+          {t(job.order === null ? 'jobFiles.setByStock' : 'jobFiles.setByOrder')}
+        </p>
+      ) : (
+        <QuantityFields job={id} />
+      )}
       <OrderFields priority={job.priority} />
     </CommandForm>
   );
@@ -108,7 +128,7 @@ function EditEndedJob({ job }: Readonly<{ job: Job }>) {
         ...pickChanged(withKnownCustomer(body, customer), changed),
       })}
     >
-      <TextField name="file" label={t('forms.fields.file')} />
+      {job.part === null && <TextField name="file" label={t('forms.fields.file')} />}
       <TextField name="note" label={t('forms.fields.note')} />
       <CustomerField />
     </CommandForm>

@@ -4,6 +4,8 @@ import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
+import type { JobMaterial } from '#shared/domain/jobs/schema.ts';
+import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 import { MATERIALS } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { CheckboxField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
@@ -17,11 +19,15 @@ import { SpoolBar } from '../../filament/spool-bar.tsx';
 import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { SpoolPicker } from '../../today/record-pickers.tsx';
 import { rankedIds } from '../../today/spool-ranking.ts';
+import { MaterialChips } from '../material-chips.tsx';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 
-/** The materials of one copy. A single material appears as plain fields, several as numbered groups. */
-export function MaterialFields() {
+/**
+ * The materials of one copy. A single material appears as plain fields, several as numbered groups.
+ * @param fixed materials and colours that cannot be changed, so that only a spool of them can be chosen
+ */
+export function MaterialFields({ fixed }: Readonly<{ fixed?: readonly JobMaterial[] | undefined }>) {
   const { t, number } = useTranslator();
   const { setValue, setFocus, getValues } = useFormContext<Values>();
   const tools = parseTools(useValue('tools'));
@@ -59,22 +65,24 @@ export function MaterialFields() {
             {isList && (
               <p className="material-head">
                 {title}
-                <button
-                  type="button"
-                  className="button icon quiet small"
-                  aria-label={t('materials.remove', params)}
-                  title={t('materials.remove', params)}
-                  onClick={() => remove(tool)}
-                >
-                  <X size={14} />
-                </button>
+                {!fixed && (
+                  <button
+                    type="button"
+                    className="button icon quiet small"
+                    aria-label={t('materials.remove', params)}
+                    title={t('materials.remove', params)}
+                    onClick={() => remove(tool)}
+                  >
+                    <X size={14} />
+                  </button>
+                )}
               </p>
             )}
-            <MaterialRow tool={tool} />
+            <MaterialRow tool={tool} fixed={fixed?.find((entry) => entry.tool === tool)} />
           </div>
         );
       })}
-      {tools.length < MAX_TOOLS && (
+      {!fixed && tools.length < MAX_TOOLS && (
         <button ref={addButton} type="button" className="button quiet small" onClick={add}>
           <Plus size={14} />
           {t('materials.add')}
@@ -84,7 +92,7 @@ export function MaterialFields() {
   );
 }
 
-function MaterialRow({ tool }: Readonly<{ tool: number }>) {
+function MaterialRow({ tool, fixed }: Readonly<{ tool: number; fixed: JobMaterial | undefined }>) {
   const translator = useTranslator();
   const { t } = translator;
   const name = (field: string) => toolField(tool, field);
@@ -94,9 +102,22 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
   const colour = useValue(name('colour')).trim();
   const requiredColour = useValue(name('colourRequired')) === 'yes' && colour !== '' ? colour : null;
   const isMissing = spool === '' && material !== '' && !isStocked(filaments, material, requiredColour);
+  const spoolIds = () => {
+    const { tables } = useReplica.getState();
+    return rankedIds(tables, { material, colour }).filter((id) => {
+      const filament = filaments.get(tables.spools.get(id)?.filament ?? '');
+      return !fixed || (filament && filamentSuits(fixed, filament));
+    });
+  };
   return (
     <>
-      {spool === '' ? (
+      {spool !== '' ? (
+        <SelectedSpool id={spool} />
+      ) : fixed ? (
+        <p className="material-note">
+          <MaterialChips materials={[{ ...fixed, spool: null }]} />
+        </p>
+      ) : (
         <>
           <SuggestField
             name={name('material')}
@@ -114,8 +135,6 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
             icon={colour !== '' && <Swatch colour={colour} />}
           />
         </>
-      ) : (
-        <SelectedSpool id={spool} />
       )}
       <TextField name={name('weightMg')} label={t('forms.fields.needed')} width={3} numeric />
       <SpoolPicker
@@ -123,9 +142,9 @@ function MaterialRow({ tool }: Readonly<{ tool: number }>) {
         label={t('forms.fields.spool')}
         width={3}
         others={(value) => ({ value, title: value || t('forms.choose.anyThatFits') })}
-        values={() => ['', ...rankedIds(useReplica.getState().tables, { material, colour })]}
+        values={() => ['', ...spoolIds()]}
       />
-      {spool === '' && colour !== '' && (
+      {!fixed && spool === '' && colour !== '' && (
         <CheckboxField name={name('colourRequired')} label={t('materials.colourRequired')} />
       )}
       {isMissing && (

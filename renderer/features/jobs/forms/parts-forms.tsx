@@ -9,6 +9,8 @@ import type { Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { PlateQuantity } from '../../files/plate-quantity.tsx';
+import { useFormPlate } from './part-fields.tsx';
 
 const usePrintsOf = (job: string | undefined): readonly Print[] =>
   useReplica(useShallow(({ tables }) => [...tables.prints.values()].filter((print) => print.job === job)));
@@ -17,11 +19,13 @@ const usePrintsOf = (job: string | undefined): readonly Print[] =>
  * How much to print: a number of copies, or a number of parts from which the plates follow.
  * @param job the id of the job being edited, whose prints count towards the parts
  */
-export function PartsFields({ job }: Readonly<{ job?: string }>) {
+export function QuantityFields({ job }: Readonly<{ job?: string }>) {
   const { t, number } = useTranslator();
   const id = useId();
   const prints = usePrintsOf(job);
-  const [parts = '', partsPerPlate] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
+  const plate = useFormPlate();
+  const [parts = '', typed] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
+  const partsPerPlate = plate ? String(plate.quantity) : typed;
   const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
   return (
     <>
@@ -33,7 +37,16 @@ export function PartsFields({ job }: Readonly<{ job?: string }>) {
           <output id={id}>{amount && number(requiredCopies({ ...amount, copies: 1 }, prints))}</output>
         </div>
       )}
-      <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />
+      {plate ? (
+        <div className="field" data-width={2} role="group" aria-labelledby={`${id}-plate`}>
+          <span id={`${id}-plate`} className="label">
+            {t('forms.fields.partsPerPlate')}
+          </span>
+          <PlateQuantity plate={plate} />
+        </div>
+      ) : (
+        <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />
+      )}
       <TextField
         name="parts"
         label={t('forms.fields.parts')}
@@ -86,7 +99,7 @@ export function BadPartsFields({ of }: Readonly<{ of: number }>) {
   );
 }
 
-type RejectProps = Readonly<{ job: Pick<Job, 'id' | 'file' | 'goodParts'> }>;
+type RejectProps = Readonly<{ job: Pick<Job, 'id' | 'name' | 'goodParts'> }>;
 
 /** Records parts that turned out to be bad after their print finished. */
 export function RejectParts({ job }: RejectProps) {
@@ -94,8 +107,8 @@ export function RejectParts({ job }: RejectProps) {
   const { jobReject } = useSchemas();
   return (
     <CommandForm
-      title={t('parts.reject.title', { job: job.file })}
-      description={t('parts.reject.description', { file: job.file })}
+      title={t('parts.reject.title', { job: job.name })}
+      description={t('parts.reject.description', { file: job.name })}
       submit={t('parts.reject.submit')}
       schema={jobReject}
       defaults={{ badParts: '1', reason: '', print: '' }}

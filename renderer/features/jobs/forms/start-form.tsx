@@ -5,15 +5,19 @@ import { z } from 'zod';
 import { formatBlocker, formatFix } from '#shared/contract/blocker-messages.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
+import type { Variant } from '#shared/domain/jobs/variants.ts';
+import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Id } from '#shared/domain/text.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
-import { SelectField } from '../../../components/forms/fields.tsx';
+import { CheckboxField, SelectField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useNextJobs } from '../../dispatch/plan-store.ts';
+import { JobThumbnail } from '../../files/thumbnail.tsx';
 import { useQueueShop } from '../queue-store.ts';
 import { planStart, type StartPlan } from '../start-plan.ts';
 import { PrinterOptions } from './record-options.tsx';
@@ -54,7 +58,7 @@ export function StartPrint({ job, printer }: Readonly<{ job: Job; printer: strin
         submit={<SubmitLabel />}
         isBlocked={(values) => planFor(values)?.canStart === false}
         schema={schema}
-        defaults={{ printer: job.printer ?? printer, supply: '', ...automatic }}
+        defaults={{ printer: job.printer ?? printer, supply: '', acceptParts: '', ...automatic }}
         command={(values) =>
           planFor(values)?.shown.command ?? { type: 'job.start', id, printer: values.printer }
         }
@@ -98,6 +102,7 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
       <SelectField name="printer" label={t('forms.fields.printer')} onPick={resetTools}>
         <PrinterOptions none={t('forms.choose.printer')} />
       </SelectField>
+      {plan && job.part !== null && <PlateSummary variant={plan.requirements.variant} />}
       {plan && plan.supplies.length > 1 && <SupplyField plan={plan} />}
       <div role="status" className="reasons-overruled">
         <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
@@ -108,6 +113,12 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
           blocking={false}
         />
       </div>
+      {blockers.length === 0 && isSubstitute(job, warnings) && (
+        <>
+          <p className="material-note hint">{t('jobs.substitute.toStock')}</p>
+          {job.order !== null && <CheckboxField name="acceptParts" label={t('jobs.substitute.accept')} />}
+        </>
+      )}
       {recordLoads && (
         <p className="record-loads">
           <span className="hint">{t('forms.job.start.stillReported')}</span>
@@ -121,6 +132,22 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
         <ToolField key={need.entry.tool} printer={printer} plan={plan} need={need} />
       ))}
     </>
+  );
+}
+
+/** The plate that the chosen printer gets. */
+function PlateSummary({ variant }: Readonly<{ variant: Variant }>) {
+  const { t, printTime } = useTranslator();
+  const { partsPerPlate: count, estimateSeconds, printerModel } = variant;
+  return (
+    <p className="material-note start-plate">
+      <JobThumbnail job={variant} />
+      {joinFacts(
+        t('jobs.plateOf', { count }),
+        estimateSeconds && printTime(estimateSeconds * 1_000),
+        printerModel,
+      )}
+    </p>
   );
 }
 

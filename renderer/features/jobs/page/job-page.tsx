@@ -4,6 +4,8 @@ import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
+import { variantsOf } from '#shared/domain/jobs/variants.ts';
+import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -21,6 +23,8 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
+import { partHref, useLibrary } from '../../files/parts.ts';
+import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-history.tsx';
 import { endedPrints } from '../../history/selectors.ts';
@@ -29,7 +33,7 @@ import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
 import { JobActions } from '../job-actions.tsx';
 import { AnyColourButton, ColourNote } from '../job-colour.tsx';
-import { JobMaterials, JobPicture } from '../job-row.tsx';
+import { JobMaterials } from '../job-row.tsx';
 import { JobFinish, JobLateness } from '../job-times.tsx';
 import { partsOf, printTimeOf } from '../list-selectors.ts';
 import { bestStart } from '../queue-selectors.ts';
@@ -63,7 +67,7 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
           <header className="screen-head">
             <div className="screen-title">
               <h1 tabIndex={-1} className="file">
-                <FileName file={job.file} />
+                <FileName file={job.name} />
               </h1>
             </div>
             {current ? <JobActions job={job} /> : <FinishedJobActions job={job} />}
@@ -102,7 +106,7 @@ function Overview({ job }: JobProps) {
   const open = isOpen(job.status);
   return (
     <section className="card job-overview" aria-label={t('jobs.columns.status')}>
-      <JobPicture job={job} />
+      <PartThumbnail part={job.part} />
       <div>
         <p className="job-progress">
           <StatusBadge state={job.status}>
@@ -198,6 +202,11 @@ function Waits({ job }: JobProps) {
               <AnyColourButton job={job} />
             </>
           )}
+          {job.part !== null && blockers.some(({ code }) => code === 'model') && (
+            <a className="button" href={partHref(job.part)}>
+              {t('jobs.page.addPlate')}
+            </a>
+          )}
           {obstacle?.code === 'blocked' && obstacle.printer !== null && (
             <a className="button" href={routeHref('printers', obstacle.printer)}>
               {t('jobs.page.openPrinter', { printer: obstacle.printer })}
@@ -221,7 +230,9 @@ function Waits({ job }: JobProps) {
 function Details({ job }: JobProps) {
   const translator = useTranslator();
   const { t, printTime, millimetres, number, printerName, roundedWeight } = translator;
-  const file = useRecord('files', job.fileId ?? '');
+  const library = useLibrary();
+  const part = findPart(library, job.part);
+  const models = distinct(variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []));
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { estimateSeconds, nozzleUm, printer } = job;
   const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
@@ -229,23 +240,18 @@ function Details({ job }: JobProps) {
     <section className="card page-part" aria-labelledby="job-details">
       <h2 id="job-details">{t('jobs.page.details')}</h2>
       <dl className="job-list">
+        <Fact name={t('jobFiles.part')}>{part && <a href={partHref(part.id)}>{part.name}</a>}</Fact>
         <Fact name={t('jobs.columns.filament')}>
           <JobMaterials job={job} /> {formatJobWeight(translator, job)} <ColourNote job={job} />
         </Fact>
         <Fact name={t('parts.plates')}>
           {job.copies > 1 ? `${number(job.copies)} × ${perPlate.filter(Boolean).join(', ')}` : ''}
         </Fact>
-        <Fact name={t('forms.fields.file')}>
-          {file && (
-            <a href={routeHref('files', file.id)}>
-              <FileName file={file.name} />
-            </a>
-          )}
-        </Fact>
+        <Fact name={t('forms.fields.file')}>{job.file !== job.name && <FileName file={job.file} />}</Fact>
         <Fact name={t('forms.fields.printer')}>
           {printer && <a href={routeHref('printers', printer)}>{printerName(printer)}</a>}
         </Fact>
-        <Fact name={t('forms.fields.printerModel')}>{job.printerModel}</Fact>
+        <Fact name={t('forms.fields.printerModel')}>{models.join(', ')}</Fact>
         <Fact name={t('jobs.page.nozzle')}>{nozzleUm && millimetres(nozzleUm)}</Fact>
         <Fact name={t('forms.fields.plate')}>{job.plate}</Fact>
         <Fact name={t('forms.fields.tags')}>{job.tags.join(', ')}</Fact>

@@ -1,5 +1,5 @@
 import { TriangleAlert } from 'lucide-react';
-import type { Job } from '#shared/domain/model.ts';
+import type { Job, Print } from '#shared/domain/model.ts';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { liveStateOf } from '../../../store/live/live-state.ts';
@@ -13,25 +13,28 @@ import { runningPrints } from '../queue-selectors.ts';
 
 /** The state and progress of each copy that is printing. */
 export function RunningPrints({ job }: Readonly<{ job: Job }>) {
-  const printers = useDeepSelector(({ tables }) => runningPrints(tables, job).map(({ printer }) => printer));
-  if (printers.length === 0) return null;
+  const prints = useDeepSelector(({ tables }) =>
+    runningPrints(tables, job).map(({ printer, substitute }) => ({ printer, substitute })),
+  );
+  if (prints.length === 0) return null;
   return (
     <ul className="job-running">
-      {printers.map((printer) => (
-        <RunningPrint key={printer} printer={printer} />
+      {prints.map((print) => (
+        <RunningPrint key={print.printer} {...print} />
       ))}
     </ul>
   );
 }
 
-function RunningPrint({ printer }: Readonly<{ printer: string }>) {
-  const { printerName } = useTranslator();
+function RunningPrint({ printer, substitute }: Pick<Print, 'printer' | 'substitute'>) {
+  const { t, printerName } = useTranslator();
   const state = useLivePrinter(printer, liveStateOf) ?? 'printing';
   return (
     <li>
       <StatusBadge state={state} />
       <a href={routeHref('printers', printer)}>{printerName(printer)}</a>
       <LiveProgress printer={printer} />
+      {substitute && <span className="past-check">{t('jobs.substitute.mark')}</span>}
     </li>
   );
 }

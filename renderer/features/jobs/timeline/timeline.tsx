@@ -126,7 +126,7 @@ const Row = memo(function Row({ printer, entries = [], scale, ...position }: Row
 function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
   const { t, upcoming } = useTranslator();
   const job = useRecord('jobs', entry.job ?? '');
-  const name = job?.file ?? t('live.external');
+  const name = job?.name ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);
   const from = upcoming(entry.startAt, view.startAt);

@@ -9,7 +9,7 @@ import {
 } from '#shared/contract/printer-messages.ts';
 import { faultDetail, type Nozzle, type Temperature, type Tray } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { runName } from '#shared/domain/prints/names.ts';
+import { nameOfPrint, runName } from '#shared/domain/prints/names.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { type LivePrinter, runStatusOf } from '../../../store/live/live-state.ts';
@@ -109,9 +109,11 @@ export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly N
 }
 
 /** The name of what is printing, or null if nothing is. */
-export function formatRunName({ t }: Translator, live: LivePrinter, { jobs }: Shop): string | null {
-  if (live.print) return jobs.get(live.print.job ?? '')?.file ?? t('printers.now.unknown');
-  const run = live.printer.connection?.external ?? runStatusOf(live);
+export function formatRunName({ t }: Translator, live: LivePrinter, shop: Shop): string | null {
+  const external = live.printer.connection?.external;
+  const print = live.print ?? shop.prints.get(external?.print ?? '');
+  if (print) return nameOfPrint(shop, print) || t('printers.now.unknown');
+  const run = external ?? runStatusOf(live);
   if (!run) return null;
   return run.file ? runName(run.file) : t('printers.now.unknown');
 }

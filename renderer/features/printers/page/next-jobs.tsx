@@ -4,7 +4,7 @@ import { isAutomatic, needsTrialPrint } from '#shared/domain/machines/confirmati
 import type { Job, Printer } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
-import { MiddleCut } from '../../../components/middle-cut.tsx';
+import { OneLine } from '../../../components/one-line.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../../store/commands/pending-store.ts';
@@ -139,7 +139,7 @@ function Waiting({ id, printer }: Readonly<{ id: string; printer: string }>) {
   return (
     <li>
       <a href={routeHref('jobs', id)}>
-        <MiddleCut text={job.file} />
+        <OneLine text={job.name} />
       </a>
       {job.held && <Pause role="img" aria-label={t('printers.page.onHold')} size={13} />}
       {job.printer === printer && <Pin role="img" aria-label={t('printers.page.named')} size={13} />}

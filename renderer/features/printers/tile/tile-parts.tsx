@@ -8,7 +8,7 @@ import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
 import { slotStates } from '#shared/domain/machines/slot-states.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { MiddleCut } from '../../../components/middle-cut.tsx';
+import { OneLine } from '../../../components/one-line.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useNow } from '../../../components/time.tsx';
@@ -51,7 +51,7 @@ export function Lines({ printer, condition: { tone, item, file, detail } }: Prop
     <>
       {file !== '' && (
         <p className="printer-line">
-          <MiddleCut text={file} />
+          <OneLine text={file} />
         </p>
       )}
       <Remark text={detail} isFull={needsFullDetail(item)} />
@@ -78,7 +78,7 @@ export function NextLine({ printer }: Props) {
   return (
     next && (
       <p className="printer-line printer-next">
-        <span>{t('printers.next.prefix')}</span> <MiddleCut text={next.job.file} />
+        <span>{t('printers.next.prefix')}</span> <OneLine text={next.job.name} />
       </p>
     )
   );
