@@ -21,10 +21,6 @@ export const argument = <Syntax extends string>(
 export const textOption = (flags: string, description: string): Option & Parsed<string> =>
   new Option(flags, description);
 
-/** Takes several values, if `flags` ends like `<files...>`. */
-export const listOption = (flags: string, description: string): Option & Parsed<string[]> =>
-  new Option(flags, description);
-
 /** Takes no value. */
 export const flagOption = (flags: string, description: string): Option & Parsed<true> =>
   new Option(flags, description);

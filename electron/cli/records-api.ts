@@ -5,8 +5,10 @@ import { AttentionSummary } from '#shared/attention/response.ts';
 import { DispatchStatus } from '#shared/contract/dispatch.ts';
 import { JobPreflight } from '#shared/contract/preflight.ts';
 import { JobList, type JobRow } from '#shared/contract/v1.ts';
-import { Job, LibraryFile, Printer, Settings } from '#shared/contract/v2.ts';
+import { Job, LibraryFile, Printer, RECORDS, Settings } from '#shared/contract/v2.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { findPart } from '#shared/domain/parts/plates.ts';
+import type { Part } from '#shared/domain/parts/schema.ts';
 import { printersNamed } from '#shared/domain/printers/names.ts';
 import type { RestClient } from './client.ts';
 import { CliError } from './errors.ts';
@@ -107,6 +109,15 @@ export class RecordsApi {
       ({ id, name }) => name === text || (text.length >= MIN_ID_PREFIX && id.startsWith(text)),
     );
     return onlyMatch('file', text, matches);
+  }
+
+  /** Looks up a part by id, or else by name. */
+  async findPart(idOrName: string): Promise<Part> {
+    const parts = await this.table('parts', RECORDS.parts);
+    const named = [...parts.values()].filter(
+      ({ name, mergedInto }) => mergedInto === null && name.toLowerCase() === idOrName.toLowerCase(),
+    );
+    return findPart({ parts }, idOrName) ?? onlyMatch('part', idOrName, named);
   }
 
   /** Resolves with the record that the command changed. `ids` is set if it created several. */

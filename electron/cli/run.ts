@@ -15,6 +15,7 @@ import { addFilamentCommands, addSpoolCommands } from './commands/filament.ts';
 import { addJobCommands, withStatusLabels } from './commands/jobs.ts';
 import { addLibraryCommands } from './commands/library.ts';
 import { addOrderCommands } from './commands/orders.ts';
+import { addPartCommands } from './commands/parts.ts';
 import { addProductCommands } from './commands/products.ts';
 import { addPrinterCommands } from './commands/printers.ts';
 import { addPrintCommands } from './commands/prints.ts';
@@ -143,6 +144,7 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
   addSpoolCommands(program, context);
   addJobCommands(program, context);
   addOrderCommands(program, context);
+  addPartCommands(program, context);
   addProductCommands(program, context);
   addPrintCommands(program, context);
   addTodayCommand(program, context);

@@ -7,7 +7,7 @@ it.each<OpenDialog>([
   { form: 'spool.edit', id: 'S-1' },
   { form: 'spools.move', ids: ['S-1'] },
   { form: 'job.start', id: 'J-1', printer: 'P-1' },
-  { form: 'job.reject', id: 'J-1', finished: { file: 'a.gcode', goodParts: 2 } },
+  { form: 'job.reject', id: 'J-1', finished: { name: 'a.gcode', goodParts: 2 } },
 ])('accepts the stored dialog %j', (dialog) => expect(DialogSchema.parse(dialog)).toEqual(dialog));
 
 it.each([

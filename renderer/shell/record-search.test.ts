@@ -2,11 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { startStopwatch } from '#shared/testing/stopwatch.ts';
 import { aFilament, aJob, aPrinter, aSpool } from '../test/support/records.ts';
 import { findRecords, WEAK_MATCH_RANK } from './record-search.ts';
-import { fileRecord } from '#shared/domain/testing/files.ts';
+import { file } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 
 const tableOf = <E extends Readonly<{ id: string }>>(...all: readonly E[]) =>
   new Map(all.map((record) => [record.id, record]));
+
+const library = new ShopFixture().do({ ...file('cable_clip_0.4n_0.2mm_PLA_MK4S_48m.gcode'), tags: ['Etsy'] });
 
 const tables = {
   orders: new ShopFixture().do({
@@ -26,7 +28,8 @@ const tables = {
     aSpool({ id: 'S-1', filament: 'F-1', note: 'damp' }),
     aSpool({ id: 'S-2', filament: 'F-9' }),
   ),
-  files: tableOf(fileRecord('clip.gcode', { id: 'abc123', tags: ['Etsy'] })),
+  files: library.files,
+  parts: library.parts,
   jobs: tableOf(
     aJob({ id: 'J-1', file: 'bracket.gcode', note: 'for Ada' }),
     aJob({ id: 'J-2', file: 'bracket.gcode', status: 'Done', completedAt: 5 }),
@@ -50,9 +53,10 @@ describe('findRecords', () => {
     expect(findRecords(tables, 'spool', 'galaxy', 9).rank).toBeGreaterThanOrEqual(WEAK_MATCH_RANK);
   });
 
-  it('finds a file by name or tag, but not by its hash', () => {
-    expect(ids('file', 'etsy clip')).toEqual(['abc123']);
-    expect(ids('file', 'abc')).toEqual([]);
+  it("finds a part by its name, or by a file's name or tag, but not by its id", () => {
+    expect(findRecords(tables, 'part', 'clip', 9).found).toMatchObject([{ description: 'cable clip' }]);
+    expect(ids('part', 'etsy mk4s')).toEqual(['PT-0001']);
+    expect(ids('part', 'pt-')).toEqual([]);
   });
 
   it('excludes retired records, and lists open jobs before closed ones', () => {
@@ -80,6 +84,7 @@ it('searches a large shop within a frame per keystroke', () => {
     filaments: many(300, (id) => aFilament({ id })),
     spools: many(5_000, (id) => aSpool({ id, filament: 'R-7' })),
     files: tables.files,
+    parts: tables.parts,
     orders: tables.orders,
     jobs: many(1_000, (id) => aJob({ id })),
   };

@@ -51,6 +51,12 @@ async function seed(url: string): Promise<SampleFiles> {
   await seedAsOwner(url, [
     ...['F-0002', 'F-0011', 'F-0006', 'F-0010'].map((filament, n) => spool(`S-000${n + 1}`, filament)),
     ...[bracket, bracketForXl].map((id): CommandInput => ({ type: 'file.edit', id, folder: 'Brackets' })),
+    {
+      type: 'part.create',
+      id: 'PT-0101',
+      name: 'Corner bracket',
+      plates: [{ fileId: bracket }, { fileId: bracketForXl }],
+    },
     ...print('J-0001', box, 'X1C-1', 'S-0002'),
     { type: 'job.finish', id: 'J-0001' },
     ...print('J-0002', bracket, 'MK4S-1', 'S-0001'),
@@ -64,7 +70,6 @@ async function seed(url: string): Promise<SampleFiles> {
       fileId: bracket,
       parts: 10,
       anyColour: true,
-      alternateFiles: [{ fileId: bracketForXl }],
     },
     ...[0, 1, 0].flatMap((badParts): CommandInput[] => [
       { type: 'job.start', id: 'J-0007', printer: 'MK4S-2', spool: 'S-0002', anyway: true },

@@ -1,4 +1,4 @@
-/** `jobs add`, from a sliced file, from the library or without a file. */
+/** `jobs add`, from a sliced file, for a part or without a file. */
 import type { Command } from 'commander';
 import { Job } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
@@ -12,7 +12,6 @@ import {
   countOption,
   dueOption,
   gramsListOption,
-  listOption,
   parseDue,
   priorityOption,
   splitList,
@@ -23,8 +22,8 @@ import { uploadFile } from './library.ts';
 const PARAMS = {
   path: argument('[file]', 'a .gcode, .bgcode, .gcode.3mf or .ufp file'),
   library: textOption('--library <file>', 'use a file from the library, by name or ID'),
-  alternates: listOption('--alternate <files...>', 'the same part sliced for other printer models'),
-  file: ['--name <name>', 'name of the job; required without a file'],
+  part: ['--part <part>', 'make this part, by name or ID, on any printer that it has a plate for'],
+  file: ['--name <name>', 'name of a job without a file'],
   fileAlias: aliasOf('name', '--file <name>'),
   plateIndex: ['--plate <number>', 'plate in the file, counted from 1 (default: the first)'],
   copies: 'number of plates to print (default: 1)',
@@ -50,6 +49,7 @@ type JobValues = Values<'job.create', typeof PARAMS>;
 const EXAMPLES = `
 Examples:
   printraft jobs add clips.gcode.3mf --plate 2 --parts 50
+  printraft jobs add --part "cable clip" --parts 200 --colour Black
   printraft jobs add --name Sign --material PLA,PETG --grams 80,20`;
 
 export function addJobCreation(jobs: Command, context: CliContext): void {
@@ -62,11 +62,11 @@ export function addJobCreation(jobs: Command, context: CliContext): void {
 }
 
 async function addJob(context: CliContext, values: JobValues): Promise<void> {
-  const { path, library, alternates = [], due, grams, material, colour, spool, ...fields } = values;
-  if (path !== undefined && library !== undefined)
-    throw new UsageError('Specify a file or --library, not both.');
-  if ((path ?? library) === undefined && (fields.file === undefined || grams === undefined))
-    throw new UsageError('Specify a sliced file, or --name, --material and --grams. See --help.');
+  const { path, library, due, grams, material, colour, spool, ...fields } = values;
+  const sources = [path, library, fields.part].filter((source) => source !== undefined);
+  if (sources.length > 1) throw new UsageError('Specify only one of a file, --library and --part.');
+  if (sources.length === 0 && (fields.file === undefined || grams === undefined))
+    throw new UsageError('Specify a sliced file, --part, or --name, --material and --grams. See --help.');
 
   // Check as much as possible before a long upload.
   const materials = toMaterials({ grams, material, colour, spool });
@@ -76,22 +76,17 @@ async function addJob(context: CliContext, values: JobValues): Promise<void> {
 
   const stored = library === undefined ? undefined : await shop.findFile(library);
   const file = path === undefined ? stored : await uploadFile(context, path);
-  const alternateFiles = [];
-  for (const alternate of alternates)
-    alternateFiles.push({ fileId: (await uploadFile(context, alternate)).id });
+  const part = fields.part && (await shop.findPart(fields.part)).id;
 
   const { entity: job } = await shop
-    .execute(
-      { type: 'job.create', ...fields, ...materials, printer, dueAt, fileId: file?.id, alternateFiles },
-      Job,
-    )
+    .execute({ type: 'job.create', ...fields, ...materials, printer, dueAt, part, fileId: file?.id }, Job)
     .catch(suggestMissingOptions);
 
   const others = file?.plates.map(({ index }) => index).filter((index) => index !== job.plateIndex) ?? [];
   if (fields.plateIndex === undefined && others.length > 0)
     context.warn(`Only the first plate was queued. Use --plate for the others: ${others.join(', ')}.`);
   const summary =
-    file === undefined ? '' : `: ${job.copies} × ${job.file}, ${formatMaterials(job.materials)} per plate`;
+    job.part === null ? '' : `: ${job.copies} × ${job.name}, ${formatMaterials(job.materials)} per plate`;
   context.printSuccess(`Queued job ${job.id}${summary}.`, { id: job.id, job });
 }
 

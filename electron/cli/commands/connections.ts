@@ -19,6 +19,7 @@ import {
 import { Print, Printer } from '#shared/contract/v2.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
+import { runName } from '#shared/domain/prints/names.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { CliContext } from '../context.ts';
@@ -236,7 +237,7 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
       STATE: ({ state, stale, plug }) => (plug?.on === false ? 'off' : stale ? `${state} (stale)` : state),
       PROGRESS: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
       LEFT: ({ remainingSeconds: left }) => (left ? ENGLISH.duration(left * 1_000) : NONE),
-      FILE: 'file',
+      PRINT: ({ file }) => file && runName(file),
       NOTES: ({ notes }) => notes || NONE,
     }),
   );

@@ -2,7 +2,6 @@
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { Job, Print, Printer } from '#shared/contract/v2.ts';
-import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type * as model from '#shared/domain/model.ts';
 import { printerNames } from '#shared/domain/printers/names.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
@@ -40,7 +39,7 @@ export function addJobCommands(program: Command, context: CliContext): void {
         FILAMENT: ({ materials }) => formatMaterials(materials),
         DUE: ({ dueAt }) => (dueAt === null ? NONE : formatZonedTime(dueAt, timeZone, 'end')),
         // Last, since it may be long.
-        FILE: 'file',
+        NAME: 'name',
       });
     },
   });
@@ -66,10 +65,10 @@ export function addJobCommands(program: Command, context: CliContext): void {
       const shop = reader();
       const rows = await shop.list('queue', WaitingJob);
       const printerName = printerNames(await shop.table('printers', Printer));
-      const files = new Map((await shop.jobs()).map(({ id, file }) => [id, file]));
+      const names = new Map((await shop.jobs()).map(({ id, name }) => [id, name]));
       printList('queued jobs', rows, {
         JOB: 'job',
-        FILE: ({ job }) => files.get(job),
+        NAME: ({ job }) => names.get(job),
         PRINTER: ({ printers: [best] }) => (best ? printerName(best.printer) : NONE),
         STATUS: formatWait,
       });
@@ -105,6 +104,7 @@ const START_PARAMS = {
   ),
   cleared: 'confirm that the plate is clear',
   anyway: 'start even if the printer or filament does not match',
+  acceptParts: 'count parts in another colour or material for the order, instead of for stock',
 };
 
 const WHICH_PRINTER = textOption('--printer <printer>', 'which printer, if the job is printing on several');
@@ -231,14 +231,19 @@ async function toStart(shop: RecordsApi, id: string, options: Values<'job.start'
     job.fileId === null && job.printer !== null && job.spool !== null && Object.keys(options).length === 0;
   const named = options.printer ?? job.printer;
   const printer = named === null ? undefined : await shop.findPrinter(named);
-  const { materials } = printer === undefined ? job : variantFor(job, printer);
+  // The printer's own plate decides which tools there are.
+  const toolsOf = async () =>
+    (await shop.preflight(id)).printers.find((row) => row.printer === printer?.id)?.mapping ?? job.materials;
   const spools =
-    options.spool === undefined ? undefined : perMaterial('--spool', splitList(options.spool), materials);
+    options.spool === undefined
+      ? undefined
+      : perMaterial('--spool', splitList(options.spool), await toolsOf());
   return {
     printer: printer?.id,
     spools: spools?.map(([tool, spool]) => ({ tool, spool })),
     cleared: options.cleared ?? (isLegacy && !printer?.connection),
     anyway: options.anyway ?? isLegacy,
+    acceptParts: options.acceptParts,
   };
 }
 

@@ -10,13 +10,13 @@ import { type CliContext, keyOption } from '../context.ts';
 import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
 import { escapeText, formatPrice, formatTable, NONE } from '../format.ts';
 import { argument, choiceOption, dueOption, parseDue, priorityOption, textOption } from '../options.ts';
-import { ITEM_HELP, parseItem, resolveFile } from './order-items.ts';
+import { ITEM_HELP, parseItem, PART_PREFIX, resolvePart } from './order-items.ts';
 
 const Order = StoredOrder.extend(OrderFigures.shape);
 type Order = z.output<typeof Order>;
 
 const ADD_PARAMS = {
-  lines: argument('<lines...>', `a SKU, or ${ITEM_HELP}; add @PRICE for one unit`),
+  lines: argument('<lines...>', `a SKU, ${ITEM_HELP}; add @PRICE for one unit`),
   customer: ['--customer <name>', 'customer; a name or reference, not an address'],
   due: dueOption(),
   externalId: textOption('--external-id <id>', 'its ID elsewhere; the same one never makes a second order'),
@@ -29,7 +29,7 @@ const SLICED_FILE = /\.(?:b?gcode|3mf|ufp)$/i;
 const EXAMPLES = `
 Examples:
   printraft orders add --customer "Zed Ltd" --due 2031-03-18 HOOK-S=20 lid.gcode=4@2.50
-  printraft orders add --customer Ada box.gcode.3mf:2=10`;
+  printraft orders add --customer Ada box.gcode.3mf:2=10 "part:cable clip=50,Black"`;
 
 export function addOrderCommands(program: Command, context: CliContext): void {
   const orders = program.command('orders').description('List, add, deliver and cancel orders.');
@@ -125,6 +125,7 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
   const lines = formatTable(order.lines, {
     QUANTITY: 'quantity',
     SKU: 'sku',
+    COLOUR: 'colour',
     'UNIT PRICE': 'priceCents',
     'GOOD PARTS': progressOf,
     NAME: 'name',
@@ -152,10 +153,10 @@ async function addOrder(
   }
   const lines = [];
   for (const { name, plateIndex, ...line } of items) {
-    const isFile = SLICED_FILE.test(name);
+    const isPart = name.startsWith(PART_PREFIX) || SLICED_FILE.test(name);
     lines.push({
       ...line,
-      ...(isFile ? { fileId: await resolveFile(context, name), plateIndex } : { sku: name }),
+      ...(isPart ? await resolvePart(context, name, plateIndex) : { sku: name }),
     });
   }
   const { id, entity: order } = await shop.execute(

@@ -105,6 +105,7 @@ export function addPrintCommands(program: Command, context: CliContext): void {
     },
     message: ({ id }, print) => `Print ${id} used ${formatUsage(print)}.`,
   });
+  action('print.accept', { message: ({ id }) => `The parts of print ${id} count for its order.` });
   action('print.assign', {
     description: 'Count a print that was started elsewhere as a copy of a job.',
     params: { job: argument('[job]'), none: flagOption('--none', 'take it away from its job') },

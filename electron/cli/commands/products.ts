@@ -5,10 +5,11 @@ import { RECORDS } from '#shared/contract/v2.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { addCommand } from '../declare.ts';
-import { escapeText, formatTable, NONE } from '../format.ts';
-import { argument, textOption } from '../options.ts';
+import { escapeText, formatTable } from '../format.ts';
+import { argument, parsedOption, splitList, textOption } from '../options.ts';
 import { onlyMatch, type RecordsApi } from '../records-api.ts';
-import { ITEM_HELP, parseItem, resolveFile } from './order-items.ts';
+import { ITEM_HELP, parseItem, resolvePart } from './order-items.ts';
+import { formatStock } from './parts.ts';
 
 const { products: Product, parts: Part } = RECORDS;
 
@@ -25,7 +26,7 @@ export function addProductCommands(program: Command, context: CliContext): void 
       const parts = await shop.table('parts', Part);
       const rows = await shop.list('products', Product, { retired: false });
       const stockOf = (product: z.output<typeof Product>) =>
-        product.parts.map(({ part }) => parts.get(part)?.stock ?? NONE).join(' + ');
+        product.parts.map(({ part }) => formatStock(parts.get(part)?.stock ?? [])).join(' + ');
       printList('products', rows, {
         SKU: 'sku',
         PRICE: 'priceCents',
@@ -50,6 +51,11 @@ export function addProductCommands(program: Command, context: CliContext): void 
       priceCents: 'price of one',
       minimumStock: 'keep parts for this many in stock',
       colour: textOption('--colour <name>', "colour of every part (default: the file's)"),
+      colours: parsedOption(
+        '--colours <names>',
+        'colours in which it is sold, separated by commas',
+        splitList,
+      ),
     },
     run: async ({ sku, items, name = sku, colour, ...fields }) => {
       const parts = await resolveParts(context, items, colour);
@@ -76,14 +82,14 @@ export function addProductCommands(program: Command, context: CliContext): void 
 async function showProduct({ reader, print }: CliContext, sku: string): Promise<void> {
   const shop = reader();
   const product = await findProduct(shop, sku);
-  const parts: (z.output<typeof Part> & { quantity: number })[] = [];
-  for (const { part, quantity } of product.parts)
-    parts.push({ ...(await shop.get('parts', Part, part)), quantity });
+  const parts: (z.output<typeof Part> & Pick<(typeof product.parts)[number], 'quantity' | 'colour'>)[] = [];
+  for (const { part, quantity, colour } of product.parts)
+    parts.push({ ...(await shop.get('parts', Part, part)), quantity, colour });
   const table = formatTable(parts, {
     PART: 'id',
     QUANTITY: 'quantity',
-    STOCK: 'stock',
-    COLOUR: 'colour',
+    COLOUR: ({ colour }) => colour ?? product.colours,
+    STOCK: ({ stock }) => formatStock(stock),
     NAME: 'name',
   });
   const title = `${product.name} (${[product.sku, ...product.aliases].join(', ')})`;
@@ -95,7 +101,11 @@ async function resolveParts(context: CliContext, texts: readonly string[], colou
   if (items.some((item) => item.priceCents !== undefined))
     throw new UsageError('A part has no price of its own. Use --price.');
   const parts = [];
-  for (const { name: file, plateIndex, quantity } of items)
-    parts.push({ fileId: await resolveFile(context, file), plateIndex, quantity, colour });
+  for (const { name, plateIndex, quantity, ...item } of items)
+    parts.push({
+      ...(await resolvePart(context, name, plateIndex)),
+      quantity,
+      colour: item.colour ?? colour,
+    });
   return parts;
 }

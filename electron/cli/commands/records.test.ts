@@ -160,7 +160,7 @@ describe('jobs', () => {
 describe('sliced files', () => {
   it('queues a file with no further input, and keeps it while the job is open', async () => {
     expect(await ok('jobs add', samplePath('first-aid-sign.gcode'))).toBe(
-      'Queued job J-0001: 1 × first-aid-sign.gcode, 3.41 g PLA #fdfdfd + 0.6 g PETG #ff6f1e per plate.\n',
+      'Queued job J-0001: 1 × first-aid-sign, 3.41 g PLA #fdfdfd + 0.6 g PETG #ff6f1e per plate.\n',
     );
     expect(await cli('files delete first-aid-sign.gcode')).toEqual(failure(1, /J-0001/));
     await ok('jobs cancel J-0001');
@@ -168,7 +168,7 @@ describe('sliced files', () => {
     expect(await ok('files list')).toBe('No files found.\n');
   });
 
-  it('queues a plate, a number of parts, or a file per printer model', async () => {
+  it('queues a plate or a number of parts', async () => {
     expect((await cli('jobs add', samplePath('parts-box.gcode.3mf'))).stderr).toMatch(/--plate .*: 2\./);
     expect(await json('jobs add --library parts-box.gcode.3mf --plate 2 --copies 3')).toMatchObject({
       job: { plateIndex: 2, copies: 3, material: 'PLA' },
@@ -176,14 +176,6 @@ describe('sliced files', () => {
     expect(await json('jobs add --parts 9', samplePath('cable-clips.gcode'))).toMatchObject({
       job: { copies: 3 },
     });
-    expect(
-      await json(
-        'jobs add',
-        samplePath('corner-bracket.gcode'),
-        '--alternate',
-        samplePath('corner-bracket-xl.gcode'),
-      ),
-    ).toMatchObject({ job: { alternateFiles: [{ printerModel: 'XL5' }] } });
   });
 
   it('names the option for what the file lacks', async () => {
@@ -238,6 +230,46 @@ it('lists with one warning while the shop is read-only', async () => {
   expect((await cli('printers rename Goliath David')).code).toBe(3);
 });
 
+describe('parts', () => {
+  const add = (name: string) => ok('files add', samplePath(name));
+
+  it('merges, renames and queues a part, and gives it a revision', async () => {
+    await add('corner-bracket.gcode');
+    await add('corner-bracket-xl.gcode');
+    await ok('parts merge corner-bracket PT-0002');
+    await ok('parts rename PT-0002 Bracket');
+    await ok('parts set-plate bracket corner-bracket-xl.gcode --quantity 6');
+    expect(await ok('parts list')).toMatch(/^PART.*\nPT-0001 +Bracket +0 +MK4S, XL5\n$/);
+    expect(await ok('jobs add --part bracket --parts 12')).toMatch(/ × Bracket, /);
+    expect(await ok('jobs list')).toMatch(/ Bracket\n$/);
+    expect(await cli('jobs add --part Hinge')).toEqual(failure(1, /no part Hinge/));
+
+    await ok('parts set-plate Bracket --replaces corner-bracket.gcode', samplePath('cable-clips.gcode'));
+    expect(await ok('parts show Bracket')).toMatch(/replaced +corner-bracket\.gcode\nXL5 +6 .*cable-clips/s);
+  });
+
+  it('sells a part in several colours, each with its own stock', async () => {
+    await add('cable-clips.gcode');
+    await ok('products add CLIP --colours Black,Red part:cable-clips=2');
+    await ok('parts count cable-clips --stock 5 --colour Black');
+    await ok('parts count cable-clips --stock 9 --colour Red');
+    await ok('orders add --customer Zed CLIP=2,Red part:cable-clips=1,Black@0.50');
+    expect(await ok('products list')).toContain('4 PLA Black, 5 PLA Red');
+    expect(await ok('products show CLIP')).toMatch(/ 2 +Black, Red +4 PLA Black/);
+  });
+
+  it('counts another colour for an order only when told to', async () => {
+    await ok('orders add --customer Zed', `${samplePath('cable-clips.gcode')}=4,Red`);
+    await ok('printers add --maker Prusa --model MK4S --name Lefty');
+    await ok('jobs start J-0001 --printer Lefty --spool S-0002 --anyway');
+    await ok('jobs finish J-0001');
+    expect(await ok('orders list')).toContain('0/4');
+    await ok('jobs start J-0001 --printer Lefty --spool S-0002 --cleared --anyway --accept-parts');
+    await ok('jobs finish J-0001');
+    expect(await ok('orders list')).toContain('4/4');
+  });
+});
+
 describe('orders and products', () => {
   it('takes an order from an unknown SKU to its delivery', async () => {
     const add = 'orders add --customer Zed --external-id 7 --due 2131-03-18 CLIP=2@1.25';
@@ -257,7 +289,7 @@ describe('orders and products', () => {
     await ok('spools move S-0002 --printer Lefty');
     await ok('jobs start J-0001 --printer Lefty');
     await ok('jobs finish J-0001');
-    expect(await ok('orders show O-0001')).toMatch(/State: ready\n.*Price: 2.50\n.* CLIP +1.25 +2\/2/s);
+    expect(await ok('orders show O-0001')).toMatch(/State: ready\n.*Price: 2.50\n.* CLIP +– +1.25 +2\/2/s);
     await ok('orders deliver O-0001');
     expect(await ok('orders list')).toBe('No orders found.\n');
     expect(await ok('export orders --id O-0001')).toContain('7,O-0001,Zed,delivered');

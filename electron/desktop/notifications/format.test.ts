@@ -50,7 +50,14 @@ it.each<[AppNotification, string, string]>([
   [{ kind: 'summary', finished: 12, low: 1 }, 'While you were away', '12 prints finished, 1 spool is low.'],
   [{ kind: 'summary', finished: 0, low: 4 }, 'While you were away', '4 spools are low.'],
 ])('formats %o', (notification, title, body) => {
-  expect(formatNotification(ENGLISH, notification, { printers: new Map(), filaments })).toEqual({
+  expect(
+    formatNotification(ENGLISH, notification, {
+      printers: new Map(),
+      jobs: new Map(),
+      parts: new Map(),
+      filaments,
+    }),
+  ).toEqual({
     title,
     body,
   });
@@ -72,7 +79,14 @@ it.each<[AppNotification, string, string]>([
     'Nur Lesen: wartet auf Büro. Änderungen können nicht gespeichert werden.',
   ],
 ])('formats %o in German', (notification, title, body) => {
-  expect(formatNotification(german, notification, { printers: new Map(), filaments })).toEqual({
+  expect(
+    formatNotification(german, notification, {
+      printers: new Map(),
+      jobs: new Map(),
+      parts: new Map(),
+      filaments,
+    }),
+  ).toEqual({
     title,
     body,
   });
@@ -89,6 +103,8 @@ it('produces two short lines of plain text for any names', () => {
       ] as const) {
         const { title, body } = formatNotification(ENGLISH, notification, {
           printers: new Map(),
+          jobs: new Map(),
+          parts: new Map(),
           filaments: named,
         });
         expect(title.length).toBeLessThanOrEqual(60);

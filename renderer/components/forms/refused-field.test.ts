@@ -94,7 +94,11 @@ const CASES: {
     [job, { code: 'fileIncomplete', params: { file: 'lid.gcode', missing: ['material', 'weightMg'] } }, null],
   ],
   fileDeleted: [[job, { code: 'fileDeleted', params: { job: 'J-1' } }, null]],
-  duplicateModel: [[job, { code: 'duplicateModel', params: {} }, null]],
+  otherPart: [[job, { code: 'otherPart', params: { name: 'Clip' } }, null]],
+  plateQuantity: [[job, { code: 'plateQuantity', params: { name: 'Clip', quantity: 4 } }, null]],
+  partShared: [[job, { code: 'partShared', params: { name: 'Clip' } }, null]],
+  notForOrder: [[job, { code: 'notForOrder', params: { print: 'P-0001' } }, null]],
+  ownedFilament: [[job, { code: 'ownedFilament', params: { job: 'J-1' } }, null]],
   partsConflict: [[job, { code: 'partsConflict', params: { copies: 5 } }, null]],
   tooManyPlates: [[new Set(['parts']), { code: 'tooManyPlates', params: { copies: 20_000 } }, 'parts']],
   tooManyRejects: [

@@ -77,8 +77,8 @@ type Fields = Readonly<Record<string, string>>;
 
 /** Distinctive values, by field name. */
 const INPUTS: Fields = {
-  // Choosing a library file would overwrite the other fields.
-  fileId: '',
+  // Choosing a part would overwrite the other fields.
+  part: '',
   maker: 'Creality',
   model: 'K1 <b>Max</b>',
   note: 'half a thought 🧵 שלום',

@@ -18,7 +18,7 @@ import {
   valuesOf,
   openPanel,
 } from '../support/pages.ts';
-import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 
 const fixture = setupE2e(
   [
@@ -44,40 +44,37 @@ async function upload(name: string): Promise<string> {
   return ((await response.json()) as { id: string }).id;
 }
 
-it("fills in a job from a file, prints the printer's file and replaces rejected parts", async () => {
-  const lengthOnly = await upload('spacer.gcode');
-  const forX1 = await upload('parts-box.gcode.3mf');
+it("fills in a job from a part, prints the printer's plate and replaces rejected parts", async () => {
+  const lengthOnly = 'PT-0001';
+  const forX1 = 'PT-0003';
+  await upload('spacer.gcode');
+  await upload('parts-box.gcode.3mf');
   const fourForMk4 = await upload('cable-clips.gcode');
   const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
 
   const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
   const weight = () => form.locator('[name=weightMg]').inputValue();
-  await fill(form, { 'Library file': lengthOnly });
+  await fill(form, { Part: lengthOnly });
   expect(await weight()).toBe('');
   await fill(form, { Material: 'PLA' });
   await expect.poll(weight).toMatch(/^\d/);
-  await fill(form, { 'Library file': forX1, 'Plate in file': '2', 'Parts wanted': '3' });
-  expect(await valuesOf(form, ['Job name', 'Material'])).toEqual({
-    'Job name': 'parts-box.gcode.3mf #2',
-    Material: 'PLA',
-  });
+  await fill(form, { Part: forX1, 'Parts wanted': '3' });
+  expect(await valuesOf(form, ['Material'])).toEqual({ Material: 'PLA' });
   expect(await fieldOf(form, 'Colour').inputValue()).toMatch(/^[A-Z]/);
   await expectText(fieldOf(form, 'Plates'), '3');
   await submit(form, 'Create job');
   const row = jobOf(page, 'J-0001');
   await expectText(row, '0 of 3', /\d g/, 'Sliced for Bambu Lab X1 Carbon');
 
-  const name = 'parts-box.gcode.3mf #2';
-  const edit = await openByMenu(row, name, 'Edit', `Edit job ${name}`);
-  await fill(edit, { 'File for another printer model': `${fourForMk4}:1` });
-  await submit(edit, 'Save');
+  const name = 'parts-box #2';
+  await seedAsOwner(fixture().shop.url(1), [{ type: 'part.setPlate', id: forX1, fileId: fourForMk4 }]);
   await goTo(page, 'Printers');
   const card = printerOf(page, 'MK4S-1');
   const panel = await openPanel(page, 'MK4S-1');
-  await expectText(panel.getByRole('region', { name: 'Next' }), 'cable-clips.gcode');
+  await expectText(panel.getByRole('region', { name: 'Next' }), name);
   await button(panel, 'Start').click();
-  await expectText(panel, 'Printing', 'cable-clips.gcode');
+  await expectText(panel, 'Printing', name);
   expect(await card.locator('.thumbnail img').getAttribute('src')).toContain(fourForMk4);
   await goTo(page, 'Jobs');
   await button(row, 'Finish').waitFor();
@@ -94,9 +91,5 @@ it("fills in a job from a file, prints the printer's file and replaces rejected 
   await submit(reject, 'Reject parts');
   await expectText(row, '1 of 3', '3 rejected');
   await goTo(page, 'Activity');
-  await expectText(
-    page.getByRole('main'),
-    'rejected 2 parts of job parts-box.gcode.3mf #2 (Cracked)',
-    '1 bad part',
-  );
+  await expectText(page.getByRole('main'), 'rejected 2 parts of job parts-box #2 (Cracked)', '1 bad part');
 });

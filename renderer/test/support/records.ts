@@ -31,6 +31,7 @@ export function aJob(fields: Partial<Job> = {}): Job {
     id: 'J-0001',
     printer: 'MK4S-1',
     spool: 'S-0001',
+    name: fields.file ?? 'bracket.gcode',
     file: 'bracket.gcode',
     weightMg: 100_000,
     note: '',

@@ -14,9 +14,8 @@ export const PARTS: readonly Scene[] = [
     screen: 'jobs',
     async act({ page, press, field }) {
       await press('New job');
-      await field('Library file').click();
-      await page.getByRole('option', { name: 'parts-box' }).click();
-      await field('Plate in file').selectOption('2');
+      await field('Part').click();
+      await page.getByRole('option', { name: 'parts-box #2' }).click();
       await field('Sliced for').fill('Bambu Lab H2S');
     },
   },

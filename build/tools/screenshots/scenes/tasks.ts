@@ -30,7 +30,7 @@ export const TASK_FORMS = {
   'job.repeat': restored('repeat', 'busy', {
     form: 'job.repeat',
     id: 'J-0001',
-    file: 'bracket.gcode',
+    name: 'bracket.gcode',
     copies: 6,
   }),
 };

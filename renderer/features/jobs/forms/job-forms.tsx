@@ -29,10 +29,13 @@ type NewJobProps = Readonly<{
 }>;
 
 /** The shop works out the copies of a job that counts parts, and takes a part's file and quantity from its plate. */
-const withoutDerived = <B extends Pick<Job, 'copies' | 'parts' | 'part'>>(body: B) => ({
+const withoutDerived = <B extends Pick<Job, 'copies' | 'parts' | 'part' | 'file' | 'partsPerPlate'>>(
+  body: B,
+) => ({
   ...body,
-  ...(body.parts !== null && { copies: undefined }),
-  ...(body.part !== null && { file: undefined, partsPerPlate: undefined }),
+  copies: body.parts === null ? body.copies : undefined,
+  file: body.part === null ? body.file : undefined,
+  partsPerPlate: body.part === null ? body.partsPerPlate : undefined,
 });
 
 /** Preselects the printer, spool, part or plate that the form was opened from. */
@@ -53,7 +56,7 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
       defaults={{
         ...jobDefaults(decimal, null),
         ...(plate && { ...plateValues(plate, decimal, anyColour), part }),
-        ...(plate && fileId && { fileId: plate.fileId, plateIndex: String(plate.plateIndex) }),
+        ...(plate && fileId !== null && { fileId: plate.fileId, plateIndex: String(plate.plateIndex) }),
         printer,
         spool,
         id: '',
@@ -86,7 +89,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       defaults={jobDefaults(decimal, job)}
       command={(body, changed) => {
         const touched = (name: string) => {
-          // The shop would fill in anything left out from the new file, whatever the form shows.
+          // The shop would fill in anything left out from the new plate, whatever the form shows.
           if (PLATE_FIELDS.has(name) && changed('file') && body.part !== null) return true;
           return name === 'materials' ? materialFieldNames(body.materials).some(changed) : changed(name);
         };

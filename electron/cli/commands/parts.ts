@@ -1,0 +1,114 @@
+/** `parts`. */
+import type { Command } from 'commander';
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
+import { LibraryFile, RECORDS } from '#shared/contract/v2.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import { platesOf, withFile } from '#shared/domain/parts/plates.ts';
+import type { Stock } from '#shared/domain/parts/stock.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import type { CliContext } from '../context.ts';
+import { actionsOn, addCommand } from '../declare.ts';
+import { escapeText, formatTable } from '../format.ts';
+import { argument, textOption } from '../options.ts';
+import { parseItem, resolveFile } from './order-items.ts';
+
+const { parts: Part } = RECORDS;
+
+/** `12 PLA Black, 3 PLA Red`. */
+export const formatStock = (stock: Stock) =>
+  stock.map((entry) => `${entry.quantity} ${formatMadeOf(ENGLISH, entry)}`).join(', ') || '0';
+
+export function addPartCommands(program: Command, context: CliContext): void {
+  const { reader, writer, print, printList } = context;
+  const parts = program
+    .command('parts')
+    .description('List, rename, merge and count the parts that the shop makes.');
+  const target = argument('<part>', 'name or ID, as shown by "parts list"');
+
+  addCommand(parts, 'list', {
+    description: 'List parts with their printer models and stock.',
+    run: async () => {
+      const shop = reader();
+      const library = {
+        parts: await shop.table('parts', Part),
+        files: await shop.table('files', LibraryFile),
+      };
+      const rows = [...library.parts.values()].filter(
+        ({ plates, stock }) => plates.length + stock.length > 0,
+      );
+      printList('parts', rows, {
+        PART: 'id',
+        NAME: 'name',
+        STOCK: ({ stock }) => formatStock(stock),
+        'SLICED FOR': (part) =>
+          distinct(platesOf(library, part).flatMap(({ file }) => file.printerModel ?? [])),
+      });
+    },
+  });
+  addCommand(parts, 'show', {
+    description: "Show a part's stock and plates.",
+    params: { target },
+    run: async (values) => {
+      const shop = reader();
+      const part = await shop.findPart(values.target);
+      const files = await shop.table('files', LibraryFile);
+      const plates = part.plates.flatMap((entry) => withFile({ parts: new Map(), files }, entry) ?? []);
+      const table = formatTable(plates, {
+        'SLICED FOR': ({ file }) => file.printerModel,
+        QUANTITY: 'quantity',
+        NOTE: ({ replacedBy, quantityFrom }) =>
+          replacedBy ? 'replaced' : quantityFrom === 'guess' ? 'guess' : null,
+        FILE: ({ file, plateIndex }) => plateName(file, plateIndex),
+      });
+      print(
+        part,
+        `${escapeText(`${part.name} (${part.id}), in stock: ${formatStock(part.stock)}`)}\n\n${table}`,
+      );
+    },
+  });
+
+  const action = actionsOn(parts, context, {
+    target,
+    find: (_, part) => writer().findPart(part),
+    schema: Part,
+  });
+  const plateOf = async (text: string) => {
+    const { name, plateIndex } = parseItem(text);
+    return { fileId: await resolveFile(context, name), plate: plateIndex };
+  };
+  action('part.edit', {
+    name: 'rename',
+    params: { name: argument('<name>') },
+    message: (before, { name }) => `${before.name} is now called ${name}.`,
+  });
+  action('part.merge', {
+    params: { others: argument('<others...>', 'the parts to merge into it') },
+    input: async ({ others }) => {
+      const found = await Promise.all(others.map((other) => writer().findPart(other)));
+      return { parts: found.map(({ id }) => id) };
+    },
+    message: (_, { name }, { others }) => `Merged ${others.join(', ')} into ${name}.`,
+  });
+  action('part.setPlate', {
+    params: {
+      file: argument('<file>', 'a path or a library file, as FILE[:PLATE]'),
+      quantity: 'how many of the part one print makes',
+      replaced: textOption('--replaces <file>', 'the plate of which this is a revision'),
+    },
+    input: async ({ file, quantity, replaced }) => ({
+      replaces: replaced === undefined ? undefined : await plateOf(replaced),
+      ...(await plateOf(file)),
+      quantity,
+    }),
+    message: ({ name }, _, { file }) => `Saved ${file} as a plate of ${name}.`,
+  });
+  action('part.count', {
+    params: {
+      stock: 'how many are in stock',
+      material: ['--material <name>', "material (default: the plate's)"],
+      colour: ['--colour <name>', "colour (default: the plate's)"],
+    },
+    message: ({ name }, { stock }) => `${name} in stock: ${formatStock(stock)}.`,
+  });
+}
