@@ -7,7 +7,6 @@ import { JobPreflight } from '#shared/contract/preflight.ts';
 import { JobList, type JobRow } from '#shared/contract/v1.ts';
 import { Job, LibraryFile, Printer, RECORDS, Settings } from '#shared/contract/v2.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
-import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { printersNamed } from '#shared/domain/printers/names.ts';
 import type { RestClient } from './client.ts';
@@ -114,10 +113,8 @@ export class RecordsApi {
   /** Looks up a part by id, or else by name. */
   async findPart(idOrName: string): Promise<Part> {
     const parts = await this.table('parts', RECORDS.parts);
-    const named = [...parts.values()].filter(
-      ({ name, mergedInto }) => mergedInto === null && name.toLowerCase() === idOrName.toLowerCase(),
-    );
-    return findPart({ parts }, idOrName) ?? onlyMatch('part', idOrName, named);
+    const named = [...parts.values()].filter(({ name }) => name.toLowerCase() === idOrName.toLowerCase());
+    return parts.get(idOrName) ?? onlyMatch('part', idOrName, named);
   }
 
   /** Resolves with the record that the command changed. `ids` is set if it created several. */

@@ -124,7 +124,7 @@ describe('a healthy shop', () => {
       await pass();
       latch().do(reportsOf(shop, 'P1').end('failed', { fault: RUNAWAY.text }));
       await pass(10);
-      expect(texts()).toEqual(['Print failed on P1: Würfel 2.gcode\nThermal runaway']);
+      expect(texts()).toEqual(['Print failed on P1: Würfel 2\nThermal runaway']);
       expect(shop.outbox.size).toBe(0);
     },
   );
@@ -135,7 +135,7 @@ describe('a healthy shop', () => {
     report({ state: 'error', outcome: 'failed', faults: [RUNAWAY] });
     latch().do(reportsOf(shop, 'P1').end('failed', { fault: RUNAWAY.text }));
     await pass();
-    expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2.gcode`]);
+    expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2`]);
   });
 
   it('says why a print did not start, and still tells what happens afterwards', async () => {
@@ -361,7 +361,7 @@ describe('when workstations fail', () => {
     loseMajority();
     report({ state: 'error', outcome: 'failed', faults: [RUNAWAY] });
     await pass();
-    expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2.gcode`]);
+    expect(texts()).toEqual([`${RUNAWAY_TEXT}\nWürfel 2`]);
     await pass(3, 20 * MINUTE_MS);
     expect(texts().slice(1)).toEqual([
       'Office is read-only: changes cannot be saved.',
@@ -382,7 +382,7 @@ describe('when workstations fail', () => {
     loseMajority();
     report({ state: 'idle', outcome: 'failed' });
     await pass();
-    expect(texts()).toEqual(['P1: Print failed\nWürfel 2.gcode']);
+    expect(texts()).toEqual(['P1: Print failed\nWürfel 2']);
   });
 
   it('a leader whose log is stuck still sends', async () => {

@@ -77,7 +77,7 @@ describe('printers', () => {
     expect(formatItem(ENGLISH, list(shop)[0]!)).toEqual({
       title: 'Temperature fault',
       detail: RUNAWAY.text,
-      file: 'Würfel 2.gcode',
+      file: 'Würfel 2',
     });
     shop.do({ type: 'printer.release', id: 'P1' });
     expect(list(shop)[0]).toMatchObject({ id: 'failed/P1', severity: 'trouble' });

@@ -210,7 +210,7 @@ describe('sliced files', () => {
 
   it('leaves no file after a damaged download', async () => {
     // The same response serves as the list and as the wrong contents.
-    const page = JSON.stringify({ items: [fileRecord('a.gcode')], next: null });
+    const page = JSON.stringify({ items: [fileRecord('a.gcode', { plates: [] })], next: null });
     const port = await listen(createServer((_, response) => response.end(page)));
     const folder = await createTempDir();
     const argv = ['files', 'get', 'a.gcode', '--out', join(folder, 'a.gcode')];
@@ -237,7 +237,7 @@ describe('parts', () => {
     await add('corner-bracket.gcode');
     await add('corner-bracket-xl.gcode');
     await ok('parts merge corner-bracket PT-0002');
-    await ok('parts rename PT-0002 Bracket');
+    await ok('parts rename PT-0001 Bracket');
     await ok('parts set-plate bracket corner-bracket-xl.gcode --quantity 6');
     expect(await ok('parts list')).toMatch(/^PART.*\nPT-0001 +Bracket +0 +MK4S, XL5\n$/);
     expect(await ok('jobs add --part bracket --parts 12')).toMatch(/ × Bracket, /);

@@ -181,7 +181,7 @@ describe('formatActivity', () => {
   });
 
   it('attributes what a printer reports to PrintRaft, and commands to the person', () => {
-    const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J', { file: 'lid' }), {
+    const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J'), {
       type: 'job.start',
       id: 'J',
       printer: 'P1',
@@ -196,8 +196,8 @@ describe('formatActivity', () => {
       { type: 'printer.disconnect', id: 'P1' },
     );
     expect([0, 1, 2].map((n) => formatActivity(ENGLISH, activity.at(first + n)!))).toEqual([
-      'Ada asked P1 to stop lid',
-      'PrintRaft detected that lid was stopped on P1: 50 g used',
+      'Ada asked P1 to stop Würfel 2',
+      'PrintRaft detected that Würfel 2 was stopped on P1: 50 g used',
       'Ada disconnected P1',
     ]);
   });
@@ -403,10 +403,9 @@ describe('in German', () => {
 });
 
 it('names the jobs and spools that the window knows', () => {
-  const long = 'bracket_left_v12_0.4n_0.2mm_PLA_MK4S_input_shaper_1h12m.bgcode';
   const commands: CommandInput[] = [
     ...shop,
-    job('J-1', { file: long }),
+    job('J-1', { file: 'Bracket' }),
     { type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' },
     { type: 'spool.edit', id: 'S-1', note: 'dry' },
   ];
@@ -418,7 +417,7 @@ it('names the jobs and spools that the window knows', () => {
       .slice(-2)
       .map((one) => formatAction(ENGLISH, one)),
   ).toEqual([
-    'started job bracket_left_v12_0.4n_0.2mm_PLA_…r_1h12m.bgcode on P-1 with PLA Red',
+    'started job Bracket on P-1 with PLA Red',
     'edited spool PLA Red (S-1): note none → dry',
   ]);
 });

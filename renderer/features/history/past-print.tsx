@@ -34,7 +34,7 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
         <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
         {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
         {print.substitute && <span className="past-check">{t('jobs.substitute.mark')}</span>}
-        {print.photoAt !== null && <PrintPhoto print={print} />}
+        {(print.photoAt !== null || print.fileId !== null) && <PrintPhoto print={print} />}
       </span>
       <span className="past-file">
         <button

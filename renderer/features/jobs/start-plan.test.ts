@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CONNECTED_SETUP, fileJob, reportsOf, tray } from '#shared/domain/testing/connected.ts';
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { file, fileId, plate } from '#shared/domain/testing/files.ts';
+import { part } from '#shared/domain/testing/parts.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
@@ -45,6 +46,20 @@ describe('planStart', () => {
         warnings: [],
       },
     });
+  });
+
+  it.each([
+    ['', true],
+    ['yes', false],
+  ])("counts another colour for the order only if that is ticked: '%s'", (acceptParts, substitute) => {
+    const shop = new ShopFixture().do(printer('P', { model: 'MK4S' }), spool('S'), load('S', 1), ...part('clip', {}), {
+      type: 'order.create',
+      customer: 'Ada',
+      lines: [{ part: 'clip', quantity: 1, colour: 'Pink' }],
+    });
+    const values = { printer: 'P', spool: 'S', acceptParts };
+    shop.do(planStart(shop, shop.job('J-0001'), values)!.shown.command);
+    expect([...shop.prints.values()]).toMatchObject([{ substitute }]);
   });
 
   it('warns about another nozzle, and blocks another polymer', () => {
