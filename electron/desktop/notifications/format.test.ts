@@ -18,7 +18,8 @@ const black = makeRecord('filaments', {
   createdAt: 0,
 });
 const filaments = new Map([[black.id, black]]);
-const job = (fields: Partial<Job> = {}) => jobChange('J-0042', 'Done', fields).entity as Job;
+const job = (fields: Partial<Job> = {}) =>
+  jobChange('J-0042', 'Done', { name: 'bracket', ...fields }).entity as Job;
 const spool = (fields: Partial<Spool> = {}) => spoolChange('S-0007', 79_600, fields).entity as Spool;
 
 it.each<[AppNotification, string, string]>([
@@ -40,7 +41,7 @@ it.each<[AppNotification, string, string]>([
     'Join request',
     'Laser-PC wants to join the shop. Compare the six-digit codes before you approve.',
   ],
-  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Print finished', 'bracket.gcode on MK4S-1'],
+  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Print finished', 'bracket on MK4S-1'],
   [
     { kind: 'low', spool: spool({ printer: 'MK4S-1' }) },
     'Spool running low',
@@ -66,7 +67,7 @@ it.each<[AppNotification, string, string]>([
 const german = createTranslator({ language: 'de', locale: 'de' });
 
 it.each<[AppNotification, string, string]>([
-  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Druck fertig', 'bracket.gcode auf MK4S-1'],
+  [{ kind: 'finished', job: job(), printer: 'MK4S-1' }, 'Druck fertig', 'bracket auf MK4S-1'],
   [{ kind: 'low', spool: spool({ filament: 'F-9' }) }, 'Spule knapp', 'S-0007: noch 80 g von 1000 g'],
   [
     { kind: 'summary', finished: 1, low: 4 },

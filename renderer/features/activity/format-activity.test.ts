@@ -416,8 +416,5 @@ it('names the jobs and spools that the window knows', () => {
     activitiesFor(commands)
       .slice(-2)
       .map((one) => formatAction(ENGLISH, one)),
-  ).toEqual([
-    'started job Bracket on P-1 with PLA Red',
-    'edited spool PLA Red (S-1): note none → dry',
-  ]);
+  ).toEqual(['started job Bracket on P-1 with PLA Red', 'edited spool PLA Red (S-1): note none → dry']);
 });

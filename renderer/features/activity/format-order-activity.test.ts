@@ -41,7 +41,11 @@ it('describes orders, products and parts by name, and offers to undo what can be
 });
 
 it('names the part that a command was about, not one that gave up its plates', () => {
-  const shop = new ShopFixture().do(...part('clip', { quantity: 4 }), plateFile('a', { quantity: 6 }), plateFile('b'));
+  const shop = new ShopFixture().do(
+    ...part('clip', { quantity: 4 }),
+    plateFile('a', { quantity: 6 }),
+    plateFile('b'),
+  );
   const commands: CommandInput[] = [
     { type: 'part.setPlate', id: 'clip', fileId: fileId('a') },
     { type: 'part.create', id: 'hook', name: 'Hook', plates: [{ fileId: fileId('b') }] },

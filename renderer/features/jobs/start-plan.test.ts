@@ -52,11 +52,17 @@ describe('planStart', () => {
     ['', true],
     ['yes', false],
   ])("counts another colour for the order only if that is ticked: '%s'", (acceptParts, substitute) => {
-    const shop = new ShopFixture().do(printer('P', { model: 'MK4S' }), spool('S'), load('S', 1), ...part('clip', {}), {
-      type: 'order.create',
-      customer: 'Ada',
-      lines: [{ part: 'clip', quantity: 1, colour: 'Pink' }],
-    });
+    const shop = new ShopFixture().do(
+      printer('P', { model: 'MK4S' }),
+      spool('S'),
+      load('S', 1),
+      ...part('clip', {}),
+      {
+        type: 'order.create',
+        customer: 'Ada',
+        lines: [{ part: 'clip', quantity: 1, colour: 'Pink' }],
+      },
+    );
     const values = { printer: 'P', spool: 'S', acceptParts };
     shop.do(planStart(shop, shop.job('J-0001'), values)!.shown.command);
     expect([...shop.prints.values()]).toMatchObject([{ substitute }]);
