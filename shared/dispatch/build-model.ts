@@ -2,11 +2,10 @@
 import { jobBlock } from '../domain/preflight/automatic.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import { ejectionMs } from '../domain/ejection/duration.ts';
-import { ejectionObstacle } from '../domain/ejection/rules.ts';
 import { snippetFault } from '../domain/ejection/snippet.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
 import { inQueueOrder } from '../domain/jobs/queue.ts';
-import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
+import { holdsStock, waitingParts } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
 import { filamentSuits, suitsByTray, trayColour } from '../domain/jobs/suitability.ts';
@@ -17,15 +16,16 @@ import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { type Id, inIdOrder } from '../domain/text.ts';
 import { groupBy } from '../lib/maps.ts';
-import { DAY_MS } from '../lib/time.ts';
-import { availabilityOf, DEFAULT_PRINT_MS, type Surroundings } from './availability.ts';
+import { DAY_MS, HOUR_MS } from '../lib/time.ts';
+import { availabilityOf, type Surroundings } from './availability.ts';
 import { periodsOf } from './hours.ts';
 import {
-  addCopies,
+  enqueue,
   type Group,
   type JobState,
   type Model,
   type Need,
+  nextPlate,
   type OrderState,
   type PlanInput,
   type PrinterState,
@@ -39,7 +39,8 @@ import { hasPrint } from './waits.ts';
 export const CALENDAR_DAYS = 21;
 /** The calendar begins this many days ago, because slack is also measured for jobs that should have started by now. */
 const PAST_DAYS = 3;
-const NO_LIMITS = { cycles: Infinity, plates: Infinity };
+/** A printer whose print ended longer ago than this is no longer expected to go on with that job. */
+const JUST_PRINTED_MS = 0.75 * HOUR_MS;
 
 export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undefined, Model> {
   const shop = copyRecords(input.shop);
@@ -81,8 +82,7 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       order: orderOf(job),
       isStock: job.stockKey !== null && job.priority < 0 && job.orderDueAt === null,
       fits: [],
-      printers: 0,
-      waiting: 0,
+      waiting: waitingParts(job),
       waitingSince,
     };
     for (const group of groups) {
@@ -90,25 +90,19 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
       if (sample.id !== (job.printer ?? sample.id)) continue;
       const { requirements, blockers } = facts.compatibility(job, sample);
       if (blockers.some((blocker) => severityOf(blocker) !== 'manual')) continue;
-      const { estimateSeconds } = requirements.variant;
       const automatic =
         isAutomatic(sample) && jobBlock(job) === null && requirements.isSent && blockers.length === 0;
-      const ejects = ejectionObstacle(sample, requirements, NO_LIMITS) === null;
-      const ejectMs = requirements.file?.ejects ? group.ejectMs.file : ejects ? group.ejectMs.snippet : 0;
-      work.printers += group.printers.length;
       work.fits.push({
         work,
         group,
-        ms: (estimateSeconds ? estimateSeconds * 1_000 : DEFAULT_PRINT_MS) + ejectMs,
-        estimated: estimateSeconds !== null,
         automatic,
-        ejects: automatic && ejects,
+        choices: facts.choices(job, sample),
+        ...nextPlate({ facts, needsOf }, job, { group, automatic }),
         urgency: null,
         dates: null,
-        needs: needsOf(requirements.tools),
       });
     }
-    addCopies(work, waitingCopies(job));
+    enqueue(work);
     jobs.set(job.id, work);
     yield;
   }
@@ -193,6 +187,7 @@ function groupPrinters(
         measuredAt: null,
         ejectMs: { file: 0, snippet: 0 },
       };
+      const last = lastPrint(printer);
       const state: PrinterState = {
         ...availabilityOf(around, printer),
         printer,
@@ -202,8 +197,9 @@ function groupPrinters(
         ),
         present,
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
-        servedOldest: lastPrint(printer)?.decision === 'waited',
-        again: askedAgain(lastPrint(printer)),
+        servedOldest: last?.decision === 'waited',
+        again: askedAgain(last),
+        lastJob: last && around.now - (last.endedAt ?? Infinity) < JUST_PRINTED_MS ? last.job : null,
       };
       for (const spool of state.slots) if (spool) spool.holder = state;
       groups.set(key, group);

@@ -4,7 +4,7 @@ import { addTo } from '../lib/maps.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { TURNAROUND_MS } from './availability.ts';
 import { lastWithin, type Period, workingTime } from './hours.ts';
-import type { Dates, Fit, Group, JobState, OrderState } from './model.ts';
+import { copiesOn, type Dates, type Fit, type Group, type JobState, type OrderState } from './model.ts';
 
 /** How much of a night or a weekend a printer fills on average. */
 const NIGHT_MS = { byHand: 5 * HOUR_MS, selfClearing: 14 * HOUR_MS };
@@ -25,6 +25,13 @@ type Claim = Readonly<{ fit: Fit; ms: number; ownMs: number; supplyMs: number }>
 
 const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClearing : NIGHT_MS.byHand);
 
+/** How many of the group's printers would make parts as fast as all of the job's printers do, each with its own plate. */
+const printersLike = ({ work, ms, variant }: Fit) =>
+  sumBy(
+    work.fits,
+    (other) => (other.group.printers.length * other.variant.partsPerPlate * ms) / (variant.partsPerPlate * other.ms),
+  );
+
 /** Sets the `urgency` of a group's fits for the prints that start at `at`, unless it is known already. */
 export function measureSlack(staffed: readonly Period[], group: Group, at: number): void {
   if (group.measuredAt === at) return;
@@ -36,7 +43,8 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
   let totalMs = 0;
   let undatedMs = 0;
   for (const fit of group.fits.values()) {
-    const { job, waiting, printers, order } = fit.work;
+    const { job, order } = fit.work;
+    const rounds = copiesOn(fit) / printersLike(fit);
     if (job.priority !== priority) {
       shareSlack(claims, totalMs);
       claims = [];
@@ -46,7 +54,7 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
     }
     // Unlike `dueAt`, this follows moves in the queue and ignores submitters' dates.
     if (job.orderDueAt === null) {
-      undatedMs += (waiting * fit.ms) / printers;
+      undatedMs += rounds * fit.ms;
       continue;
     }
     if (missed.has(order)) {
@@ -57,7 +65,7 @@ export function measureSlack(staffed: readonly Period[], group: Group, at: numbe
     const ownMs = startBy - supply.meanFreeAt;
     const claim = {
       fit,
-      ms: (waiting * (fit.ms + PAUSE_MS)) / printers,
+      ms: rounds * (fit.ms + PAUSE_MS),
       ownMs,
       supplyMs: supply.until(dueAt),
     };
@@ -100,9 +108,9 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
 /** Counts back from the due date, one round of copies at a time. A job needs a spool for each printer. */
 function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   const { work, group, ms, needs, ejects } = fit;
-  if (fit.dates?.copies === work.waiting) return fit.dates;
-  const printers = Math.max(1, Math.min(work.printers, ...needs.map(({ requirement }) => requirement.size)));
-  const rounds = Math.ceil(work.waiting / printers);
+  if (fit.dates?.parts === work.waiting) return fit.dates;
+  const printers = Math.max(1, Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)));
+  const rounds = Math.ceil(copiesOn(fit) / printers);
   const counted = Math.min(rounds, MAX_ROUNDS);
   let startAt = dueAt;
   for (let round = counted; round > 0; round--) {
@@ -114,26 +122,26 @@ function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   const startBy = clock(dueAt) - ((clock(dueAt) - clock(startAt)) * rounds) / counted;
   const lastChance = clock(ejects ? dueAt : lastWithin(staffed, dueAt, LAST_START_MS));
   fit.dates = {
-    copies: work.waiting,
+    parts: work.waiting,
     startBy,
     dueAt: lastChance + LAST_NIGHT_SHARE * (clock(dueAt) - lastChance),
   };
   return fit.dates;
 }
 
-/** Whether the waiting copies could be on time if every suitable printer took one as soon as it is free. */
+/** Whether the waiting parts could be on time if every suitable printer took a plate as soon as it is free. */
 function canFinish(staffed: readonly Period[], { job, fits, waiting }: JobState, at: number): boolean {
-  let copies = 0;
-  for (const { group, ms, ejects } of fits) {
+  let parts = 0;
+  for (const { group, ms, ejects, variant } of fits) {
     let printers = group.printers;
-    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && copies < waiting;) {
+    for (let endAt = job.orderDueAt ?? Infinity; printers.length > 0 && parts < waiting;) {
       const startAt = ejects ? endAt - ms : lastWithin(staffed, endAt - ms, LAST_START_MS);
       printers = printers.filter(({ freeAt }) => Math.max(at, freeAt) <= startAt);
-      copies += printers.length;
+      parts += printers.length * variant.partsPerPlate;
       endAt = startAt - TURNAROUND_MS;
     }
   }
-  return copies >= waiting;
+  return parts >= waiting;
 }
 
 /** Removes the order that takes longest, as in Moore and Hodgson's rule for the fewest late jobs. Returns its time. */

@@ -19,7 +19,7 @@ import {
 } from './availability.ts';
 import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
-import type { Model, Need, PlanInput, PrinterState } from './model.ts';
+import { copiesOn, type Model, type Need, type PlanInput, type PrinterState } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { awaitingSpool, isObserved, planStarts, shopWait } from './planner.ts';
 import {
@@ -31,7 +31,7 @@ import {
   slotChoices,
 } from './supply.ts';
 import { Round } from './round.ts';
-import { copiesLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
+import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
 import { awakeWait, hasPrint, nearestOf } from './waits.ts';
 
 const HORIZON_MS = 14 * DAY_MS;
@@ -144,7 +144,7 @@ function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, 
   yield* starting.assign(yield* readyPrinters(model), (match) => bookNext(starting, match, next));
 
   const idle = model.printers.filter(({ busyUntil }) => busyUntil <= model.now);
-  const left = copiesLeft(model);
+  const left = partsLeft(model);
   // People confirm plates one at a time and in any order, and each then starts the best job that is left.
   const onceConfirmed = new Map<Id, Id>();
   for (const state of idle)
@@ -198,7 +198,7 @@ function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, '
   const fits = [...printer.group.fits.values()].filter(
     (fit) => hasFilament(changed, { needs: fit.needs.filter(needsSpool) }) && !hasFilament(printer, fit),
   );
-  return { jobs: fits.length, workMs: sumBy(fits, ({ ms, work }) => ms * work.waiting) };
+  return { jobs: fits.length, workMs: sumBy(fits, (fit) => fit.ms * copiesOn(fit)) };
 }
 
 /** When a printer can start the first print that dispatch does not start now. */
@@ -240,7 +240,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
       const {
         work: { job },
         automatic,
-        estimated,
+        variant,
         ms,
       } = match.fit;
       const startAt = automatic ? nextOutside(quiet, Math.max(at, nextStartAt)) : at;
@@ -257,7 +257,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
         startAt,
         endAt,
         late,
-        estimated,
+        estimated: variant.estimateSeconds !== null,
         automatic: automatic && isUnaided && loads.length === 0,
         byHand: !automatic,
         loads,

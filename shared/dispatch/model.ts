@@ -1,11 +1,13 @@
 /** A working copy of the shop, in which the planner books prints. */
+import { ejectionObstacle } from '../domain/ejection/rules.ts';
+import type { Variant } from '../domain/jobs/variants.ts';
 import type { Filament, Job, Printer, Shop } from '../domain/model.ts';
 import type { ShopFacts } from '../domain/preflight/facts.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import type { SlotState } from '../domain/machines/slot-states.ts';
 import type { Settings } from '../domain/settings/schema.ts';
 import type { Id } from '../domain/text.ts';
-import type { Availability } from './availability.ts';
+import { type Availability, DEFAULT_PRINT_MS } from './availability.ts';
 import type { Period } from './hours.ts';
 import type { LiveStatus, WaitInput } from './waits.ts';
 
@@ -51,7 +53,7 @@ export type OrderState = {
 };
 
 export type JobState = {
-  /** The job's record, with the colours that its booked copies have decided. */
+  /** The job's record, changed so that preflight chooses the colours and the plate that follow its booked prints. */
   job: Job;
   /** The job's relative place in the queue, from 0 (first) up to 1. */
   readonly position: number;
@@ -59,8 +61,7 @@ export type JobState = {
   /** Whether the job makes parts that nobody has ordered, and nobody has raised its priority. */
   readonly isStock: boolean;
   readonly fits: Fit[];
-  /** The number of printers that the job fits. */
-  printers: number;
+  /** The parts that no print has been booked for. */
   waiting: number;
   /** When the job was created, or its last copy started, in epoch ms. */
   waitingSince: number;
@@ -83,20 +84,31 @@ type Slack = Readonly<{
  */
 type Urgency = Slack | 'missed' | 'sacrificed';
 
-/** A job's dates in working time, which hold while it has `copies` waiting. */
-export type Dates = Readonly<{ copies: number; startBy: number; dueAt: number }>;
+/** A job's dates in working time, which hold while it has `parts` waiting. */
+export type Dates = Readonly<{ parts: number; startBy: number; dueAt: number }>;
+
+/** The plate that a job's next copy would use on a group's printers. */
+type NextPlate = {
+  variant: Variant;
+  /** The time that it takes, with its ejection. */
+  ms: number;
+  /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
+  ejects: boolean;
+  needs: readonly Need[];
+};
 
 /** How a job would print on a group's printers. */
 export type Fit = Readonly<{
   work: JobState;
   group: Group;
-  /** The time that a copy takes, with its ejection. */
-  ms: number;
-  estimated: boolean;
   automatic: boolean;
-  /** Whether the print clears its own plate, within the printer's limits. Only automatic starts do. */
-  ejects: boolean;
-}> & { needs: readonly Need[]; urgency: Urgency | null; dates: Dates | null };
+  /** The plates that the printers choose among. */
+  choices: readonly Variant[];
+}> &
+  NextPlate & { urgency: Urgency | null; dates: Dates | null };
+
+/** The copies that are waiting, if the group's printers made them all. */
+export const copiesOn = ({ work, variant }: Fit) => Math.ceil(work.waiting / variant.partsPerPlate);
 
 export type Work = { ms: number; mg: number; copies: number };
 export const noWork = (): Work => ({ ms: 0, mg: 0, copies: 0 });
@@ -129,6 +141,8 @@ export type PrinterState = Availability & {
   servedOldest: boolean;
   /** The job of the printer's last print, if that stopped early and a person has asked for a retry. */
   again: Id | null;
+  /** The job that the printer is printing, or has just printed. */
+  lastJob: Id | null;
 };
 
 export type Model = PlanInput &
@@ -142,14 +156,48 @@ export type Model = PlanInput &
     needsOf: (tools: readonly ToolNeed[]) => Need[];
   }>;
 
-/** Changes the number of waiting copies. */
-export function addCopies(work: JobState, copies: number): void {
-  work.waiting += copies;
+const NO_LIMITS = { cycles: Infinity, plates: Infinity };
+
+export function nextPlate(
+  { facts, needsOf }: Pick<Model, 'facts' | 'needsOf'>,
+  job: Job,
+  { group, automatic }: Pick<Fit, 'group' | 'automatic'>,
+): NextPlate {
+  const { requirements } = facts.compatibility(job, group.sample);
+  const { variant, file, tools } = requirements;
+  const ejects = ejectionObstacle(group.sample, requirements, NO_LIMITS) === null;
+  const ejectMs = file?.ejects ? group.ejectMs.file : ejects ? group.ejectMs.snippet : 0;
+  const printMs = variant.estimateSeconds ? variant.estimateSeconds * 1_000 : DEFAULT_PRINT_MS;
+  return { variant, ms: printMs + ejectMs, ejects: automatic && ejects, needs: needsOf(tools) };
+}
+
+/**
+ * Takes a print's parts off its job's waiting ones, as starting it will in the records.
+ * @param job with the colours that the print decides
+ */
+export function takeParts(model: Model, { work, variant: { partsPerPlate } }: Fit, job: Job): void {
+  for (const fit of work.fits) addDemand(fit, -copiesOn(fit));
+  work.waiting = Math.max(0, work.waiting - partsPerPlate);
+  const countsCopies = job.parts === null && partsPerPlate === job.partsPerPlate;
+  const counted = countsCopies
+    ? { running: job.running + 1 }
+    : { parts: job.goodParts + job.runningParts + work.waiting };
+  // Preflight checks a changed record afresh, which is slow, and the counts matter only to a choice of plates.
+  const next = work.fits.some(({ choices }) => choices.length > 1) ? { ...job, ...counted } : job;
+  if (next !== work.job && work.waiting > 0) {
+    work.job = next;
+    for (const fit of work.fits) Object.assign(fit, nextPlate(model, next, fit));
+  }
+  enqueue(work);
+}
+
+/** Adds a job's waiting parts to the queue and the demand of each of its groups. */
+export function enqueue(work: JobState): void {
   for (const fit of work.fits) {
     if (work.waiting > 0) fit.group.fits.set(work, fit);
     else fit.group.fits.delete(work);
     fit.group.measuredAt = null;
-    addDemand(fit, copies);
+    addDemand(fit, copiesOn(fit));
   }
 }
 
@@ -167,15 +215,4 @@ export function addWork(total: Work, { ms, mg, copies }: Work, times = 1): void 
   total.ms += times * ms;
   total.mg += times * mg;
   total.copies += times * copies;
-}
-
-/** Replaces a job with one that differs only in its colours. */
-export function recolour({ facts, needsOf }: Model, work: JobState, job: Job): void {
-  if (job === work.job) return;
-  work.job = job;
-  for (const fit of work.fits) {
-    addDemand(fit, -work.waiting);
-    fit.needs = needsOf(facts.compatibility(job, fit.group.sample).requirements.tools);
-    addDemand(fit, work.waiting);
-  }
 }

@@ -116,7 +116,7 @@ describe('estimateOrder', () => {
     shop.do({ type: 'part.count', id: 'PT-0001', stock: 2 });
     const command = order('A', [{ sku: 'HOOK', quantity: 5 }]);
     drain(estimateOrder(input(), CommandSchema.parse(command) as OrderChange));
-    expect([shop.orders.size, shop.jobs.size, shop.parts.get('PT-0001')?.stock]).toEqual([0, 0, 2]);
+    expect([shop.orders.size, shop.jobs.size, shop.parts.get('PT-0001')?.stock]).toMatchObject([0, 0, [{ quantity: 2 }]]);
     expect(estimateAndSave(command)).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
       summary: { fromStock: 2, expectedCost: { cents: 600 }, margin: { cents: 1_900 } },
@@ -167,8 +167,9 @@ describe('estimateOrder', () => {
   });
 
   it('asks for filament if there are enough grams, but on no one spool', () => {
-    shop.do(spool('S2'));
-    const { toBuy, onceSupplied } = estimateAndSave(order('A', [hooks(3, { weightMg: 600 * G })]));
+    const filaments = [{ tool: 0, material: 'PLA', colourHex: null, weightMg: 600 * G, lengthMm: null }];
+    shop.do(spool('S2'), file('vase', { plates: [plate({ filaments })] }));
+    const { toBuy, onceSupplied } = estimateAndSave(order('A', [{ fileId: fileId('vase'), quantity: 3 }]));
     expect(toBuy).toMatchObject([{ shortMg: 600 * G }]);
     expect(onceSupplied?.finishAt).toBe(afterPlates(3));
   });

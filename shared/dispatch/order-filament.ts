@@ -17,11 +17,11 @@ const kindOf = ({ material, colour }: Shortfall) =>
 const jobsOf = ({ jobs }: Shop, order: Id) => [...jobs.values()].filter((job) => job.order === order);
 
 /**
- * Lists what the shop lacks. The allocation counts grams, so it misses the order's plates that no one spool has enough
- * for. The forecast finds those.
+ * Lists what the shop lacks. The allocation counts the grams of each job's own plate, so it misses the plates that no one
+ * spool has enough for, and a lighter plate that would do. The forecast finds those.
  */
 export function shortagesWith(shop: Shop, order: Id, forecast: Forecast['jobs']): readonly Shortage[] {
-  const shortages = shortagesOf(shop);
+  const shortages = shortagesOf(shop).filter(({ jobs }) => jobs.some((id) => forecast.get(id)?.obstacle));
   const counted = new Set(shortages.flatMap(({ jobs }) => jobs));
   const uncounted = jobsOf(shop, order).flatMap(({ id }) => {
     const obstacle = forecast.get(id)?.obstacle;

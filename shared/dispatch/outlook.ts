@@ -11,7 +11,7 @@ import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import type { Id } from '../domain/text.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { sensorBlockers } from './explain.ts';
-import type { Model, Need, PrinterState } from './model.ts';
+import { copiesOn, type Model, type Need, type PrinterState } from './model.ts';
 import { printerWait } from './waits.ts';
 
 /** A job that cannot print counts as late this long before it is due. */
@@ -138,8 +138,8 @@ function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstac
     (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
   );
   const work = model.jobs.get(job.id);
-  const needs = (work && free.group.fits.get(work)?.needs) ?? [];
-  const unmet = needs.flatMap((need) => unmetNeed(need, work?.waiting ?? 1, canPrint));
+  const fit = work && free.group.fits.get(work);
+  const unmet = fit?.needs.flatMap((need) => unmetNeed(need, copiesOn(fit), canPrint)) ?? [];
   // Preflight judges today's stock, whereas the forecast judges what the other jobs leave of it.
   return unmet.length > 0 && blockers.length === 0
     ? { code: 'blocked', printer: null, blockers: unmet }

@@ -11,6 +11,7 @@ import { HOUR_MS } from '../lib/time.ts';
 import { incompatibilities, nearestFilament } from './explain.ts';
 import { isWithin, nextOutside, periodFrom, periodsOf } from './hours.ts';
 import { buildModel } from './build-model.ts';
+import { leavesRest } from './last-plates.ts';
 import type { LiveStatus, Model, PlanInput, PrinterState } from './model.ts';
 import { Round } from './round.ts';
 import { hasFilament } from './supply.ts';
@@ -195,6 +196,7 @@ function* assignStandby(model: Model, round: Round) {
 function spoolWait(model: Model, { printer, group }: PrinterState): Wait | null {
   const jobs = [...group.fits.values()].filter(({ automatic }) => automatic);
   if (jobs.length === 0) return null;
+  if (jobs.every((fit) => leavesRest(model, fit, model.now))) return { code: 'spares' };
   return {
     code: 'needsSpool',
     nearest: nearestFilament(
@@ -224,7 +226,7 @@ function jobWait(model: Model, job: Job, waits: Plan['printers']): Wait | null {
   if (halt) return { code: halt };
   if (!settings.printerControl) return { code: 'controlOff' };
   if (settings.dispatchPaused) return { code: 'paused' };
-  if (!facts.allocation.coversNextCopy(job)) return { code: 'shortfall' };
+  if (!fits.some(({ variant }) => facts.allocation.coversNextCopy(job, variant))) return { code: 'shortfall' };
   const hasSpool = fits.some((fit) => fit.group.printers.some((one) => hasFilament(one, fit)));
   if (hasSpool && jobs.get(job.id)?.isStock) return { code: 'stock' };
   const loaded = fits

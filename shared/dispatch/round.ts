@@ -2,6 +2,7 @@
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
+import type { Job } from '../domain/model.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
@@ -10,19 +11,20 @@ import { afterPrint } from './availability.ts';
 import { sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
 import {
-  addCopies,
   type Fit,
   type Model,
   type Need,
   type PrinterState,
-  recolour,
   type SpoolState,
+  takeParts,
 } from './model.ts';
+import { betterForRest, leavesRest } from './last-plates.ts';
 import { followingWork } from './night.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
 import {
   demandMs,
   feeding,
+  hasFilament,
   hasOtherColour,
   hasUnlinkedSlot,
   isReported,
@@ -77,6 +79,7 @@ export class Round {
           match = this.#bestPrinter(free, match);
           if (match !== previous) match = this.#bestJob(match.printer, match);
         }
+        match &&= this.#withBetterPlate(free, match);
         free.delete(match?.printer ?? printer);
         if (match !== null) accept(match);
         yield;
@@ -100,13 +103,14 @@ export class Round {
     const { printer, fit, supplies } = match;
     printer.servedOldest = this.#scorer.explain(fit, printer, fit) === 'waited';
     printer.again = null;
+    printer.lastJob = fit.work.job.id;
     printer.busyUntil = startAt + fit.ms;
     Object.assign(printer, afterPrint(this.#model.staffed, printer, printer.busyUntil, fit.ejects));
     this.#isWanted.clear();
     fit.work.waitingSince = startAt;
     fit.work.order.isStarted = fit.work.job.order !== null;
-    addCopies(fit.work, -1);
-    if (fit.work.waiting > 0) this.#keepColours(match);
+    const isLast = fit.variant.partsPerPlate >= fit.work.waiting;
+    takeParts(this.#model, fit, isLast ? fit.work.job : this.#withColours(match));
     const loads = supplies.flatMap((supply) => (supply.isLoaded ? [] : load(match, supply)));
     for (const { need, spool } of supplies) {
       let { mg } = need;
@@ -120,11 +124,11 @@ export class Round {
     return loads;
   }
 
-  /** Fixes the job's colours in the model, as starting the copy will in the records. */
-  #keepColours({ printer: { printer }, fit: { work }, supplies, unknown }: Match): void {
+  /** Returns the job with the colours that starting the copy will fix. */
+  #withColours({ printer: { printer }, fit: { work, variant }, supplies, unknown }: Match): Job {
     const { facts } = this.#model;
     const { job } = work;
-    if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return;
+    if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return job;
     const supplied = (tool: number) => {
       const supply = supplies.find(({ need }) => need.tools.includes(tool));
       if (supply) return contentOf(supply.spool.filament);
@@ -134,8 +138,7 @@ export class Round {
     const isDecided =
       this.#mode !== 'predict' && unknown.length === 0 && supplies.every(({ isLoaded }) => isLoaded);
     const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
-    const { variant } = facts.compatibility(job, printer).requirements;
-    recolour(this.#model, work, keepColours(job, variant, '', content));
+    return keepColours(job, variant, '', content);
   }
 
   #bestJob(printer: PrinterState, best: Match | null): Match | null {
@@ -151,6 +154,18 @@ export class Round {
     return best;
   }
 
+  /** Lets a free printer with a better plate for the job's last parts choose first. It may still prefer another job. */
+  #withBetterPlate(free: ReadonlySet<PrinterState>, match: Match): Match {
+    const isLoaded = hasFilament(match.printer, match.fit);
+    const canStart = (printer: PrinterState, fit: Fit) =>
+      free.has(printer) && (!isLoaded || hasFilament(printer, fit));
+    for (const { printer, fit } of betterForRest(this.#model, match.fit, this.#at, canStart)) {
+      const better = this.#improve(printer, fit, null);
+      if (better !== null) return this.#bestJob(printer, better) ?? better;
+    }
+    return match;
+  }
+
   /** Returns the match if it is possible and better than `best`. The costly checks come last. */
   #improve(printer: PrinterState, fit: Fit, best: Match | null): Match | null {
     const toBeat = best?.score ?? -Infinity;
@@ -163,7 +178,7 @@ export class Round {
       score += POINTS.manual;
     }
     score += this.#scorer.timing(fit, printer);
-    if (score + POINTS.usesUpSpool <= toBeat) return null;
+    if (score + POINTS.usesUpSpool <= toBeat || leavesRest(this.#model, fit, this.#at)) return null;
     const match = this.#supply(printer, fit, score, toBeat, hasHelp ? 'any' : 'loaded');
     // The loaded spool may be enough for this print, but not for the night.
     const mayRefill = hasHelp && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
@@ -241,7 +256,7 @@ export class Round {
     const { facts } = this.#model;
     const { job } = fit.work;
     if (this.#mode === 'predict')
-      return facts.allocation.coversNextCopy(job) && sensorBlockers(this.#model, job, printer).length === 0;
+      return facts.allocation.coversNextCopy(job, fit.variant) && sensorBlockers(this.#model, job, printer).length === 0;
     const chosen = isReady
       ? []
       : supplies.flatMap(({ need, spool }) => need.tools.map((tool) => ({ tool, spool: spool.id })));

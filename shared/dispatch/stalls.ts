@@ -1,13 +1,15 @@
 /** Finds the printers that stand still although a job waits for them, and why. See docs/development/dispatch.md. */
 import { inQueueOrder } from '../domain/jobs/queue.ts';
-import { holdsStock, waitingCopies } from '../domain/jobs/schema.ts';
+import { holdsStock, waitingCopies, waitingParts } from '../domain/jobs/schema.ts';
 import type { Job, Printer } from '../domain/model.ts';
 import { failureHold } from '../domain/preflight/automatic.ts';
 import { isHard } from '../domain/preflight/blockers.ts';
 import { compatibilityAmong } from '../domain/preflight/suggest.ts';
 import type { Id } from '../domain/text.ts';
+import { addTo } from '../lib/maps.ts';
 import { isInService } from './availability.ts';
 import { nearestFilament } from './explain.ts';
+import { leavesRest } from './last-plates.ts';
 import type { Fit, Model, PrinterState } from './model.ts';
 import { blockedJobWait } from './planner.ts';
 import { awakeWait, isPassing, ruleOf, type Wait } from './waits.ts';
@@ -24,15 +26,15 @@ export type Stall = Readonly<{ job: Id; wait: Wait; isBrief: boolean }>;
 const selfClearingFirst = (a: PrinterState, b: PrinterState) =>
   Number(b.printer.selfClearing) - Number(a.printer.selfClearing);
 
-/** The copies that dispatch does not start now, by job id and in queue order. */
-export const copiesLeft = ({ jobs }: Model): Map<Id, number> =>
+/** The parts that dispatch does not start now, by job id and in queue order. */
+export const partsLeft = ({ jobs }: Model): Map<Id, number> =>
   new Map([...jobs].map(([id, { waiting }]) => [id, waiting]));
 
 /**
  * Maps the id of each stalled automatic printer to its stall. A printer that cannot take any job is always listed. One that only
  * lacks something for a job uses up a copy, so that one copy does not stall every printer that lacks its filament.
  * @param idle the printers without a print that dispatch gives none now
- * @param left the result of `copiesLeft` after those starts
+ * @param left the result of `partsLeft` after those starts
  * @param planned the job that the agenda asks a person to prepare, by printer id
  */
 export function* findStalls(
@@ -43,21 +45,24 @@ export function* findStalls(
 ): Generator<undefined, ReadonlyMap<Id, Stall>> {
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
   const waiting = waitingJobs(model, left);
-  const unclaimed = new Map(waiting.map((job) => [job.id, left.get(job.id) ?? waitingCopies(job)]));
-  const claim = (id: Id) => unclaimed.set(id, (unclaimed.get(id) ?? 0) - 1);
-  for (const { printer } of printers) claim(planned.get(printer.id)?.job ?? '');
+  const unclaimed = new Map(waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(job)]));
+  const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job ?? '');
+  function claim(job: Job | undefined, printer: Printer): void {
+    if (job) addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.variant.partsPerPlate);
+  }
+  for (const { printer } of printers) claim(preparedOn(printer), printer);
 
   const stalls = new Map<Id, Stall>();
   for (const state of printers.sort(selfClearingFirst)) {
     const { printer } = state;
     const ownWait = awakeWait(model, printer);
-    const prepared = model.shop.jobs.get(planned.get(printer.id)?.job ?? '');
+    const prepared = preparedOn(printer);
     const job =
       prepared ??
       waiting.find((one) => (ownWait ?? (unclaimed.get(one.id) ?? 0) > 0) && suits(model, one, state));
     yield;
     if (job === undefined) continue;
-    if (ownWait === null && prepared === undefined) claim(job.id);
+    if (ownWait === null && prepared === undefined) claim(job, printer);
     const wait = ownWait ?? pairWait(model, job, printer);
     const isBrief = isPassing(wait, model.statuses.get(printer.id)) || isBeingScanned(model, job, printer);
     if (ruleOf(wait).cure !== null) stalls.set(printer.id, { job: job.id, wait, isBrief });
@@ -77,14 +82,15 @@ function waitingJobs({ shop, settings }: Model, left: ReadonlyMap<Id, number>): 
   const failing = [...shop.jobs.values()].filter(
     (job) => job.completedAt === null && waitingCopies(job) > 0 && failureHold(job, settings),
   );
-  return [...[...left].flatMap(([id, copies]) => (copies > 0 && shop.jobs.get(id)) || []), ...failing];
+  return [...[...left].flatMap(([id, parts]) => (parts > 0 && shop.jobs.get(id)) || []), ...failing];
 }
 
 /** Whether a job fits a printer. A job that fits none suits those on which a person could start it anyway. */
-function suits({ jobs, facts }: Model, job: Job, state: PrinterState): boolean {
+function suits(model: Model, job: Job, state: PrinterState): boolean {
+  const { jobs, facts, now } = model;
   const { printer, group } = state;
   const fits = jobs.get(job.id)?.fits ?? [];
-  if (fits.length > 0) return fits.some((fit) => fit.group === group && !waitsElsewhere(fit, state));
+  if (fits.length > 0) return fits.some((fit) => fit.group === group && !waitsElsewhere(fit, state) && !leavesRest(model, fit, now));
   return (
     (job.printer ?? printer.id) === printer.id && !facts.compatibility(job, printer).blockers.some(isHard)
   );

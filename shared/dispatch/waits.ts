@@ -31,7 +31,7 @@ export type Wait =
   | Readonly<
       | { code: 'quietHours' | 'stagger' | 'spoolChange'; until: number }
       | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
-      | { code: NonNullable<WaitInput['halt']> | 'switchingOn' }
+      | { code: NonNullable<WaitInput['halt']> | 'switchingOn' | 'spares' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -125,6 +125,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   stagger: EXPECTED,
   busy: EXPECTED,
   switchingOn: EXPECTED,
+  spares: EXPECTED,
   noFreePrinter: EXPECTED,
   noCopies: EXPECTED,
 

@@ -45,3 +45,11 @@ export function partitionPoint<T>(items: readonly T[], isBefore: (item: T) => bo
   }
   return low;
 }
+
+/** The items that tie for the lowest cost, in their order. */
+export function lowestBy<T>(items: readonly T[], cost: (item: T) => number): readonly T[] {
+  if (items.length < 2) return items;
+  const costs = items.map(cost);
+  const lowest = Math.min(...costs);
+  return items.filter((_, position) => costs[position] === lowest);
+}

@@ -1,9 +1,8 @@
 /** Refuses a person's start at once if the printer's live status forbids it. `apply` cannot see that status. */
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
-import { variantFor } from '#shared/domain/jobs/variants.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { acceptanceKey, isHard } from '#shared/domain/preflight/blockers.ts';
-import { ShopFacts } from '#shared/domain/preflight/facts.ts';
+import { ShopFacts, variantFor } from '#shared/domain/preflight/facts.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { checkStart, choicesOf, startJob } from '#shared/domain/prints/start.ts';
 import type { CommandResult } from '#shared/domain/results.ts';

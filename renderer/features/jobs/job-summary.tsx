@@ -1,4 +1,4 @@
-import { variantFor } from '#shared/domain/jobs/variants.ts';
+import { variantFor } from '#shared/domain/preflight/facts.ts';
 import type { Job, Print } from '#shared/domain/model.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { sumBy } from '#shared/lib/arrays.ts';

@@ -1,7 +1,7 @@
 /** Queue selectors: where each job can start, what each printer could print next, and what blocks them. */
 import { formatBlocker, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { NextJob } from '#shared/dispatch/forecast.ts';
-import { variantFor } from '#shared/domain/jobs/variants.ts';
+import { variantFor } from '#shared/domain/preflight/facts.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { recordBlockers } from '#shared/domain/preflight/availability.ts';

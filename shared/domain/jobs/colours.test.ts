@@ -3,7 +3,7 @@ import type { PlateFilament } from '../files/schema.ts';
 import { connect, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
-import { variantFor } from './variants.ts';
+import { variantFor } from '../preflight/facts.ts';
 
 const WHITE = '#ffffff';
 const RED = '#ff0000';

@@ -3,7 +3,7 @@ import type { PlateFilament } from '../files/schema.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { waitingJob } from '../preflight/suggest.ts';
-import { variantFor } from './variants.ts';
+import { variantFor } from '../preflight/facts.ts';
 
 const G = 1_000;
 const filament = (fields: Partial<PlateFilament>): PlateFilament => ({

@@ -33,8 +33,10 @@ import {
   materialsOf,
   type PartialMaterial,
   type Variant,
-  variantFor,
+  bestFor,
+  chooseVariant,
   variantOf,
+  variantsOf,
 } from './variants.ts';
 
 /** `ID:PLATE`, as used in forms and CSV cells. */
@@ -220,7 +222,7 @@ export function countingFor(draft: Draft, job: Job, { partsPerPlate }: Pick<Job,
 /** Gives a job that is assigned to a printer the plate for that printer, so that it reserves what that plate needs. */
 export function withPrintersPlate(draft: Draft, job: Job): Job {
   const printer = draft.get('printers', job.printer ?? '');
-  const variant = printer ? variantFor(libraryOf(draft), job, printer) : job;
+  const variant = printer ? chooseVariant(job, bestFor(variantsOf(libraryOf(draft), job), printer)) : job;
   if (variant === job) return job;
   const next = withVariant(draft, countingFor(draft, job, variant), variant);
   return { ...next, copies: requiredCopies(next, [...draft.printsOf(job.id)]) };

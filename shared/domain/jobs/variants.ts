@@ -1,5 +1,5 @@
 /** Chooses which plate of a job's part to print on a printer, and works out what that plate needs. */
-import { distinct } from '../../lib/arrays.ts';
+import { distinct, lowestBy } from '../../lib/arrays.ts';
 import { colourMatches } from '../filaments/matching.ts';
 import type { PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
@@ -46,33 +46,40 @@ export function variantsOf(library: Library, job: Job): Variant[] {
 export const fileIdsOf = (library: Library, job: Job): Id[] =>
   distinct(variantsOf(library, job).flatMap(({ fileId }) => fileId ?? []));
 
-/** The variants that suit the printer best, even if none fits. */
-export function bestFor(variants: readonly Variant[], printer: Printer): readonly Variant[] {
-  if (variants.length === 1) return variants;
-  const penalties = variants.map((variant) => filePenalty(variant, printer));
-  const lowest = Math.min(...penalties);
-  return variants.filter((_, position) => penalties[position] === lowest);
-}
+/** The variants whose model and nozzle suit the printer best, even if none fits. */
+export const bestFor = (variants: readonly Variant[], printer: Printer): readonly Variant[] =>
+  lowestBy(variants, (variant) => filePenalty(variant, printer));
 
-/** The time between two prints, which makes a full plate better than several small ones. */
-const CHANGE_SECONDS = 300;
-const DEFAULT_PART_SECONDS = 1_800;
+/** A part that nobody wants is as bad as changing this many plates. */
+const SPARE_COST = 2;
+
+/** Weighs the plates and the spares that it takes to make `parts`, beginning with `first` and ending with any one of `all`. */
+export function costOfPlates(first: Variant, all: readonly Variant[], parts: number): number {
+  const cost = (wanted: number, { partsPerPlate }: Variant) => {
+    const plates = Math.ceil(wanted / partsPerPlate);
+    return plates + SPARE_COST * (plates * partsPerPlate - wanted);
+  };
+  const fullPlates = Math.floor(parts / first.partsPerPlate);
+  // One full plate fewer may leave a remainder that another plate divides.
+  const costs = [fullPlates, fullPlates - 1].flatMap((plates) => {
+    const made = Math.min(parts, Math.max(1, plates) * first.partsPerPlate);
+    return all.map((last) => cost(made, first) + cost(parts - made, last));
+  });
+  return Math.min(...costs);
+}
 
 /**
- * Chooses among plates that suit a printer equally: the one that takes the least time for each part that is still
+ * Chooses among plates that suit a printer equally: by `costOfPlates`, and then by the time for each part that is still
  * wanted. A job that counts copies keeps its own plate.
  */
-export function chooseVariant(job: Job, variants: readonly Variant[], parts = waitingParts(job)): Variant {
+export function chooseVariant(job: Job, variants: readonly Variant[]): Variant {
   if (job.parts === null && variants.includes(job)) return job;
-  const cost = ({ estimateSeconds, partsPerPlate }: Variant) =>
-    ((estimateSeconds ?? partsPerPlate * DEFAULT_PART_SECONDS) + CHANGE_SECONDS) /
-    Math.min(partsPerPlate, Math.max(1, parts));
-  return variants.reduce((best, variant) => (cost(variant) < cost(best) ? variant : best));
+  const parts = Math.max(1, waitingParts(job));
+  const cheapest = lowestBy(variants, (variant) => costOfPlates(variant, variants, parts));
+  const secondsEach = ({ estimateSeconds, partsPerPlate }: Variant) =>
+    (estimateSeconds ?? Infinity) / Math.min(partsPerPlate, parts);
+  return lowestBy(cheapest, secondsEach)[0] ?? job;
 }
-
-/** The plate that the job's next copy would use on the printer. */
-export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
-  chooseVariant(job, bestFor(variantsOf(library, job), printer));
 
 function plateIn(library: Library, job: Job, plate: PlateRef): LibraryPlate | undefined {
   const entry = entryOf(findPart(library, job.part), plate);

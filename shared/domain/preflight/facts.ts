@@ -1,4 +1,5 @@
 /** The shop as preflight sees it. It caches what the queue would otherwise work out for every job and printer. */
+import { distinct, lowestBy, sumBy } from '../../lib/arrays.ts';
 import { Allocation, type Inventory } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
 import { bestFor, chooseVariant, type Variant, variantsOf } from '../jobs/variants.ts';
@@ -6,11 +7,13 @@ import type { Job, Printer } from '../model.ts';
 import { type Library, libraryOf } from '../parts/plates.ts';
 import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { emptyToolsOf, type MachineStatus, reportedMachine } from '../machines/status.ts';
+import { fitsModel } from '../machines/sliced-for.ts';
 import { type SlotState, slotStates } from '../machines/slot-states.ts';
 import { SpoolFinder } from './spool-finder.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { statusBlockers, unsettledTrays } from './availability.ts';
+import { severityOf } from './blockers.ts';
 import type { Blocker } from './schema.ts';
 import { compatibilityBlockers, profileKey } from './compatibility.ts';
 import { type Requirements, requirementsOf } from './requirements.ts';
@@ -38,7 +41,7 @@ export class ShopFacts {
   readonly #statuses: Statuses | undefined;
   readonly #printers = new Map<Printer, PrinterFacts>();
   #allocation: Allocation | null = null;
-  readonly #variants = new Map<Job, readonly Variant[]>();
+  readonly #checkers = new Map<Job, PlateChecker>();
   readonly #compatibility = new Map<Job, Map<string, Compatibility>>();
 
   /**
@@ -75,30 +78,60 @@ export class ShopFacts {
     return facts;
   }
 
-  variants(job: Job): readonly Variant[] {
-    const variants = this.#variants.get(job) ?? variantsOf(this.records, job);
-    this.#variants.set(job, variants);
-    return variants;
+  /** The plates that the printer chooses among. */
+  choices(job: Job, printer: Printer): readonly Variant[] {
+    return this.#checkerOf(job).choices(printer, this.about(printer).machine);
   }
 
   /** @param variant the plate to check, if not the one that the job's next copy would use */
   compatibility(job: Job, printer: Printer, variant?: Variant): Compatibility {
     const { machine, profile } = this.about(printer);
-    const compute = (chosen: Variant) => {
-      const file = this.records.files.get(chosen.fileId ?? '');
-      const requirements = requirementsOf(chosen, file, printer, machine);
-      return {
-        requirements,
-        blockers: compatibilityBlockers(requirements, job, printer, machine, this.variants(job)),
-      };
-    };
-    if (variant !== undefined) return compute(variant);
+    const checker = this.#checkerOf(job);
+    if (variant !== undefined) return checker.check(variant, printer, machine);
     const byProfile = this.#compatibility.get(job) ?? new Map<string, Compatibility>();
-    const found = byProfile.get(profile) ?? compute(chooseVariant(job, bestFor(this.variants(job), printer)));
+    const found =
+      byProfile.get(profile) ??
+      checker.check(chooseVariant(job, this.choices(job, printer)), printer, machine);
     this.#compatibility.set(job, byProfile.set(profile, found));
     return found;
   }
+
+  #checkerOf(job: Job): PlateChecker {
+    const checker = this.#checkers.get(job) ?? plateChecker(this.records, job);
+    this.#checkers.set(job, checker);
+    return checker;
+  }
 }
+
+/** How much each kind of blocker counts against a plate. One hard blocker is as bad as any number of blockers. */
+const FLAWS = { manual: 1, soft: 2, hard: 4 };
+
+const flawsOf = ({ blockers }: Compatibility) =>
+  Math.min(
+    FLAWS.hard,
+    sumBy(distinct(blockers.map(severityOf)), (severity) => FLAWS[severity]),
+  );
+
+type PlateChecker = ReturnType<typeof plateChecker>;
+
+function plateChecker(library: Library, job: Job) {
+  const variants = variantsOf(library, job);
+  function check(variant: Variant, printer: Printer, machine: Machine): Compatibility {
+    const requirements = requirementsOf(variant, library.files.get(variant.fileId ?? ''), printer, machine);
+    return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, variants) };
+  }
+  /** A plate that cannot be used must not hide one that can, so the blockers count before the model. */
+  function choices(printer: Printer, machine: Machine): readonly Variant[] {
+    const forModel = lowestBy(variants, ({ printerModel }) => Number(!fitsModel(printerModel, printer)));
+    const usable = lowestBy(forModel, (variant) => flawsOf(check(variant, printer, machine)));
+    return bestFor(usable, printer);
+  }
+  return { check, choices };
+}
+
+/** The plate that the job's next copy would use on the printer, as far as the records tell. */
+export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
+  chooseVariant(job, plateChecker(library, job).choices(printer, printer.connection?.machine ?? UNKNOWN_MACHINE));
 
 export const factsIn = (draft: Draft): ShopFacts =>
   new ShopFacts({ ...inventoryOf(draft), ...libraryOf(draft) });

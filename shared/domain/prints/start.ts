@@ -17,7 +17,7 @@ import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../j
 import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
-import { factsIn } from '../preflight/facts.ts';
+import { factsIn, variantFor } from '../preflight/facts.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Choice } from '../preflight/mapping.ts';
 import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
@@ -27,7 +27,7 @@ import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { summarise } from './usage.ts';
 import { countingFor } from '../jobs/files.ts';
-import { type Variant, variantFor } from '../jobs/variants.ts';
+import type { Variant } from '../jobs/variants.ts';
 import { libraryOf } from '../parts/plates.ts';
 import { isSubstitute, madeFrom } from './substitutes.ts';
 import { recountParts } from './rejects.ts';

@@ -1,0 +1,52 @@
+/** Which printer should make a job's last parts, when its plates differ. Times are epoch milliseconds. */
+import { costOfPlates } from '../domain/jobs/variants.ts';
+import { TURNAROUND_MS } from './availability.ts';
+import { nextWithin } from './hours.ts';
+import { copiesOn, type Fit, type Model, type PrinterState } from './model.ts';
+import { hasFilament } from './supply.ts';
+
+type IsAvailable = (printer: PrinterState, fit: Fit) => boolean;
+
+/**
+ * The available printers that would make the rest of a job better than `fit` would from `at`: less late, or else with
+ * fewer spares and plates. The best come first. Empty until one plate can end the job.
+ */
+export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvailable: IsAvailable) {
+  const { job, fits, waiting } = fit.work;
+  function rate(one: Fit) {
+    const printers = one.group.printers.filter((printer) => isAvailable(printer, one));
+    const startAt = one === fit ? at : Math.max(at, ...printers.map(({ freeAt }) => freeAt));
+    let endAt = startAt + one.ms;
+    for (let round = 1; round < copiesOn(one) / Math.max(1, printers.length); round++)
+      endAt = (one.ejects ? endAt : nextWithin(staffed, endAt + TURNAROUND_MS)) + one.ms;
+    const lateMs = Math.max(0, endAt - (job.dueAt ?? Infinity));
+    return { fit: one, printers, lateMs, cost: costOfPlates(one.variant, one.choices, waiting) };
+  }
+  type Rating = ReturnType<typeof rate>;
+  const compare = (a: Rating, b: Rating) => a.lateMs - b.lateMs || a.cost - b.cost;
+  const others = fits.filter(
+    (one) => one !== fit && (one.automatic || !fit.automatic) && Math.min(copiesOn(one), copiesOn(fit)) === 1,
+  );
+  if (others.length === 0) return [];
+  const own = rate(fit);
+  return others
+    .map(rate)
+    .filter((other) => compare(other, own) < 0)
+    .sort(compare)
+    .flatMap((other) => other.printers.map((printer) => ({ printer, fit: other.fit })));
+}
+
+/**
+ * Whether a plate that would make spares leaves the rest to a printer that is already on the job. That ends as soon as
+ * the other printer turns to something else, so the job never waits behind other work.
+ */
+export function leavesRest(model: Model, fit: Fit, at: number): boolean {
+  const { job, waiting } = fit.work;
+  const goesOn: IsAvailable = (printer, other) =>
+    printer.lastJob === job.id &&
+    printer.freeAt >= at &&
+    printer.freeAt < Infinity &&
+    other.variant.partsPerPlate < fit.variant.partsPerPlate &&
+    hasFilament(printer, other);
+  return fit.variant.partsPerPlate > waiting && betterForRest(model, fit, at, goesOn).length > 0;
+}
