@@ -5,7 +5,7 @@ import { median, quantile } from '#electron/test/support/statistics.ts';
 import { history } from '#electron/test/support/large-shop/history.ts';
 import { fetchMetrics } from '#electron/test/support/metrics.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
-import { dispatch, planning } from './dispatch.ts';
+import { dispatch, planning, plates } from './dispatch.ts';
 import { estimate } from './estimate.ts';
 import { metadata } from './metadata.ts';
 import { printers } from './printers.ts';
@@ -49,6 +49,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
   { name: 'usage-profile', supportsEtcd: false, inProcess: true, round: usageProfile },
   { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
+  { name: 'plates', supportsEtcd: false, inProcess: true, round: plates },
   { name: 'estimate', supportsEtcd: false, inProcess: true, round: estimate },
   { name: 'dispatch', supportsEtcd: false, round: dispatch },
   { name: 'replication', supportsEtcd: false, round: replication },

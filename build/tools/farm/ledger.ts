@@ -22,6 +22,10 @@ export type Result = Readonly<{
   orderedHours: number;
   lateOrders: number;
   finishedOrders: number;
+  /** The parts of the finished orders. */
+  deliveredParts: number;
+  /** Good parts beyond those that were ordered. */
+  spareParts: number;
   /** From arrival to the end of the last print, over all finished orders. */
   leadHours: number;
   /** The finished orders that were known on the last morning before their end. */
@@ -56,12 +60,13 @@ export class Ledger {
   result(): Result {
     const all = [...this.#farm.shop.jobs.values()];
     const orders = this.#orders.flatMap(({ at, dueAt, lines }) => {
-      const jobs = all.filter((job) => lines.some(({ fileId }) => fileId === job.fileId));
+      const jobs = all.filter((job) => lines.some(({ plates }) => plates.has(job.fileId ?? '')));
       // One that came after the week's last visit has no jobs.
       if (jobs.length === 0) return [];
       const endedAt = Math.max(...jobs.map((job) => this.#endOf(job)));
       const hours = sumBy(lines, 'hours');
-      return { dueAt, endedAt, hours, leadMs: endedAt - at, errorMs: this.#errorMs(jobs, endedAt) };
+      const parts = sumBy(lines, 'quantity');
+      return { dueAt, endedAt, hours, parts, leadMs: endedAt - at, errorMs: this.#errorMs(jobs, endedAt) };
     });
     const finished = orders.filter(({ endedAt }) => endedAt < Infinity);
     const errors = finished.flatMap(({ errorMs }) => errorMs ?? []);
@@ -74,6 +79,11 @@ export class Ledger {
       orderedHours: Math.round(sumBy(orders, 'hours')),
       lateOrders: orders.filter(({ dueAt, endedAt }) => isLate(dueAt, endedAt)).length,
       finishedOrders: finished.length,
+      deliveredParts: sumBy(finished, 'parts'),
+      spareParts: sumBy(
+        [...this.#farm.shop.parts.values()].flatMap(({ stock }) => stock),
+        'quantity',
+      ),
       leadHours: Math.round(sumBy(finished, 'leadMs') / HOUR_MS),
       forecastOrders: errors.length,
       accurateOrders: errors.filter((ms) => ms <= ACCURATE_MS).length,

@@ -18,10 +18,11 @@ type Options = {
   policy?: (keyof typeof POLICIES)[];
   selfClearing: boolean;
   orders: boolean;
+  models?: 'one' | 'all';
   json?: true;
 };
 
-const { seed, seeds, workload, policy, selfClearing, orders, json } = new Command('sim:farm')
+const { seed, seeds, workload, policy, selfClearing, orders, models, json } = new Command('sim:farm')
   .description('Play a busy week of 20 printers under each dispatch policy.')
   .addOption(countOption('--seed <number>', 'the first seed', 0).default(1))
   .addOption(countOption('--seeds <count>', 'how many weeks to add up').default(1))
@@ -33,12 +34,17 @@ const { seed, seeds, workload, policy, selfClearing, orders, json } = new Comman
   .addOption(new Option('--policy <names...>', 'play only these').choices(Object.keys(POLICIES)))
   .option('--self-clearing', 'let every printer clear its own plate', false)
   .option('--orders', 'combine the jobs into orders of one to four parts', false)
+  .addOption(
+    new Option('--models <which>', 'put several parts on a plate, and slice each for one model or for all')
+      .choices(['one', 'all'])
+      .implies({ orders: true }),
+  )
   .option('--json', 'print JSON')
   .parse()
   .opts<Options>();
 
 function total(chosen: Policy): Result {
-  const variation = { lengths: workload, selfClearing, multiPart: orders };
+  const variation = { lengths: workload, selfClearing, multiPart: orders, models };
   const weeks = Array.from({ length: seeds }, (_, n) =>
     playWeek(createWorkload(seed + n, variation), chosen),
   );

@@ -21,3 +21,12 @@ it('finishes orders sooner on printers that clear their own plate', () => {
   );
   expect(unattended.accurateOrders).toBeGreaterThan(0.8 * unattended.forecastOrders);
 });
+
+it('delivers more of the same orders if every model has a plate', () => {
+  const play = (models: 'one' | 'all') =>
+    playWeek(createWorkload(1, { scale: 0.5, jobs: 100, multiPart: true, models }), planner);
+  const one = play('one');
+  const all = play('all');
+  expect(all.orderedHours).toBe(one.orderedHours);
+  expect(all.deliveredParts).toBeGreaterThan(one.deliveredParts);
+});

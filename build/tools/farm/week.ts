@@ -33,7 +33,9 @@ class Week {
     this.#ledger = new Ledger(this.#farm, orders);
     this.#expected = new Set(orders);
     this.#lines = new Map(
-      orders.flatMap(({ lines }) => lines.map((line) => [line.fileId, { line, starts: 0 }])),
+      orders
+        .flatMap(({ lines }) => lines.map((line) => ({ line, starts: 0 })))
+        .flatMap((source) => [...source.line.plates.keys()].map((file) => [file, source] as const)),
     );
     this.#farm.do(...setup);
   }
@@ -117,7 +119,7 @@ class Week {
       const print = shop.prints.get(printId ?? '');
       const source = this.#lines.get(print?.fileId ?? '');
       if (!print?.job || source === undefined || this.#running.has(id)) continue;
-      const run = source.line.run(source.starts++);
+      const run = source.line.run(source.starts++, source.line.plates.get(print.fileId ?? '') ?? 0);
       const ejects = run.progress === 1 && willEject(print);
       this.#running.set(id, { ...run, print: print.id, job: print.job, endedAt: now + run.ms, ejects });
       this.#farm.do(reportsOf(shop, id).advance('starting'));

@@ -11,9 +11,23 @@ export const END = MONDAY + 7 * DAY_MS;
 export const OPENS = 8 * HOUR_MS;
 export const CLOSES = 18 * HOUR_MS;
 
-/** Printers per model. Orders are sliced for the models in the same proportion. */
+/** `bed` and `time` are the parts on a plate and the time for each, relative to an MK4S. */
+const MODELS = {
+  MK4S: { maker: 'Prusa', slots: 1, bed: 1, time: 1 },
+  P1S: { maker: 'Bambu Lab', slots: 4, bed: 1.25, time: 0.85 },
+  MINI: { maker: 'Prusa', slots: 1, bed: 0.6, time: 1.4 },
+  XL: { maker: 'Prusa', slots: 2, bed: 2.5, time: 1.1 },
+  K1C: { maker: 'Creality', slots: 1, bed: 0.9, time: 0.9 },
+  COREONE: { maker: 'Prusa', slots: 1, bed: 1.05, time: 0.95 },
+};
+type ModelName = keyof typeof MODELS;
+type Fleet = Readonly<Partial<Record<ModelName, number>>>;
+/** Printers per model. Without `models`, orders are sliced for the models in the same proportion. */
 const FLEET = { MK4S: 8, P1S: 6, MINI: 4, XL: 2 };
-const SLOTS = { MK4S: 1, P1S: 4, MINI: 1, XL: 2 };
+/** With `models`, this share of the parts was first sliced for the MK4S, of which there are the most. */
+const MAIN_MODEL_SHARE = 0.7;
+/** With `models`, percent of parts by how many fit on an MK4S. */
+const PER_PLATE = { 1: 25, 2: 20, 4: 25, 6: 15, 12: 15 };
 /** Percent of orders. */
 const FILAMENTS = {
   'PLA Black': 26,
@@ -46,12 +60,14 @@ const SELF_CLEARING = { selfClearing: true, ejectSnippet: 'EJECT', maxEjectHeigh
 const heightMm = (hours: number) => Math.min(170, Math.ceil(10 * hours));
 
 export type Input = CommandInput | InternalCommand;
-/** A file, and the copies that are wanted of it. */
+/** A part, and how many are wanted of it. */
 export type Line = Readonly<{
-  fileId: string;
+  /** The hours that each of its plates takes, by file. */
+  plates: ReadonlyMap<string, number>;
+  quantity: number;
   hours: number;
   /** How its nth print really goes, whichever policy starts it. */
-  run: (n: number) => Readonly<{ ms: number; progress: number }>;
+  run: (n: number, hours: number) => Readonly<{ ms: number; progress: number }>;
 }>;
 export type Order = Readonly<{
   at: number;
@@ -69,6 +85,9 @@ export type Variation = Readonly<{
   selfClearing?: boolean;
   /** The same files arrive through `order.create`, several at a time. */
   multiPart?: boolean;
+  /** With `multiPart`, plates hold several parts, and each part has a plate for one model or for all of them. */
+  models?: 'one' | 'all' | undefined;
+  fleet?: Fleet;
 }>;
 
 export function createWorkload(seed: number, variation: Variation = {}): Workload {
@@ -76,29 +95,33 @@ export function createWorkload(seed: number, variation: Variation = {}): Workloa
   const setup = [...setUpShop(random, variation)];
   const length = variation.jobs ?? PRINT_LENGTHS[variation.lengths ?? 'default'].jobs;
   const requests = Array.from({ length }, (_, n) => createRequest(random, `J${n}`, variation));
-  const orders = variation.multiPart ? [...combine(random, requests)] : requests.map(asJob);
+  const sliced = variation.models ? requests.map((request) => asPart(random, request, variation)) : requests;
+  const orders = variation.multiPart ? [...combine(random, sliced)] : sliced.map(asJob);
   return { setup, orders: orders.sort((a, b) => a.at - b.at) };
 }
+
+const modelsOf = (fleet: Fleet) => Object.keys(fleet) as ModelName[];
 
 function productOf(name: string) {
   const [material = '', colour = ''] = name.split(' ');
   return { material, colour };
 }
 
-function* setUpShop(random: Random, { scale = 1, selfClearing }: Variation): Generator<Input> {
+function* setUpShop(random: Random, { scale = 1, selfClearing, fleet = FLEET }: Variation): Generator<Input> {
   yield { type: 'settings.edit', staffedHours: [{ days: [1, 2, 3, 4, 5], from: '08:00', to: '18:00' }] };
-  for (const model of Object.keys(FLEET) as (keyof typeof FLEET)[])
-    for (let n = 0; n < FLEET[model] * scale; n++) {
+  for (const model of modelsOf(fleet))
+    for (let n = 0; n < (fleet[model] ?? 0) * scale; n++) {
       const id = `${model}-${n}`;
+      const { maker, slots } = MODELS[model];
       yield printer(id, {
-        maker: model === 'P1S' ? 'Bambu Lab' : 'Prusa',
+        maker,
         model,
-        slots: SLOTS[model],
+        slots,
         autoDispatch: true,
         ...(selfClearing && SELF_CLEARING),
       });
       yield connect(id);
-      for (let slot = 1; slot <= SLOTS[model]; slot++) {
+      for (let slot = 1; slot <= slots; slot++) {
         const remainingMg = random.between(100, 1_000) * 1_000;
         yield spool(`${id}-${slot}`, { remainingMg }, productOf(random.weighted(FILAMENTS)));
         yield { type: 'spool.move', id: `${id}-${slot}`, printer: id, slot };
@@ -121,31 +144,72 @@ function createRequest(random: Random, id: string, { lengths = 'default', selfCl
   const hours = Math.min(maxHours, Math.max(minHours, medianHours * Math.exp(0.9 * normal)));
   const weightMg = Math.round(hours * random.between(10, 25)) * 1_000;
   const { material, colour } = productOf(random.weighted(FILAMENTS));
-  const filaments = [{ tool: 0, material, colourHex: null, weightMg, lengthMm: null }];
   const size = selfClearing && { scan: { heightMm: heightMm(hours), repeats: 1 } };
-  const plates = [plate({ estimateSeconds: Math.round(hours * 3_600), filaments, ...size })];
+  const slice = (name: string, printerModel: string, plateHours: number, plateMg: number) => {
+    const filaments = [{ tool: 0, material, colourHex: null, weightMg: plateMg, lengthMm: null }];
+    const plates = [plate({ estimateSeconds: Math.round(plateHours * 3_600), filaments, ...size })];
+    return file(name, { printerModel, plates });
+  };
   const runSeed = random.int(2 ** 30);
-  const upload = file(id, { printerModel: random.weighted(FLEET), plates });
+  const uploads: Input[] = [slice(id, random.weighted(FLEET), hours, weightMg)];
   const wanted = { material, weightMg, ...(random.chance(0.85) && { colour }) };
   const copies = factor * Number(random.weighted<string>(COPIES));
   const priority = Number(random.chance(0.05));
   const dueAt = random.chance(0.6) ? midnight + random.between(2, 8) * DAY_MS + CLOSES : null;
   const line: Line = {
-    fileId: fileId(id),
+    plates: new Map([[fileId(id), hours]]),
+    quantity: copies,
     hours: copies * hours,
-    run(n) {
+    run(n, plateHours) {
       const luck = new Random(runSeed + n);
       const progress = luck.chance(FAILURE_RATE) ? luck.next() : 1;
-      return { ms: Math.round(hours * HOUR_MS * (0.95 + 0.15 * luck.next()) * progress), progress };
+      return { ms: Math.round(plateHours * HOUR_MS * (0.95 + 0.15 * luck.next()) * progress), progress };
     },
   };
-  return { id, at, upload, wanted, copies, priority, dueAt, line };
+  return { id, at, hours, slice, uploads, wanted, copies, priority, dueAt, line };
 }
 
-function asJob({ id, at, upload, wanted, copies, priority, dueAt, line }: Request): Order {
+/** Takes the request's plate for that of an MK4S. It draws the same numbers for `one` as for `all`. */
+function asPart(
+  random: Random,
+  request: Request,
+  { models, fleet = FLEET, lengths = 'default' }: Variation,
+): Request {
+  const { id, hours, copies, wanted } = request;
+  const perPlate = Number(random.weighted<string>(PER_PLATE));
+  const quantity = copies * perPlate - random.int(perPlate);
+  const { MK4S, ...others } = fleet;
+  const first = random.chance(MAIN_MODEL_SHARE) ? 'MK4S' : (random.weighted<string>(others) as ModelName);
+  const rest = models === 'all' ? modelsOf(fleet).filter((model) => model !== first) : [];
+  const plates = [first, ...rest].map((model) => {
+    const { bed, time } = MODELS[model];
+    const partHours = (time * hours) / perPlate;
+    const mostParts = Math.floor(PRINT_LENGTHS[lengths].maxHours / partHours);
+    const parts = Math.max(1, Math.min(mostParts, Math.round(bed * perPlate)));
+    const weightMg = Math.round((parts * wanted.weightMg) / perPlate);
+    const upload = request.slice(`${id}-${model}`, model, parts * partHours, weightMg);
+    return { upload, parts, hours: parts * partHours };
+  });
+  const part: Input = {
+    type: 'part.create',
+    name: id,
+    plates: plates.map(({ upload, parts }) => ({ fileId: upload.id, quantity: parts })),
+  };
+  const line: Line = {
+    ...request.line,
+    plates: new Map(plates.map((one) => [one.upload.id, one.hours])),
+    quantity,
+    hours: (quantity * hours) / perPlate,
+  };
+  return { ...request, uploads: [...plates.map(({ upload }) => upload), part], line };
+}
+
+const firstFile = ({ plates }: Line) => [...plates.keys()][0];
+
+function asJob({ id, at, uploads, wanted, copies, priority, dueAt, line }: Request): Order {
   const materials = [{ tool: 0, ...wanted, ...(wanted.colour && { colourRequired: true }) }];
-  const job: Input = { type: 'job.create', id, fileId: line.fileId, materials, copies, priority, dueAt };
-  return { at, dueAt, commands: [upload, job], lines: [line] };
+  const job: Input = { type: 'job.create', id, fileId: firstFile(line), materials, copies, priority, dueAt };
+  return { at, dueAt, commands: [...uploads, job], lines: [line] };
 }
 
 /** Each order has the dates and priority of its first file. */
@@ -153,16 +217,17 @@ function* combine(random: Random, requests: Request[]): Generator<Order> {
   for (let first; (first = requests[0]);) {
     const { id, at, dueAt, priority } = first;
     const parts = requests.splice(0, Number(random.weighted<string>(LINES)));
-    const lines = parts.map(({ line, copies, wanted }) => ({
-      fileId: line.fileId,
-      quantity: copies,
-      ...wanted,
+    const lines = parts.map(({ line, wanted: { material, colour } }) => ({
+      fileId: firstFile(line),
+      quantity: line.quantity,
+      material,
+      colour,
     }));
     const order: Input = { type: 'order.create', customer: id, dueAt, priority, lines };
     yield {
       at,
       dueAt,
-      commands: [...parts.map(({ upload }) => upload), order],
+      commands: [...parts.flatMap(({ uploads }) => uploads), order],
       lines: parts.map(({ line }) => line),
     };
   }
