@@ -26,6 +26,18 @@ const outlook = {
 
 export const OrderFigures = z.object({
   ...outlook,
+  missingPlates: z
+    .object({
+      models: z.array(z.string()).readonly(),
+      parts: z.array(z.object({ id: z.string(), name: z.string() })).readonly(),
+      expectedAt: z.number(),
+      late: z.boolean(),
+    })
+    .nullish()
+    .meta({
+      description:
+        'The idle printer models that lack a plate of its parts, and its finish if they had one. Null if that would not help. Only in an estimate, and in a late order that is read by its ID.',
+    }),
   wantedParts: z.int(),
   goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
   partsFromStock: z.int(),

@@ -34,7 +34,7 @@ export type Availability = {
  * The waits that outlast a printer's present print, unless somebody acts. Dispatch stops at the first reason, which may
  * hide others: a manual printer can also be offline.
  */
-export function lastingWaits(around: Surroundings, printer: Printer): Wait[] {
+export function lastingWaits(around: WaitInput, printer: Printer): Wait[] {
   const { statuses, halt } = around;
   const status = statuses.get(printer.id);
   const awake = isOnStandby(printer, status) ? asIfOn(printer) : printer;
@@ -49,7 +49,7 @@ export function lastingWaits(around: Surroundings, printer: Printer): Wait[] {
 }
 
 /** Whether the forecast can count on a printer. One that a person has switched off at its plug is meant to stay off. */
-export const isInService = (around: Surroundings, printer: Printer): boolean =>
+export const isInService = (around: WaitInput, printer: Printer): boolean =>
   (shutdownOf(printer) === null || isOnStandby(printer, around.statuses.get(printer.id))) &&
   !lastingWaits(around, printer).some((wait) => ruleOf(wait).isOpenEnded);
 

@@ -29,7 +29,8 @@ const nightMs = ({ sample }: Group) => (sample.selfClearing ? NIGHT_MS.selfClear
 const printersLike = ({ work, ms, variant }: Fit) =>
   sumBy(
     work.fits,
-    (other) => (other.group.printers.length * other.variant.partsPerPlate * ms) / (variant.partsPerPlate * other.ms),
+    (other) =>
+      (other.group.printers.length * other.variant.partsPerPlate * ms) / (variant.partsPerPlate * other.ms),
   );
 
 /** Sets the `urgency` of a group's fits for the prints that start at `at`, unless it is known already. */
@@ -109,7 +110,10 @@ function supplyOf(staffed: readonly Period[], group: Group, at: number) {
 function datesOf(staffed: readonly Period[], fit: Fit, dueAt: number): Dates {
   const { work, group, ms, needs, ejects } = fit;
   if (fit.dates?.parts === work.waiting) return fit.dates;
-  const printers = Math.max(1, Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)));
+  const printers = Math.max(
+    1,
+    Math.min(printersLike(fit), ...needs.map(({ requirement }) => requirement.size)),
+  );
   const rounds = Math.ceil(copiesOn(fit) / printers);
   const counted = Math.min(rounds, MAX_ROUNDS);
   let startAt = dueAt;

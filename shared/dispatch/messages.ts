@@ -5,6 +5,7 @@ import type { Decision } from '../domain/dispatch/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
+import type { MissingPlates } from './missing-plates.ts';
 import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './waits.ts';
@@ -75,6 +76,18 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
       return formatObstacle(translator, obstacle);
   }
 }
+
+/** @param time `finishAt`, as the caller shows times */
+export const formatMissingPlates = (
+  { t, andList }: Translator,
+  { models, parts }: Pick<MissingPlates, 'models' | 'parts'>,
+  time: string,
+): string =>
+  t('estimate.missingPlates', {
+    models: andList(models),
+    parts: andList(parts.map(({ name }) => name)),
+    time,
+  });
 
 /** `2 days late`, `≥ 3 h late` or `At risk`. Empty for a job that is on time. */
 export function formatLateness(

@@ -116,7 +116,11 @@ describe('estimateOrder', () => {
     shop.do({ type: 'part.count', id: 'PT-0001', stock: 2 });
     const command = order('A', [{ sku: 'HOOK', quantity: 5 }]);
     drain(estimateOrder(input(), CommandSchema.parse(command) as OrderChange));
-    expect([shop.orders.size, shop.jobs.size, shop.parts.get('PT-0001')?.stock]).toMatchObject([0, 0, [{ quantity: 2 }]]);
+    expect([shop.orders.size, shop.jobs.size, shop.parts.get('PT-0001')?.stock]).toMatchObject([
+      0,
+      0,
+      [{ quantity: 2 }],
+    ]);
     expect(estimateAndSave(command)).toMatchObject({
       outlook: { finishAt: afterPlates(3) },
       summary: { fromStock: 2, expectedCost: { cents: 600 }, margin: { cents: 1_900 } },

@@ -12,6 +12,7 @@ import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
 import { RULES_VERSION } from '../domain/versions.ts';
 import { type Forecast, forecast } from './forecast.ts';
+import { type MissingPlates, missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
 import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
 import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';
@@ -44,6 +45,8 @@ export type OrderEstimate = Readonly<{
   toBuy: readonly Shortfall[];
   /** The outlook if the filament that the order waits for arrived now. Null if it waits for none. */
   onceSupplied: OrderOutlook | null;
+  /** The plates that would make it finish sooner, once it has its filament. */
+  missingPlates: MissingPlates | null;
   /** The orders and jobs that this order would make late, now or once its filament arrives. Earliest due date first. */
   makesLate: readonly Delay[];
 }>;
@@ -67,6 +70,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   yield;
   const outlook = outlookIn(saved, order);
   const supplied = outlook.obstacle && (yield* withFilament(shop, order, shortages, input));
+  const best = supplied ?? saved;
   return {
     ok: true,
     order,
@@ -74,6 +78,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
     outlook,
     toBuy,
     onceSupplied: supplied && outlookIn(supplied, order),
+    missingPlates: yield* missingPlates({ ...input, shop: best.shop }, order, best),
     makesLate: yield* newlyLate(supplied ? [saved, supplied] : [saved], order, input),
   };
 }
@@ -97,9 +102,8 @@ function run(
 /** A shop with its forecast. */
 type Scenario = JobOutlooks & Readonly<{ shop: Shop }>;
 
-function* scenarioOf(shop: Shop, input: EstimateInput): Generator<undefined, Scenario> {
-  const { jobs } = yield* forecast({ ...input, shop });
-  return { shop, jobs, now: input.now };
+function* scenarioOf(shop: Shop, input: EstimateInput): Generator<undefined, Scenario & Forecast> {
+  return { ...(yield* forecast({ ...input, shop })), shop, now: input.now };
 }
 
 function outlookIn(scenario: Scenario, order: Order): OrderOutlook {
@@ -114,7 +118,7 @@ function* withFilament(
   order: Order,
   shortages: readonly Shortage[],
   input: EstimateInput,
-): Generator<undefined, Scenario | null> {
+): Generator<undefined, (Scenario & Forecast) | null> {
   const purchases = purchasesFor(order.id, saved, shortages);
   if (purchases.length === 0) return null;
   const shop = new ShopOverlay(saved);

@@ -61,7 +61,7 @@ export function orderOutlook(
 }
 
 /** Leaves out a job that is finishing a plate whose parts are no longer wanted. */
-const awaitedJobs = ({ jobs }: Pick<Shop, 'jobs'>, order: Order): Job[] =>
+export const awaitedJobs = ({ jobs }: Pick<Shop, 'jobs'>, order: Order): Job[] =>
   order.items
     .flatMap((item) => (neededParts(order, item) > 0 ? item.jobs : []))
     .flatMap((id) => jobs.get(id) ?? [])

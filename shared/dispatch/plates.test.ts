@@ -27,7 +27,8 @@ function setUp(ids: readonly string[], remainingMg = 1_000_000) {
   for (const id of ids) {
     shop.do(
       printer(id, { model: id.split('-')[0], autoDispatch: true, heightMm: 200 }),
-      spool(id, { printer: id, remainingMg }),
+      spool(id, { remainingMg }),
+      { type: 'spool.move', id, printer: id },
       connect(id),
       { type: 'printer.clear', id },
     );
@@ -70,7 +71,7 @@ describe('a part with plates for several models', () => {
   beforeEach(() => setUp(['MK4S', 'MINI']));
 
   it('books enough of the smaller plates', () => {
-    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.edit', id: 'MK4S', state: 'maintenance' });
+    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S' });
     queue(24);
     expect(forecastHours()).toEqual({ MK4S: [], MINI: [1, 1, 1, 1, 1, 1] });
   });
@@ -83,7 +84,7 @@ describe('a part with plates for several models', () => {
   });
 
   it('counts the parts of a job that counts copies', () => {
-    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.edit', id: 'MK4S', state: 'maintenance' });
+    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S' });
     shop.do({ type: 'job.create', id: 'J', fileId: fileId('clip-MK4S'), copies: 1 });
     expect(forecastHours().MINI).toEqual([1, 1, 1]);
   });
@@ -116,7 +117,7 @@ describe('a part with plates for several models', () => {
 
   it.each([
     ['nobody clears its plate', () => shop.advance(HOUR_MS)],
-    ['it is taken out of service', () => shop.do({ type: 'printer.edit', id: 'MINI', state: 'maintenance' })],
+    ['it is taken out of service', () => shop.do({ type: 'printer.maintain', id: 'MINI' })],
     [
       'it takes another job',
       () => {

@@ -10,14 +10,7 @@ import { contentOf, reportedContent } from '../domain/machines/slot-states.ts';
 import { afterPrint } from './availability.ts';
 import { sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
-import {
-  type Fit,
-  type Model,
-  type Need,
-  type PrinterState,
-  type SpoolState,
-  takeParts,
-} from './model.ts';
+import { type Fit, type Model, type Need, type PrinterState, type SpoolState, takeParts } from './model.ts';
 import { betterForRest, leavesRest } from './last-plates.ts';
 import { followingWork } from './night.ts';
 import { changeCost, isNearlyEmpty, POINTS, Scorer } from './score.ts';
@@ -256,7 +249,10 @@ export class Round {
     const { facts } = this.#model;
     const { job } = fit.work;
     if (this.#mode === 'predict')
-      return facts.allocation.coversNextCopy(job, fit.variant) && sensorBlockers(this.#model, job, printer).length === 0;
+      return (
+        facts.allocation.coversNextCopy(job, fit.variant) &&
+        sensorBlockers(this.#model, job, printer).length === 0
+      );
     const chosen = isReady
       ? []
       : supplies.flatMap(({ need, spool }) => need.tools.map((tool) => ({ tool, spool: spool.id })));

@@ -48,7 +48,8 @@ export function* findStalls(
   const unclaimed = new Map(waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(job)]));
   const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job ?? '');
   function claim(job: Job | undefined, printer: Printer): void {
-    if (job) addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.variant.partsPerPlate);
+    if (job)
+      addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.variant.partsPerPlate);
   }
   for (const { printer } of printers) claim(preparedOn(printer), printer);
 
@@ -90,7 +91,10 @@ function suits(model: Model, job: Job, state: PrinterState): boolean {
   const { jobs, facts, now } = model;
   const { printer, group } = state;
   const fits = jobs.get(job.id)?.fits ?? [];
-  if (fits.length > 0) return fits.some((fit) => fit.group === group && !waitsElsewhere(fit, state) && !leavesRest(model, fit, now));
+  if (fits.length > 0)
+    return fits.some(
+      (fit) => fit.group === group && !waitsElsewhere(fit, state) && !leavesRest(model, fit, now),
+    );
   return (
     (job.printer ?? printer.id) === printer.id && !facts.compatibility(job, printer).blockers.some(isHard)
   );

@@ -3,7 +3,9 @@ import type { Command } from 'commander';
 import type { z } from 'zod';
 import { OrderFigures } from '#shared/contract/orders.ts';
 import { Order as StoredOrder } from '#shared/contract/v2.ts';
+import { formatMissingPlates } from '#shared/dispatch/messages.ts';
 import { goodPartsOf, hasUnknownSku, ORDER_STATES } from '#shared/domain/orders/schema.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 import { formatZonedTime } from '#shared/i18n/zoned-time.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { type CliContext, keyOption } from '../context.ts';
@@ -69,10 +71,12 @@ export function addOrderCommands(program: Command, context: CliContext): void {
 const formatDate = (at: number | null, timeZone: string) =>
   at === null ? NONE : formatZonedTime(at, timeZone, 'end');
 
+const formatFinish = (at: number | null, timeZone: string) =>
+  formatDate(at && Math.ceil(at / MINUTE_MS) * MINUTE_MS, timeZone);
+
 function formatExpected({ state, expectedAt, late, obstacle }: Order, timeZone: string): string {
   if (state !== 'open') return NONE;
-  const toMinute = expectedAt === null ? null : Math.ceil(expectedAt / MINUTE_MS) * MINUTE_MS;
-  return (obstacle?.message ?? formatDate(toMinute, timeZone)) + (late ? ' (late)' : '');
+  return (obstacle?.message ?? formatFinish(expectedAt, timeZone)) + (late ? ' (late)' : '');
 }
 
 /** @param bound what an incomplete amount is, such as `at least` */
@@ -101,6 +105,7 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
   const shop = reader();
   const order = await shop.get('orders', Order, id);
   const { timeZone, currency } = await shop.settings();
+  const missing = order.missingPlates;
   const facts = Object.entries({
     Order: order.id,
     Customer: order.customer,
@@ -108,6 +113,9 @@ async function showOrder({ reader, print }: CliContext, id: string): Promise<voi
     State: order.state,
     Due: formatDate(order.dueAt, timeZone),
     Expected: formatExpected(order, timeZone),
+    Advice: missing
+      ? formatMissingPlates(ENGLISH, missing, formatFinish(missing.expectedAt, timeZone))
+      : NONE,
     Currency: currency,
     Price: formatAmount(order.price),
     'Cost so far': formatAmount(order.cost),

@@ -3,10 +3,11 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod';
 import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts';
 import { toReason } from '#shared/contract/preflight.ts';
-import { forecast } from '#shared/dispatch/forecast.ts';
+import { type Forecast, forecast } from '#shared/dispatch/forecast.ts';
 import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import { type MissingPlates, missingPlates } from '#shared/dispatch/missing-plates.ts';
 import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
-import { type JobOutlooks, type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
@@ -67,16 +68,22 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
   };
 }
 
-/** @param mayBeOpen whether any of the orders may still be open. If not, the forecast is skipped. */
-async function presenter(input: Input, mayBeOpen: boolean): Promise<(order: Order) => Order & OrderFigures> {
-  const { shop, now } = input;
-  const outlooks: JobOutlooks | null = mayBeOpen ? { ...(await runInSlices(forecast(input))), now } : null;
-  const translator = translatorFor(shop);
-  return (order) => {
-    const outlook = orderOutlook(shop, order, outlooks);
-    if (outlook === null) throw new TypeError('the forecast lacks an open job');
-    return { ...order, ...toFigures(translator, outlook, summariseOrder(shop, order)) };
-  };
+function toMissingPlates(missing: MissingPlates | null): OrderFigures['missingPlates'] {
+  return (
+    missing && {
+      models: missing.models,
+      parts: missing.parts,
+      expectedAt: missing.finishAt,
+      late: missing.late,
+    }
+  );
+}
+
+/** @param planned may be null if the order is not open */
+function present({ shop, now }: Input, planned: Forecast | null, order: Order): Order & OrderFigures {
+  const outlook = orderOutlook(shop, order, planned && { jobs: planned.jobs, now });
+  if (outlook === null) throw new TypeError('the forecast lacks an open job');
+  return { ...order, ...toFigures(translatorFor(shop), outlook, summariseOrder(shop, order)) };
 }
 
 /** Resolves with JSON, or rejects with a 404. */
@@ -84,7 +91,10 @@ export const readOrder = (workstation: Workstation, id: string): Promise<string>
   withSnapshot(workstation, async (input) => {
     const order = input.shop.orders.get(id);
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
-    return JSON.stringify((await presenter(input, order.state === 'open'))(order));
+    const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
+    const shown = present(input, planned, order);
+    const missing = planned && shown.late ? await runInSlices(missingPlates(input, order, planned)) : null;
+    return JSON.stringify({ ...shown, missingPlates: toMissingPlates(missing) });
   });
 
 /** Resolves with a page as JSON. */
@@ -92,8 +102,8 @@ export const readOrders = (workstation: Workstation, query: ListQuery): Promise<
   withSnapshot(workstation, async (input) => {
     const index = workstation.appliedIndex;
     const hasOpen = [...input.shop.orders.values()].some(({ state }) => state === 'open');
-    const present = await presenter(input, hasOpen);
-    return readPage(input.shop, index, 'orders', query, (order) => present(order as Order));
+    const planned = hasOpen ? await runInSlices(forecast(input)) : null;
+    return readPage(input.shop, index, 'orders', query, (order) => present(input, planned, order as Order));
   });
 
 const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChange) =>
@@ -105,6 +115,7 @@ const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChan
     return {
       ...toFigures(translator, outlook, summary),
       toBuy,
+      missingPlates: toMissingPlates(estimate.missingPlates),
       onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
       makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
         kind,

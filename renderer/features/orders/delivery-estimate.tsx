@@ -10,6 +10,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';
+import { PlateAdvice } from './plate-advice.tsx';
 import { useEstimate } from './use-estimate.ts';
 
 const MAX_DELAYS = 5;
@@ -30,7 +31,12 @@ export function DeliveryEstimate({ command }: Readonly<{ command: CommandInput |
       {result === null ? (
         <p className="muted">{translator.t('estimate.working')}</p>
       ) : result.estimated.ok ? (
-        <Figures estimate={result.estimated} now={result.now} />
+        <>
+          <Figures estimate={result.estimated} now={result.now} />
+          {result.estimated.missingPlates && (
+            <PlateAdvice missing={result.estimated.missingPlates} now={result.now} />
+          )}
+        </>
       ) : (
         <p className="muted">{formatRefusal(translator, result.estimated.refusal)}</p>
       )}

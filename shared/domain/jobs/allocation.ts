@@ -88,7 +88,9 @@ export class Allocation {
   /** @param plate the one that the copy would use. A lighter one than the job's own needs less. */
   coversNextCopy(job: Job, plate: Pick<Job, 'materials'> = job): boolean {
     const share = plate === job ? 1 : Math.min(1, sumBy(plate.materials, 'weightMg') / job.weightMg);
-    return this.#claimsOf(job).every(({ perCopyMg, coveredMg }) => coveredMg >= Math.floor(share * perCopyMg));
+    return this.#claimsOf(job).every(
+      ({ perCopyMg, coveredMg }) => coveredMg >= Math.floor(share * perCopyMg),
+    );
   }
 
   /** The most that can be taken from a filament without leaving any job with less. */

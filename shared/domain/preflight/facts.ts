@@ -131,7 +131,10 @@ function plateChecker(library: Library, job: Job) {
 
 /** The plate that the job's next copy would use on the printer, as far as the records tell. */
 export const variantFor = (library: Library, job: Job, printer: Printer): Variant =>
-  chooseVariant(job, plateChecker(library, job).choices(printer, printer.connection?.machine ?? UNKNOWN_MACHINE));
+  chooseVariant(
+    job,
+    plateChecker(library, job).choices(printer, printer.connection?.machine ?? UNKNOWN_MACHINE),
+  );
 
 export const factsIn = (draft: Draft): ShopFacts =>
   new ShopFacts({ ...inventoryOf(draft), ...libraryOf(draft) });

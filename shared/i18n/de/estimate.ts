@@ -7,6 +7,9 @@ export const estimate: Translation<typeof english> = {
   now: 'Sofort',
   onTime: 'Rechtzeitig',
   ifSupplied: 'wenn das Filament heute eintrifft',
+  missingPlates:
+    'Mit Platten von {{parts}} für die freien Drucker vom Modell {{models}} wäre die Bestellung bis {{time}} fertig.',
+  openPart: '{{name}} öffnen',
   fromStock_one: '1 Teil aus dem Lager',
   fromStock_other: '{{count}} Teile aus dem Lager',
   working: 'Wird geschätzt …',

@@ -5,6 +5,8 @@ export const estimate = {
   now: 'Now',
   onTime: 'On time',
   ifSupplied: 'if the filament arrives today',
+  missingPlates: 'Slice {{parts}} for the idle {{models}} printers, and the order would finish by {{time}}.',
+  openPart: 'Open {{name}}',
   fromStock_one: '1 part from stock',
   fromStock_other: '{{count}} parts from stock',
   working: 'Estimating…',

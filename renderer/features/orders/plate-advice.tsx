@@ -1,0 +1,39 @@
+/** Says which plates would make an order finish sooner. */
+import { Fragment, useMemo, useSyncExternalStore } from 'react';
+import { formatMissingPlates } from '#shared/dispatch/messages.ts';
+import { type MissingPlates, missingPlates } from '#shared/dispatch/missing-plates.ts';
+import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { createSlicedStore } from '../../lib/sliced-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { forecastStore } from '../dispatch/plan-store.ts';
+import { partHref } from '../files/parts.ts';
+
+export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates; now: number }>) {
+  const translator = useTranslator();
+  return (
+    <p className="hint plate-advice">
+      {formatMissingPlates(translator, missing, translator.upcoming(missing.finishAt, now))}
+      {missing.parts.map(({ id, name }) => (
+        <Fragment key={id}>
+          {' '}
+          <a href={partHref(id)}>{translator.t('estimate.openPart', { name })}</a>
+        </Fragment>
+      ))}
+    </p>
+  );
+}
+
+function* adviceIfLate(id: string) {
+  const forecast = forecastStore.get();
+  const order = forecast?.input.shop.orders.get(id);
+  if (!forecast || order?.state !== 'open' || !orderOutlook(forecast.input.shop, order, forecast)?.late)
+    return null;
+  const missing = yield* missingPlates(forecast.input, order, forecast);
+  return missing && { missing, now: forecast.now };
+}
+
+export function LateOrderAdvice({ order }: Readonly<{ order: string }>) {
+  const store = useMemo(() => createSlicedStore(() => adviceIfLate(order), forecastStore.subscribe), [order]);
+  const advice = useSyncExternalStore(store.subscribe, store.get);
+  return advice && <PlateAdvice {...advice} />;
+}

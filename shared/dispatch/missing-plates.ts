@@ -1,0 +1,92 @@
+/** Which idle printer models an order cannot use, and when it would finish if its parts were sliced for them. */
+import { isGenericModel } from '../domain/machines/models.ts';
+import type { LibraryFile, Printer } from '../domain/model.ts';
+import type { Order } from '../domain/orders/schema.ts';
+import { platesOf } from '../domain/parts/plates.ts';
+import { needsSlicing } from '../domain/preflight/blockers.ts';
+import { ShopFacts } from '../domain/preflight/facts.ts';
+import type { Id } from '../domain/text.ts';
+import { distinct, distinctBy } from '../lib/arrays.ts';
+import { DAY_MS } from '../lib/time.ts';
+import { isInService } from './availability.ts';
+import { type Forecast, forecast } from './forecast.ts';
+import type { PlanInput, Records } from './model.ts';
+import { awaitedJobs, orderOutlook } from './order-outlook.ts';
+
+/** For an order without an expected finish, a printer counts as idle if it runs out of work this soon. */
+const IDLE_WITHIN_MS = 7 * DAY_MS;
+
+/** With plates of `parts` for `models`, the order would finish at `finishAt`, in epoch ms. */
+export type MissingPlates = Readonly<{
+  models: readonly string[];
+  parts: readonly Readonly<{ id: Id; name: string }>[];
+  finishAt: number;
+  late: boolean;
+}>;
+
+/**
+ * Repeats the forecast as if the order's parts were also sliced for the printers that stand idle before it is done. Only
+ * the models that would then print them are named.
+ * @param baseline the forecast for `input`
+ * @returns null unless the order would finish sooner
+ */
+export function* missingPlates(
+  input: PlanInput,
+  order: Order,
+  baseline: Pick<Forecast, 'jobs' | 'timelines'>,
+): Generator<undefined, MissingPlates | null> {
+  const { shop, now } = input;
+  const before = orderOutlook(shop, order, { ...baseline, now })?.finishAt ?? null;
+  const idle = [...shop.printers.values()].filter(
+    (printer) =>
+      (baseline.timelines.get(printer.id)?.at(-1)?.endAt ?? now) < (before ?? now + IDLE_WITHIN_MS) &&
+      !printer.retired &&
+      !isGenericModel(printer.model) &&
+      isInService(input, printer),
+  );
+  const facts = new ShopFacts(shop);
+  const gaps = awaitedJobs(shop, order).flatMap((job) =>
+    idle.flatMap((printer) =>
+      facts.compatibility(job, printer).blockers.some(needsSlicing) ? { job, printer } : [],
+    ),
+  );
+  if (gaps.length === 0) return null;
+
+  const wanted = gaps.map(({ job, printer }) => ({ part: job.part ?? '', printer }));
+  const { jobs, timelines } = yield* forecast({ ...input, shop: withPlates(shop, wanted) });
+  const { finishAt = null, late = false } = orderOutlook(shop, order, { jobs, now }) ?? {};
+  const used = gaps.filter(({ job, printer }) =>
+    timelines.get(printer.id)?.some((one) => one.job === job.id),
+  );
+  if (finishAt === null || finishAt >= (before ?? Infinity) || used.length === 0) return null;
+  const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
+  const models = distinct(used.map(({ printer }) => printer.model));
+  return { models, parts: distinctBy(parts, ({ id }) => id), finishAt, late };
+}
+
+/** Copies each part's plates for each printer's model. The copies keep their quantity, time, nozzle and size. */
+function withPlates(shop: Records, wanted: readonly Readonly<{ part: Id; printer: Printer }>[]): Records {
+  const files = new Map(shop.files);
+  const parts = new Map(shop.parts);
+  for (const { part: id, printer } of distinctBy(wanted, (one) => `${one.part} ${modelOf(one.printer)}`)) {
+    const part = parts.get(id);
+    const copies = platesOf(shop, shop.parts.get(id)).map((plate) => {
+      const file = slicedFor(plate.file, printer);
+      files.set(file.id, file);
+      return { ...plate, fileId: file.id };
+    });
+    if (part) parts.set(id, { ...part, plates: [...part.plates, ...copies] });
+  }
+  const { settings, printers, jobs, prints, spools, filaments } = shop;
+  return { settings, printers, jobs, prints, spools, filaments, files, parts };
+}
+
+const modelOf = ({ maker, model }: Printer) => `${maker} ${model}`;
+
+const slicedFor = (file: LibraryFile, printer: Printer): LibraryFile => ({
+  ...file,
+  id: `${file.id} ${modelOf(printer)}`,
+  printerModel: modelOf(printer),
+  format: printer.connection?.traits.formats[0] ?? file.format,
+  plates: file.plates.map(({ plateType, changer, ...plate }) => plate),
+});
