@@ -77,7 +77,7 @@ it('leaves out the models that are too small, in maintenance, not for the materi
   addPrinter('MINI', { heightMm: 180 });
   addPrinter('P1S', { materials: ['PETG'] });
   shop.do(
-    { type: 'printer.maintain', id: 'MK3S' },
+    { type: 'printer.maintain', id: 'MK3S', on: true },
     job('other', { printer: 'K1C', estimateSeconds: 20 * 3_600 }),
   );
   expect(estimate(6, { fileId: fileId('vase') }).missingPlates?.models).toEqual(['XL']);

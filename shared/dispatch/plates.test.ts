@@ -71,7 +71,7 @@ describe('a part with plates for several models', () => {
   beforeEach(() => setUp(['MK4S', 'MINI']));
 
   it('books enough of the smaller plates', () => {
-    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S' });
+    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S', on: true });
     queue(24);
     expect(forecastHours()).toEqual({ MK4S: [], MINI: [1, 1, 1, 1, 1, 1] });
   });
@@ -84,7 +84,7 @@ describe('a part with plates for several models', () => {
   });
 
   it('counts the parts of a job that counts copies', () => {
-    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S' });
+    shop.do(...part('clip', MK4S_12, MINI_4), { type: 'printer.maintain', id: 'MK4S', on: true });
     shop.do({ type: 'job.create', id: 'J', fileId: fileId('clip-MK4S'), copies: 1 });
     expect(forecastHours().MINI).toEqual([1, 1, 1]);
   });
@@ -117,7 +117,7 @@ describe('a part with plates for several models', () => {
 
   it.each([
     ['nobody clears its plate', () => shop.advance(HOUR_MS)],
-    ['it is taken out of service', () => shop.do({ type: 'printer.maintain', id: 'MINI' })],
+    ['it is taken out of service', () => shop.do({ type: 'printer.maintain', id: 'MINI', on: true })],
     [
       'it takes another job',
       () => {
