@@ -25,6 +25,7 @@ import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { followParts } from './orders/choices.ts';
+import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
 import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { followPlates } from './prints/follow-plates.ts';
@@ -114,6 +115,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   if (!answer.ok) return answer;
   const isUndo = command.type === 'activity.undo';
   // The features react to what the command has changed, so that its handler need not know them.
+  reviewOutput(draft);
   applyShopColours(draft);
   followPrinterControl(draft);
   carryOutResolutions(draft);
@@ -151,5 +153,7 @@ function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: 
   // Each type is paired with the handler for its body, but TypeScript cannot correlate them across a union.
   const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
   const answer = checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
-  return (answer.ok && isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
+  if (!answer.ok) return answer;
+  const refusal = type === 'job.edit' ? checkOwnedEdit(draft, meta) : null;
+  return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
 }

@@ -9,7 +9,7 @@ import type { PlateRef } from '../parts/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { type GivenMaterials, type MaterialFields, withMaterials } from './materials.ts';
-import type { Job, JobMaterial } from './schema.ts';
+import { isOwned, type Job, type JobMaterial } from './schema.ts';
 import { askedMaterials, jobToolsOf, statedColour, type Variant } from './variants.ts';
 import { hasSettingChanged } from '../settings/handlers.ts';
 
@@ -129,8 +129,8 @@ export function applyShopColours(draft: Draft): void {
 }
 
 /**
- * Makes the colours in which a copy starts required for the rest. A colour that a person accepts for a later copy is
- * an exception, and changes nothing.
+ * Makes the colours in which a copy starts required for the rest. A colour that a person accepts for a later copy, or
+ * for an order, is an exception, and changes nothing.
  * @param job as it was before the start
  * @param contentOf what one of the variant's tools prints from
  */
@@ -140,7 +140,7 @@ export function keepColours(
   print: Id,
   contentOf: (tool: number) => Content | null,
 ): Job {
-  const isFirst = job.runningParts + job.goodParts === 0;
+  const isFirst = job.runningParts + job.goodParts === 0 && !isOwned(job);
   const jobTools = jobToolsOf(variant);
   const askedColours = [...job.askedColours];
   const materials = job.materials.map((entry) => {

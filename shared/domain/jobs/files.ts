@@ -26,7 +26,7 @@ import { byPart } from '../state/keys.ts';
 import { fileColours } from './colours.ts';
 import { type MaterialsInput, withMaterials } from './materials.ts';
 import { expectedParts, requiredCopies } from './parts.ts';
-import type { Job, JobMaterial } from './schema.ts';
+import { isOwned, type Job, type JobMaterial } from './schema.ts';
 import {
   isComplete,
   jobToolsOf,
@@ -179,7 +179,7 @@ function completeMaterials(
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),
     { materials: old, anyColour: job?.anyColour ?? draft.settings.anyColour },
-    job && hasOwnColour(draft, job),
+    job && !isOwned(job) ? hasOwnColour(draft, job) : undefined,
   ).map((entry) => ({
     ...entry,
     material: only.material ?? entry.material,

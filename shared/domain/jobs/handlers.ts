@@ -39,7 +39,7 @@ import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } fr
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
 import { resolveCopies } from './parts.ts';
-import { canUseJob, checkJobAccess, checkOwnedEdit } from './access.ts';
+import { canUseJob, checkJobAccess } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
 import { OWNER } from '../access/permissions.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
@@ -258,8 +258,6 @@ export const editJob = command(
     const { fileId = job.fileId, plateIndex = job.plateIndex } = fields;
     const request = { anyColour, colour: body.colour, materials: body.materials && fields.materials };
     const colours = resolveColours(draft, { ...materials, fileId, plateIndex }, request, job);
-    const refusal = checkOwnedEdit(draft, job, colours, anyColour === true, meta);
-    if (refusal !== null) return refusal;
     const position = ordersQueue ? {} : { orderDueAt: job.orderDueAt };
     const result = updateJob(draft, job, { ...fields, ...colours, ...position }, meta);
     const edited = draft.get('jobs', id) ?? job;

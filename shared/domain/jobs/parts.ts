@@ -57,6 +57,8 @@ export function resolveCopies(
 export function countParts(job: Job, prints: readonly Print[], at: number): Job {
   const counted = {
     ...job,
+    // A job that has only substitutes, and is to make nothing more, counts their plates.
+    parts: job.parts === 0 ? null : job.parts,
     goodParts: sumBy(prints, jobPartsOn),
     runningParts: sumBy(prints, runningPartsOn),
     rejectedParts: sumBy(prints, rejectedOn),

@@ -82,6 +82,11 @@ export function inColour<T extends PartChoice>(
 export const partBefore = (draft: Draft, id: Id | null) =>
   draft.touched().flatMap((one) => (one.table === 'parts' && one.id === id && one.before) || [])[0];
 
+export const withMergedPart = <T extends PartChoice | OrderLine>(draft: Draft, choice: T): T => ({
+  ...choice,
+  part: findPart(libraryOf(draft), choice.part)?.id ?? choice.part,
+});
+
 /** A choice follows the plate that it names. A merge makes it name one, so that it returns with that plate. */
 export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
   if (choice.part === null) return choice;
@@ -112,7 +117,9 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   for (const key of [...parts].map(byPart)) {
     for (const product of draft.find('products', key))
       edit(draft, 'products', product.id, { parts: product.parts.map((one) => withCurrentPart(draft, one)) });
-    for (const order of draft.find('orders', key)) {
+    // A closed order's job may be printing still, or be reopened.
+    const owners = draft.find('jobs', key).flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
+    for (const order of new Set([...draft.find('orders', key), ...owners])) {
       const items = order.items.map((item) => withCurrentName(draft, item));
       if (isSameValue(items, order.items)) continue;
       edit(draft, 'orders', order.id, {

@@ -136,7 +136,7 @@ function activeOrder(draft: Draft, id: Id): Order | CommandResult {
 export const cancelOrder = command(
   {
     permission: 'jobs.manage',
-    summary: 'Cancel an order and its waiting plates. The good parts of products go to stock.',
+    summary: 'Cancel an order and its waiting plates. Its good parts go to stock.',
     sets: ['orders.state'],
   },
   ById.extend({

@@ -43,11 +43,11 @@ export function withoutParts(
   return { taken, item: { ...item, held, printed, fromStock, stockCost } };
 }
 
-/** Gives up the parts that the order does not need. */
-function releaseSurplus(draft: Draft, order: Order, item: OrderItem): OrderItem {
+/** Gives up the parts that the order does not need, as far as the filter accepts them. */
+export function releaseSurplus(draft: Draft, order: Order, item: OrderItem, filter?: Filter): OrderItem {
   const surplus = -neededParts(order, item);
   if (surplus <= 0) return item;
-  const { taken, item: rest } = withoutParts(item, surplus, 'printed');
+  const { taken, item: rest } = withoutParts(item, surplus, 'printed', filter);
   addStock(draft, item.part, taken);
   return { ...rest, spare: item.spare + item.printed - rest.printed };
 }
@@ -116,5 +116,5 @@ function keepColours(draft: Draft, item: OrderItem, job: Id): void {
   const original = item.jobs
     .map((id) => findOwnedJob(draft, id))
     .findLast((one) => one !== undefined && one.goodParts > 0);
-  if (original !== undefined && item.printed > 0) matchColours(draft, job, original);
+  if (original?.askedColours.length && item.printed > 0) matchColours(draft, job, original);
 }

@@ -2,24 +2,29 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
-import { sumBy } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
+import { addTo } from '../../lib/maps.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { SHAPES } from '../entities.ts';
-import type { Job } from '../model.ts';
-import { orderLogs } from '../testing/order-logs.ts';
-import { OrderShop } from '../testing/orders.ts';
-import { printer, spool } from '../testing/shop-fixture.ts';
+import { goodPartsOn } from '../jobs/parts.ts';
+import type { Job, Print } from '../model.ts';
+import { findPart } from '../parts/plates.ts';
+import type { StockEntry } from '../parts/schema.ts';
+import { countOf } from '../parts/stock.ts';
+import { orderLogs, orderLogShop } from '../testing/order-logs.ts';
+import { BOX, type OrderShop } from '../testing/orders.ts';
 import { goodPartsOf, hasUnknownSku, isActive, neededParts } from './schema.ts';
-import { minimumOf } from './stock.ts';
+import { minimumsOf, usableBy } from './stock.ts';
 
 const StoredOrder = z.object(SHAPES.orders);
 const StoredPart = z.object(SHAPES.parts);
+const StoredJob = z.object(SHAPES.jobs);
 
 const waitingPlates = ({ completedAt, copies, done, running }: Job) =>
   completedAt === null ? copies - done - running : 0;
 const comingOf = (jobs: readonly Job[]) =>
-  jobs.reduce((sum, job) => sum + (waitingPlates(job) + job.running) * job.partsPerPlate, 0);
+  sumBy(jobs, (job) => waitingPlates(job) * job.partsPerPlate + job.runningParts);
 
 /** No waiting plate could be dropped without falling short. */
 function expectNoSurplusPlate(jobs: readonly Job[], needed: number): void {
@@ -35,11 +40,9 @@ function checkOrders(shop: OrderShop): void {
       const costs = [...shop.prints.values()].flatMap(({ job, bookedCost }) =>
         item.jobs.includes(job ?? '') ? (bookedCost ?? []) : [],
       );
-      expect([item.printed + item.spare, item.coming, item.printCost.millicents]).toEqual([
-        sumBy(jobs, 'goodParts'),
-        comingOf(jobs),
-        sumBy(costs, 'millicents'),
-      ]);
+      expect([item.printed + item.spare, countOf(item.held), item.coming, item.printCost.millicents]).toEqual(
+        [sumBy(jobs, 'goodParts'), goodPartsOf(item), comingOf(jobs), sumBy(costs, 'millicents')],
+      );
       expect(neededParts(order, item)).toBeGreaterThanOrEqual(0);
       expectNoSurplusPlate(jobs, neededParts(order, item));
     }
@@ -49,19 +52,106 @@ function checkOrders(shop: OrderShop): void {
   }
 }
 
-/** By part: what orders and the stock hold beyond what was printed and counted. */
+function checkStock(shop: OrderShop): void {
+  for (const job of shop.jobs.values()) StoredJob.parse(job);
+  for (const part of shop.parts.values()) {
+    StoredPart.parse(part);
+    if (part.mergedInto !== null) expect(part.stock).toEqual([]);
+    const minimums = minimumsOf(shop, part.id, shop.products.values());
+    const jobs = shop.openJobs().filter((job) => job.part === part.id && job.stockKey !== null);
+    for (const key of distinct(jobs.map(({ stockKey }) => stockKey ?? ''))) {
+      const { choice, quantity = 0 } = minimums.get(key) ?? {};
+      const usable = choice ? countOf(part.stock, usableBy(shop, choice, false)) : 0;
+      expectNoSurplusPlate(
+        jobs.filter(({ stockKey }) => stockKey === key),
+        quantity - usable,
+      );
+    }
+  }
+}
+
+/** A print's colour according to the spools that it was charged to, and not to what it says of itself. */
+function realColourOf({ materials }: Print): string {
+  const spools = materials.flatMap(({ earlier, spool }) => [
+    ...earlier.filter(({ usedMg }) => usedMg > 0),
+    { spool },
+  ]);
+  return distinct(spools.map(({ spool }) => (spool.startsWith('pink') ? 'Pink' : 'Black')))
+    .sort()
+    .join();
+}
+const colourOf = ({ colours }: StockEntry) => colours.map(({ colour }) => colour).join();
+const thingOf = (isBox: boolean, colour: string) => `${colour} ${isBox ? 'box' : 'lid'}`;
+const entriesOf = (part: string, entries: readonly StockEntry[]) =>
+  entries.map((entry) => [thingOf(part === 'PT-0002', colourOf(entry)), entry.quantity] as const);
+
+/** For each thing, such as `Pink lid`: how many more orders and stock have than were printed. */
 function excessOf(shop: OrderShop): Map<string, number> {
+  const excess = new Map<string, number>();
   const items = [...shop.orders.values()].flatMap((order) => order.items);
-  return new Map(
-    [...shop.parts.values()].map((part) => {
-      StoredPart.parse(part);
-      const jobs = [...shop.jobs.values()].filter((job) => job.part === part.id);
-      const held = items.reduce((sum, item) => sum + (item.part === part.id ? goodPartsOf(item) : 0), 0);
-      const stockJobs = jobs.filter(({ order }) => order === null);
-      expectNoSurplusPlate(stockJobs, minimumOf(part.id, shop.products.values()) - part.stock);
-      return [part.id, held + part.stock - sumBy(jobs, 'goodParts') - part.counted];
-    }),
+  const held = items.flatMap((item) => entriesOf(item.part, item.held));
+  const stock = [...shop.parts.values()].flatMap((part) => entriesOf(part.id, part.stock));
+  for (const [thing, quantity] of [...held, ...stock]) addTo(excess, thing, quantity);
+  for (const print of shop.prints.values())
+    addTo(excess, thingOf(print.fileId === BOX, realColourOf(print)), -goodPartsOn(print));
+  return new Map([...excess].filter(([, count]) => count !== 0));
+}
+
+/**
+ * Whether the command has changed a finished print whose parts could not all be taken back, because they had been
+ * delivered, written off by a count or left with another part by a split.
+ */
+function isOutOfReach(shop: OrderShop, before: readonly Print[]): boolean {
+  return before.some((print) => {
+    const now = shop.print(print.id);
+    const isLost = goodPartsOn(now) < goodPartsOn(print) || realColourOf(now) !== realColourOf(print);
+    if (goodPartsOn(print) === 0 || !(isLost || now.substitute !== print.substitute)) return false;
+    const isSame = (entry: StockEntry) => colourOf(entry) === realColourOf(print);
+    const owners = [...shop.parts.values()].filter(
+      ({ id, plates }) =>
+        id === findPart(shop, shop.job(print.job ?? '').part)?.id ||
+        (print.substitute && plates.some(({ fileId }) => fileId === print.fileId)),
+    );
+    const takers = [...shop.orders.values()].filter(isActive).flatMap(({ items }) => items);
+    return owners.some(
+      ({ id, stock }) =>
+        !stock.some(isSame) &&
+        !takers.some((item) => item.part === id && item.printed === 0 && item.held.some(isSame)),
+    );
+  });
+}
+
+function isCount(shop: OrderShop, activity: string): boolean {
+  const { action, undoes = null } = shop.archive.activity.get(activity) ?? {};
+  return undoes === null ? action === 'part.count' : isCount(shop, undoes);
+}
+
+/** Prints whatever can start without a question, as automatic dispatch would. That must come to an end. */
+function printEverything(shop: OrderShop): void {
+  const finish = ({ id, job }: Print) => shop.do({ type: 'job.finish', id: job ?? '', print: id });
+  const running = () => [...shop.prints.values()].filter(({ outcome }) => outcome === 'running');
+  running().forEach(finish);
+  const needed = [...shop.orders.values()].flatMap((order) =>
+    order.items.map((item) => neededParts(order, item)),
   );
+  const minimums = [...shop.parts.keys()].flatMap((id) => [
+    ...minimumsOf(shop, id, shop.products.values()).values(),
+  ]);
+  let limit = sumBy(needed, Number) + sumBy(minimums, 'quantity');
+  const places = [
+    ['P1', 'S1'],
+    ['P1', 'pink1'],
+    ['P2', 'S2'],
+    ['P2', 'pink2'],
+  ];
+  const starts = ({ id }: Job) =>
+    places.some(([printer, spool]) => shop.try({ type: 'job.start', id, printer, spool, cleared: true }).ok);
+  while (shop.openJobs().some(starts)) {
+    expect(running()).toMatchObject([{ substitute: false }]);
+    running().forEach(finish);
+    limit -= 1;
+    expect(limit).toBeGreaterThanOrEqual(0);
+  }
 }
 
 const missingOf = (shop: OrderShop) =>
@@ -72,36 +162,44 @@ const mayLeaveMissing = (command: CommandInput) =>
   ['job.cancel', 'job.edit', 'activity.undo'].includes(command.type) ||
   (command.type === 'job.fail' && command.retry === false);
 
-it('every part is in exactly one order or in stock, and orders print what they lack and no more', () => {
+it('every part is in exactly one order or in the stock of its colour, and orders print what they lack and no more', () => {
   const accepted = new Set<string>();
   fc.assert(
-    fc.property(orderLogs, (log) => {
-      const shop = new OrderShop().do(printer('P2'), spool('S2'));
+    fc.property(orderLogs, fc.context(), (log, context) => {
+      const shop = orderLogShop();
       let excess = new Map<string, number>();
       let hasCancelled = false;
       for (const step of log) {
         const command = step(shop);
-        const goodBefore = sumBy([...shop.jobs.values()], 'goodParts');
+        const prints = [...shop.prints.values()];
         if (!shop.advance(600_000).try(command).ok) continue;
+        context.log(JSON.stringify(command));
         accepted.add(command.type);
         checkOrders(shop);
-        const hasLost = sumBy([...shop.jobs.values()], 'goodParts') < goodBefore;
+        checkStock(shop);
         const now = excessOf(shop);
-        for (const [part, count] of now) {
-          // Bad parts cannot be taken back if they have been delivered, or a count has written them off.
-          const isOutOfReach = hasLost && count > (excess.get(part) ?? 0) && shop.stock(part) === 0;
-          if (!isOutOfReach) expect(count).toBe(excess.get(part) ?? 0);
-          else
-            for (const { items } of [...shop.orders.values()].filter(isActive))
-              expect(items.filter((item) => item.part === part && item.fromStock > 0)).toEqual([]);
-        }
+        const hasCounted = /part.count|undo/.test(command.type) && isCount(shop, shop.lastActivity());
+        if (!hasCounted && !isOutOfReach(shop, prints)) expect(now).toEqual(excess);
         excess = now;
+        for (const { id, parts } of prints.filter(({ outcome }) => outcome === 'done'))
+          if (shop.print(id).outcome === 'done') expect(shop.print(id).parts).toBe(parts);
         hasCancelled ||= mayLeaveMissing(command);
         if (!hasCancelled) expect(missingOf(shop)).toBe(0);
         if (command.type === 'order.requeue') expect(shop.order(command.id).missing).toBe(0);
       }
+      printEverything(shop);
+      checkOrders(shop);
+      expect(excessOf(shop)).toEqual(excess);
     }),
     { numRuns: fuzzRuns(100, 25) },
   );
-  expect([...accepted]).toEqual(expect.arrayContaining(['order.deliver', 'job.reject', 'activity.undo']));
+  const rare = [
+    'order.deliver',
+    'job.reject',
+    'job.changeSpool',
+    'print.accept',
+    'part.create',
+    'activity.undo',
+  ];
+  expect([...accepted]).toEqual(expect.arrayContaining(rare));
 });

@@ -9,12 +9,13 @@ import type { Job, Print } from '../model.ts';
 import { findPart, libraryOf } from '../parts/plates.ts';
 import type { StockEntry } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
+import { otherPartOf } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
-import { partBefore } from './choices.ts';
+import { partBefore, withMergedPart } from './choices.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
-import { balanceItem, trySupplyItem, withoutParts } from './items.ts';
+import { balanceItem, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
 import { byAwaitedPart, byPart } from '../state/keys.ts';
 import { hasUnknownSku, missingParts, neededParts, type Order, type OrderItem } from './schema.ts';
@@ -81,24 +82,26 @@ function replaceItem(draft: Draft, order: Order, old: OrderItem, item: OrderItem
 }
 
 /** The good parts of a print for an order or for stock. */
-type Output = Readonly<{ job: Job; entry: StockEntry; substitute: boolean }>;
+type Output = Readonly<{ job: Job; part: Id | null; entry: StockEntry; substitute: boolean }>;
 
 function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
   const job = findOwnedJob(draft, print?.job ?? null);
   if (print === undefined || job === undefined || goodPartsOn(print) === 0) return undefined;
+  const { substitute } = print;
+  const part = (substitute ? otherPartOf(draft, print, job)?.id : null) ?? job.part;
   const entry = { ...(print.madeOf ?? madeOf(job.materials)), quantity: goodPartsOn(print) };
-  return { job, entry, substitute: print.substitute };
+  return { job, part, entry, substitute };
 }
 
-const kindOf = ({ job, substitute, entry }: Output) => [job.id, substitute, stockKey(entry)].join();
+const kindOf = ({ job, part, substitute, entry }: Output) =>
+  [job.id, part, substitute, stockKey(entry)].join();
 
 /** Books the difference in what each changed print has made. Returns the good parts that this gave each job. */
 function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map<Id, number> {
   const counted = new Map<Id, number>();
   const book = (output: Output, quantity: number) => {
     if (!output.substitute) addTo(counted, output.job.id, quantity);
-    if (quantity > 0) gainParts(draft, { ...output, entry: { ...output.entry, quantity } });
-    if (quantity < 0) loseParts(draft, output, -quantity, sameAs(output.entry), meta);
+    return quantity === 0 ? 0 : bookParts(draft, output, quantity, sameAs(output.entry), meta);
   };
   for (const { table, id, before } of touched) {
     if (table !== 'prints') continue;
@@ -108,7 +111,13 @@ function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map
       old && now && kindOf(old) === kindOf(now) ? Math.min(old.entry.quantity, now.entry.quantity) : 0;
     // Gaining first keeps a corrected colour from reopening the order.
     if (now) book(now, now.entry.quantity - kept);
-    if (old) book(old, kept - old.entry.quantity);
+    const gone = old ? book(old, kept - old.entry.quantity) : 0;
+    if (now === undefined) continue;
+    // The order keeps the parts that it had, since they may be packed.
+    const { order, item } = itemOf(draft, now) ?? {};
+    if (order && item) replaceItem(draft, order, item, releaseSurplus(draft, order, item, sameAs(now.entry)));
+    // Parts that have left the shop do not come back under another description.
+    if (gone > 0) loseParts(draft, now, Math.min(gone, now.entry.quantity - kept), sameAs(now.entry), meta);
   }
   return counted;
 }
@@ -119,10 +128,11 @@ function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map
  */
 function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Meta): void {
   const quantity = job.goodParts - before.goodParts - counted;
-  const output = { job, entry: { ...madeOf(job.materials), quantity }, substitute: false };
-  if (quantity > 0) gainParts(draft, output);
-  else if (quantity < 0 || job.rejectedParts > before.rejectedParts)
-    loseParts(draft, output, -quantity, suiting(job.materials), meta);
+  if (quantity === 0 && job.rejectedParts <= before.rejectedParts) return;
+  const last = draft.getLiveOrArchived('prints', job.print ?? '');
+  const made = (last?.substitute ? null : last?.madeOf) ?? madeOf(job.materials);
+  const output = { job, part: job.part, entry: { ...made, quantity }, substitute: false };
+  bookParts(draft, output, quantity, (one) => sameAs(made)(one) || suiting(job.materials)(one), meta);
 }
 
 /** The order and item that the parts are for, if any. */
@@ -132,33 +142,27 @@ function itemOf(draft: Draft, { job, substitute }: Output) {
   return order && item && { order, item };
 }
 
-function addPrinted(draft: Draft, job: Job, count: number): void {
-  const part = findPart(libraryOf(draft), job.part);
-  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + count) });
-}
-
-function gainParts(draft: Draft, output: Output): void {
-  const { job, entry } = output;
-  addPrinted(draft, job, entry.quantity);
+/** Adds parts, or takes back those that the filter accepts. Returns how many could not be found. */
+function bookParts(draft: Draft, output: Output, quantity: number, filter: Filter, meta: Meta): number {
+  const part = findPart(libraryOf(draft), output.part);
+  if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + quantity) });
+  if (quantity <= 0) return loseParts(draft, output, -quantity, filter, meta);
+  const added = [{ ...output.entry, quantity }];
   const { order, item } = itemOf(draft, output) ?? {};
-  if (order === undefined || item === undefined) addStock(draft, job.part, [entry]);
+  if (order === undefined || item === undefined) addStock(draft, output.part, added);
   else
     replaceItem(draft, order, item, {
       ...item,
-      printed: item.printed + entry.quantity,
-      held: withEntries(item.held, [entry]),
+      printed: item.printed + quantity,
+      held: withEntries(item.held, added),
     });
+  return 0;
 }
 
 /** Takes back parts that turn out not to exist: the job's spares first, then its order's own, then those of other orders. */
-function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): void {
-  const { job } = output;
-  addPrinted(draft, job, -lost);
+function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): number {
   const { order, item } = itemOf(draft, output) ?? {};
-  if (order === undefined || item === undefined) {
-    withdrawStock(draft, job.part, lost, filter, meta);
-    return;
-  }
+  if (order === undefined || item === undefined) return withdrawStock(draft, output.part, lost, filter, meta);
   const spares = countOf(takeStock(draft, item.part, Math.min(lost, item.spare), filter, meta));
   const { taken, item: rest } = withoutParts(item, Math.min(lost - spares, item.printed), 'printed', filter);
   const own = countOf(taken);
@@ -166,9 +170,9 @@ function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, m
   // The customer is owed a replacement.
   const isOwed = order.state === 'delivered' && neededParts(order, next) > 0;
   const reopened: Order = isOwed ? { ...order, state: 'open' } : order;
-  const isReplaced = job.status !== 'Cancelled';
+  const isReplaced = output.job.status !== 'Cancelled';
   replaceItem(draft, reopened, item, isReplaced ? replaceLoss(draft, reopened, item, next, meta) : next);
-  withdrawStock(draft, item.part, lost - spares - own, filter, meta);
+  return withdrawStock(draft, item.part, lost - spares - own, filter, meta);
 }
 
 /** Replaces the parts that an item has just lost, but not those that a person had cancelled before. */
@@ -220,8 +224,10 @@ function offerStock(draft: Draft, part: Id, meta: Meta): void {
 function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
   const order = draft.get('orders', id);
   if (order === undefined) return;
-  const items = order.items.map((item) => balanceItem(draft, order, item, meta));
-  edit(draft, 'orders', id, { items, ...progressOf({ ...order, items }, meta.at, isUndo) });
+  // Its parts may have been merged while it was closed.
+  const items = order.items.map((item) => balanceItem(draft, order, withMergedPart(draft, item), meta));
+  const lines = order.lines.map((line) => withMergedPart(draft, line));
+  edit(draft, 'orders', id, { items, lines, ...progressOf({ ...order, items }, meta.at, isUndo) });
 }
 
 function progressOf(order: Order, at: number, isUndo: boolean): Pick<Order, 'state' | 'readyAt'> {

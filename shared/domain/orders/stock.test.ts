@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { RECENT_JOBS } from '../state/archive-append.ts';
 import { file, fileId } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
-import { job } from '../testing/shop-fixture.ts';
 
 const J1 = 'J-0001';
 const J2 = 'J-0002';
@@ -11,13 +9,6 @@ const lids = (id: string, quantity: number, overrides = {}) =>
   order(id, [{ sku: 'LID', quantity }], overrides);
 const count = (stock: number) => ({ type: 'part.count', id: PART, stock }) as const;
 const reject = (id: string, parts: number) => ({ type: 'job.reject', id, parts, reason: 'Warped' }) as const;
-const lastActivity = (shop: OrderShop) => String(shop.archive.activity.length);
-
-function archiveJobs(shop: OrderShop): OrderShop {
-  for (let n = 0; n < RECENT_JOBS; n += 1) shop.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
-  expect(shop.jobs.has(J1)).toBe(false);
-  return shop;
-}
 
 describe('stock', () => {
   it('goes to one order or line only, whether that names the product or its file', () => {
@@ -56,13 +47,13 @@ describe('stock', () => {
     const shop = new OrderShop().do(product(), lids('A', 6), count(100));
     expect([shop.order('A').state, shop.stock()]).toEqual(['ready', 94]);
     expect(shop.undo().order('A')).toMatchObject({ state: 'open', good: 0, missing: 0 });
-    const redo = lastActivity(shop.undo());
+    const redo = shop.undo().lastActivity();
     shop.do({ type: 'order.deliver', id: 'A' });
     expect(shop.refusal({ type: 'activity.undo', id: redo })).toMatchObject({ code: 'changedSince' });
   });
 
   it('replaces the rejected parts of an archived job within its order', () => {
-    const shop = archiveJobs(new OrderShop().do(product(), lids('A', 3)).printPlates(J1)).do(reject(J1, 3));
+    const shop = new OrderShop().do(product(), lids('A', 3)).printPlates(J1).archiveJobs().do(reject(J1, 3));
     expect(shop.order('A')).toMatchObject({ state: 'open', good: 1, openJobs: [{ parts: 2, order: 'A' }] });
     expect([shop.stock(), shop.openJobs().length]).toEqual([0, 1]);
     expect([shop.undo().order('A').state, shop.stock(), shop.openJobs()]).toEqual(['ready', 1, []]);
@@ -107,6 +98,56 @@ describe('a minimum stock', () => {
     shop.do({ type: 'part.setPlate', id: PART, fileId: fileId('new'), replaces: { fileId: LID } });
     shop.do({ type: 'file.delete', id: LID });
     expect(shop.openJobs()).toMatchObject([{ fileId: fileId('new'), parts: 6 }]);
+  });
+});
+
+describe('a product in several colours', () => {
+  const colours = ['Black', 'Red'];
+  const line = (colour: string, quantity = 1, sku = 'LID') => ({ sku, colour, quantity });
+  const queued = (shop: OrderShop) => shop.openJobs().map(({ colour, parts }) => `${parts} ${colour}`);
+  const countIn = (colour: string, stock: number) => ({ ...count(stock), colour });
+
+  it('keeps a minimum of each', () => {
+    const shop = new OrderShop().do(product({ colours, minimumStock: 4 }));
+    expect(queued(shop)).toEqual(['4 Black', '4 Red']);
+    expect(queued(shop.printPlates(J1).do(countIn('red', 1)))).toEqual(['3 Red']);
+    expect(queued(shop.do(order('A', [line('Black', 2)])))).toEqual(['3 Red', '2 Black']);
+    expect(queued(shop.do({ type: 'product.edit', id: 'PD', colours: ['Black'] }))).toEqual(['2 Black']);
+    expect(shop.stockByColour()).toEqual({ 'PLA/black': 2, 'PLA/red': 1 });
+  });
+
+  it('counts a print for the minimum of the colour that it really has', () => {
+    const shop = new OrderShop().do(product({ colours, minimumStock: 4 })).printPlates(J2);
+    expect([queued(shop), shop.stockByColour()]).toEqual([['4 Red'], { 'PLA/black': 4 }]);
+  });
+
+  it('gives a line its colour once its SKU is known, except in a part that has its own', () => {
+    const shop = new OrderShop().do(order('A', [line('Red', 2, 'KIT')]));
+    const parts = [
+      { fileId: LID, quantity: 1 },
+      { fileId: BOX, quantity: 3, colour: 'White' },
+    ];
+    expect(queued(shop.do(product({ sku: 'KIT', colours, parts })))).toEqual(['2 Red', '6 White']);
+  });
+
+  it('keeps a colour that is changed while the SKU is unknown', () => {
+    const shop = new OrderShop().do(order('A', [line('Red', 2)]));
+    shop.do({ type: 'order.edit', id: 'A', lines: [{ id: 1, quantity: 2, colour: 'Blue' }] });
+    expect(queued(shop.do(product({ colours })))).toEqual(['2 Blue']);
+  });
+
+  it("swaps a line's parts when its colour is edited, and keeps its price", () => {
+    const shop = new OrderShop().do(product({ colours }), countIn('Black', 2), countIn('Red', 1));
+    shop.do(order('A', [{ ...line('Black', 2), priceCents: 300 }]));
+    shop.do({ type: 'order.edit', id: 'A', lines: [{ id: 1, quantity: 2, colour: 'Red' }] });
+    expect([queued(shop), shop.stockByColour()]).toEqual([['1 Red'], { 'PLA/black': 2 }]);
+    expect(shop.order('A').price.cents).toBe(600);
+    expect([shop.undo().order('A').state, shop.stockByColour()]).toEqual(['ready', { 'PLA/red': 1 }]);
+  });
+
+  it("gives a line without a colour its plate's", () => {
+    const shop = new OrderShop().do(product({ colours: ['Red', 'Blue'] }), lids('A', 1));
+    expect(queued(shop)).toEqual(['1 #000000']);
   });
 });
 
@@ -160,7 +201,7 @@ describe('cost', () => {
     const shop = new OrderShop().do(rates, order('A', [{ fileId: LID, quantity: 8, priceCents: 200 }]));
     expect(shop.order('A')).toMatchObject({ cost: known(0), expectedCost: known(600), margin: known(1_000) });
     shop.start(J1).do({ type: 'job.fail', id: J1, usedMg: 50_000 }).printPlates(J1, 2);
-    expect(archiveJobs(shop).order('A')).toMatchObject({ cost: known(800), margin: known(800) });
+    expect(shop.archiveJobs().order('A')).toMatchObject({ cost: known(800), margin: known(800) });
     shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ usedMg: 10_000 }] });
     expect(shop.order('A').cost).toEqual(known(720));
     expect(shop.undo().order('A').cost).toEqual(known(800));

@@ -57,7 +57,7 @@ export const usableIn = (draft: Draft, choice: PartChoice): Filter =>
 const partIn = (draft: Draft, id: Id | null) => findPart(libraryOf(draft), id);
 export const stockOf = (draft: Draft, part: Id | null): Stock => partIn(draft, part)?.stock ?? [];
 
-const minimumsIn = (draft: Draft, part: Id) =>
+export const minimumsIn = (draft: Draft, part: Id) =>
   minimumsOf(libraryOf(draft), part, draft.find('products', byPart(part)));
 
 const shortfallOf = (draft: Draft, { choice, quantity }: Minimum) =>

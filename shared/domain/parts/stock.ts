@@ -1,8 +1,7 @@
 /** Counts printed parts by what they are made of. A part's stock and an order's good parts are both such lists. */
 import { sumBy } from '../../lib/arrays.ts';
-import { colourHex, colourMatches, materialFamily, normalizeColour } from '../filaments/matching.ts';
+import { colourHex, colourMatches, isHex, materialFamily, normalizeColour } from '../filaments/matching.ts';
 import type { JobMaterial } from '../jobs/schema.ts';
-import { byId } from '../text.ts';
 import { canBeSame, mainMaterial } from './plates.ts';
 import type { MadeOf, StockEntry } from './schema.ts';
 
@@ -22,10 +21,14 @@ export function madeOf(filaments: readonly Used[]): MadeOf {
   const material = mainMaterial(filaments);
   const colours = new Map<string, MadeOf['colours'][number]>();
   for (const { colour, hex } of inMainMaterial(filaments))
-    if (colour !== null) colours.set(normalizeColour(colour), { colour, hex: hex ?? colourHex(colour) });
+    if (colour !== null)
+      colours.set(normalizeColour(colour), {
+        colour,
+        hex: hex ?? (isHex(colour) ? colourHex(colour) : null),
+      });
   return {
     material: material && materialFamily(material),
-    colours: [...colours].sort(([a], [b]) => byId(a, b)).map(([, colour]) => colour),
+    colours: [...colours].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, colour]) => colour),
   };
 }
 

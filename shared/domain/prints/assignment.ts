@@ -3,8 +3,10 @@ import { distinct } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { expectedParts, finishedOutcome, jobPartsOn, rejectedOn } from '../jobs/parts.ts';
-import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
+import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
+import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Print } from '../model.ts';
+import { libraryOf, partOf } from '../parts/plates.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
@@ -25,7 +27,7 @@ export const assignPrint = command(
     if (print.job === jobId) return accept(id);
     const job = jobId === null ? null : draft.getLiveOrArchived('jobs', jobId);
     if (job === undefined) return notFound('jobs', jobId ?? '');
-    const next = withJob(print, job);
+    const next = withJob(draft, print, job);
     const refusal = checkMove(draft, print, next);
     if (refusal !== null) return refusal;
     recountJobs(draft, print, next);
@@ -34,10 +36,10 @@ export const assignPrint = command(
 );
 
 /** Parts, good or bad, are counted for a job, so they do not follow the print to another. */
-export const withJob = (print: Print, job: Job | null): Print => ({
+export const withJob = (draft: Draft, print: Print, job: Job | null): Print => ({
   ...print,
   job: job?.id ?? null,
-  parts: job?.partsPerPlate ?? print.parts,
+  parts: job ? variantWithFile(libraryOf(draft), job, print).partsPerPlate : print.parts,
   rejects: [],
   outcome: print.rejects.length > 0 ? 'done' : print.outcome,
 });
@@ -52,6 +54,8 @@ export function checkMove(draft: Draft, print: Print, next: Print): CommandResul
   if (next.job === null) return null;
   const job = draft.get('jobs', next.job);
   if (job === undefined) return refuse({ code: 'jobEnded', params: { job: next.job } });
+  if (isOwned(job) && (partOf(draft, print)?.id ?? job.part) !== job.part)
+    return refuse({ code: 'otherPart', params: { name: job.name } });
   if (!isCopy(next)) return null;
   if (awaitsApproval(job)) return refuse({ code: 'unapproved', params: { job: job.id } });
   const isStopping = [...draft.printsOf(job.id)].some(
@@ -80,8 +84,9 @@ export function recountJobs(draft: Draft, before: Print, changed: Print): Print 
     const copies = Math.max(job.copies, done + running);
     const counted = { ...job, running, done, copies, failed: job.failed + addedAs('failed') };
     const losesParts = after.job === id && after.outcome === 'done' && after.rejects.length > 0;
-    // A count of plates can express neither a partly bad plate nor a spare one, so the job then counts parts.
-    const needsParts = job.parts === null && (losesParts || copies > job.copies);
+    const hasOtherQuantity = before.job !== id && after.parts !== job.partsPerPlate;
+    // A count of plates cannot express a partly bad plate, a spare one or another quantity, so the job then counts parts.
+    const needsParts = job.parts === null && (losesParts || hasOtherQuantity || copies > job.copies);
     if (draft.get('jobs', id) === undefined)
       draft.updateArchived('jobs', job, {
         ...counted,

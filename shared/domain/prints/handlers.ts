@@ -290,7 +290,7 @@ export const failJob = command(
 /** Ends a print of a cancelled job, or asks its printer to stop. An outside print goes on. Returns a refusal or null. */
 function cancelPrint(draft: Draft, print: Print, usage: Usage, meta: Meta): CommandResult | null {
   if (print.outside !== null) {
-    draft.put('prints', withJob(print, null));
+    draft.put('prints', withJob(draft, print, null));
     return null;
   }
   if (!hasLiveAttempt(print) || print.attempt.state === 'unknown')

@@ -205,11 +205,10 @@ export const printFields = {
   parts: managed(Count.default(1)),
   madeOf: managed(MadeOf.nullable().default(null), {
     description: 'The material and colours of its parts. Null unless it printed for an order or for stock.',
-    derived: true,
   }),
   substitute: managed(z.boolean().default(false), {
     description:
-      'Its material or colour is not what was asked for, so its parts go to stock and its job prints them again.',
+      'Its material, colour or plate is not what was asked for, so its parts go to stock and its job prints them again.',
   }),
   /** Parts found to be bad. Rejecting all of them turns a finished print into a failed one. */
   rejects: managed(z.array(z.strictObject({ parts: Count, reason: z.string() }).readonly()).default([])),

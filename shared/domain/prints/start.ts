@@ -14,7 +14,7 @@ import { perTool, Tool } from '../jobs/materials.ts';
 import type { Job, LibraryFile, Printer, PrintMaterial } from '../model.ts';
 import { type Attempt, printFields, reservationsOf } from './schema.ts';
 import { insufficient, releaseWaiting, reservePrint, reserveWaiting } from '../jobs/reservations.ts';
-import { awaitsApproval, isOwned, waitingCopies } from '../jobs/schema.ts';
+import { awaitsApproval, waitingCopies } from '../jobs/schema.ts';
 import { acceptanceKey, isHard } from '../preflight/blockers.ts';
 import type { Blocker, BlockerCode } from '../preflight/schema.ts';
 import { factsIn, variantFor } from '../preflight/facts.ts';
@@ -29,7 +29,7 @@ import { summarise } from './usage.ts';
 import { countingFor } from '../jobs/files.ts';
 import type { Variant } from '../jobs/variants.ts';
 import { libraryOf } from '../parts/plates.ts';
-import { isSubstitute, madeFrom } from './substitutes.ts';
+import { isSubstitute } from './substitutes.ts';
 import { recountParts } from './rejects.ts';
 import { isFromV1 } from '../access/actor.ts';
 import { CONTROL_OFF, editConnection, renewConsent, resetFailuresIfDone } from '../machines/connected.ts';
@@ -280,7 +280,6 @@ function createPrint(
       plateIndex: variant.plateIndex,
       parts: variant.partsPerPlate,
       estimateSeconds: variant === job ? null : variant.estimateSeconds,
-      madeOf: isOwned(job) ? madeFrom(variant.materials, contentOf, checked.blockers) : null,
       substitute,
       recordOnly: variant.fileId === null,
       attempt: upload

@@ -1,39 +1,30 @@
-/** What a print's parts are made of, and whether that is what its order or its minimum stock asked for. */
+/** Prints whose parts are not what their order or their minimum stock asked for. `orders/output.ts` finds them. */
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
-import { isOwned, type Job, type JobMaterial } from '../jobs/schema.ts';
-import { hasColour } from '../jobs/suitability.ts';
-import type { Content } from '../machines/slot-states.ts';
-import type { MadeOf } from '../parts/schema.ts';
-import { madeOf } from '../parts/stock.ts';
+import { isOwned, type Job } from '../jobs/schema.ts';
+import type { Part, Print } from '../model.ts';
+import { findPart, libraryOf, partOf } from '../parts/plates.ts';
 import type { Blocker } from '../preflight/schema.ts';
+import type { Draft } from '../state/draft.ts';
 import { recountJobs } from './assignment.ts';
 
-const isOtherFilament = ({ code }: Blocker) => code === 'colour' || code === 'material';
-
-/** Whether a start despite these blockers makes parts that the job's order or minimum stock did not ask for. */
+/** Whether a start despite these blockers may make parts that the job's order or minimum stock did not ask for. */
 export const isSubstitute = (job: Job, blockers: readonly Blocker[]): boolean =>
-  isOwned(job) && blockers.some(isOtherFilament);
+  isOwned(job) && blockers.some(({ code }) => code === 'colour' || code === 'material');
 
 /**
- * What a starting print's parts will be made of.
- * @param contentOf what a tool prints from, or null if that is unknown
+ * The part that a print has made instead of its job's, if any. An outside print whose file reached the library only later
+ * is what the person who assigned it took it for.
  */
-export function madeFrom(
-  materials: readonly JobMaterial[],
-  contentOf: (tool: number) => Content | null,
-  blockers: readonly Blocker[],
-): MadeOf {
-  const isAsAsked = !blockers.some(isOtherFilament);
-  return madeOf(
-    materials.map(({ tool, material, colour, colourRequired, weightMg }) => {
-      const required = colourRequired ? colour : null;
-      const content = contentOf(tool);
-      // Preflight also accepts a spool by the colour that its tray reports.
-      const isKnown = content?.colour && (required === null || !isAsAsked || hasColour(required, content));
-      const colours = isKnown ? content : { colour: required, hex: null };
-      return { ...colours, material: content?.material ?? material, weightMg };
-    }),
-  );
+export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefined {
+  const part = partOf(draft, print);
+  const isLater = print.outside !== null && part !== undefined && part.createdAt > print.startedAt;
+  return isLater || part?.id === findPart(libraryOf(draft), job.part)?.id ? undefined : part;
+}
+
+/** Whether the print has counted for an order that the customer has by now. It can no longer become a substitute. */
+export function isDelivered(draft: Draft, { job, outcome, substitute }: Print): boolean {
+  const order = draft.get('orders', draft.getLiveOrArchived('jobs', job ?? '')?.order ?? '');
+  return outcome === 'done' && !substitute && order?.state === 'delivered';
 }
 
 export const acceptPrint = command(
@@ -46,8 +37,9 @@ export const acceptPrint = command(
   (draft, { id }) => {
     const print = draft.getLiveOrArchived('prints', id);
     if (print === undefined) return notFound('prints', id);
-    if (!draft.getLiveOrArchived('jobs', print.job ?? '')?.order)
-      return refuse({ code: 'notForOrder', params: { print: id } });
+    const job = draft.getLiveOrArchived('jobs', print.job ?? '');
+    if (!job?.order) return refuse({ code: 'notForOrder', params: { print: id } });
+    if (otherPartOf(draft, print, job)) return refuse({ code: 'otherPart', params: { name: job.name } });
     if (print.substitute) recountJobs(draft, print, { ...print, substitute: false });
     return accept(id);
   },

@@ -1,8 +1,26 @@
-/** Generates the life of an `OrderShop` with a second printer and spool, `P2` and `S2`. Steps pick their records from the shop as it is. */
+/** Generates the life of a shop from `orderLogShop`. Steps pick their records from the shop as it is. */
 import fc from 'fast-check';
 import type { CommandInput } from '../commands.ts';
 import type { Job, State } from '../model.ts';
-import { BOX, LID, product } from './orders.ts';
+import { fileId } from './files.ts';
+import { BOX, LID, OrderShop, product } from './orders.ts';
+import { plateFile } from './parts.ts';
+import { printer, spool } from './shop-fixture.ts';
+
+/** Plates of lids, which steps merge, split and revise. Each begins as a part of its own. */
+const LIDS = [LID, fileId('six'), fileId('three')] as const;
+
+/** Two printer models, each with a black and a pink spool: `P1` has `S1` and `pink1`, and `P2` has `S2` and `pink2`. */
+export function orderLogShop(): OrderShop {
+  const plenty = { totalMg: 50_000_000, remainingMg: 50_000_000 };
+  return new OrderShop({ ...plenty, priceCents: 20_000 }).do(
+    plateFile('six', { quantity: 6, model: 'K1C' }),
+    plateFile('three', { quantity: 3 }),
+    printer('P2', { maker: 'Creality', model: 'K1C' }),
+    spool('S2', plenty),
+    ...['pink1', 'pink2'].map((id) => spool(id, plenty, { colour: 'Pink' })),
+  );
+}
 
 type Step = (shop: State) => CommandInput;
 
@@ -22,8 +40,23 @@ function runningPrint(shop: State, n: number) {
   return { print, id: shop.prints.get(print)?.job ?? 'none' };
 }
 
-const SOURCES = [{ sku: 'LID' }, { sku: 'kit' }, { fileId: LID }, { fileId: LID, colour: 'Black' }];
-const lineOf = (n: number, quantity: number) => ({ ...SOURCES[n % SOURCES.length], quantity });
+const lidPlate = (n: number) => LIDS[n % LIDS.length] ?? LID;
+const partWith = (shop: State, file: string) =>
+  [...shop.parts.values()].find(({ plates }) => plates.some((plate) => plate.fileId === file))?.id ?? 'none';
+const spoolOn = (printerId: string | undefined, isPink: boolean) =>
+  `${isPink ? 'pink' : 'S'}${printerId === 'P2' ? 2 : 1}`;
+
+function lineOf(shop: State, n: number, quantity: number) {
+  const sources = [
+    { sku: 'LID' },
+    { sku: 'kit' },
+    { sku: 'LID', colour: 'Pink' },
+    { fileId: LID, colour: 'Black' },
+    { fileId: fileId('six') },
+    { part: partWith(shop, LID) },
+  ];
+  return { ...sources[n % sources.length], quantity };
+}
 const KIT = [
   { fileId: LID, quantity: 2 },
   { fileId: BOX, quantity: 1 },
@@ -31,8 +64,15 @@ const KIT = [
 
 /** Each has its weight, and is given two small numbers: `n` to choose with, and an `amount` from 1. */
 const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number) => CommandInput])[] = [
-  [4, (_, n, amount) => ({ type: 'order.create', customer: 'Ada', lines: [lineOf(n, amount)] })],
-  [1, (_, n, amount) => ({ type: 'order.create', customer: 'Bo', lines: [lineOf(n, 1), lineOf(amount, 2)] })],
+  [4, (shop, n, amount) => ({ type: 'order.create', customer: 'Ada', lines: [lineOf(shop, n, amount)] })],
+  [
+    1,
+    (shop, n, amount) => ({
+      type: 'order.create',
+      customer: 'Bo',
+      lines: [lineOf(shop, n, 1), lineOf(shop, amount, 2)],
+    }),
+  ],
   [
     3,
     (shop, n, quantity) => ({
@@ -46,7 +86,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
     (shop, n, amount) => ({
       type: 'order.edit',
       id: pick(shop.orders.values(), n),
-      lines: [lineOf(amount, 3)],
+      lines: [lineOf(shop, amount, 3)],
     }),
   ],
   [
@@ -66,6 +106,7 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       type: 'product.edit',
       id: pick(shop.products.values(), n),
       minimumStock: amount - 1,
+      colours: n > 5 ? ['Black', 'Pink'] : [],
     }),
   ],
   [
@@ -75,16 +116,87 @@ const STEPS: readonly (readonly [number, (shop: State, n: number, amount: number
       id: pick(shop.products.values(), n),
     }),
   ],
-  [2, (shop, n, amount) => ({ type: 'part.count', id: pick(shop.parts.values(), n), stock: amount - 1 })],
   [
-    12,
+    2,
     (shop, n, amount) => ({
-      type: 'job.start',
-      id: openJob(shop, n),
-      printer: amount % 2 === 0 ? 'P1' : 'P2',
-      spool: amount % 2 === 0 ? 'S1' : 'S2',
-      cleared: true,
-      anyway: true,
+      type: 'part.count',
+      id: pick(shop.parts.values(), n),
+      stock: amount - 1,
+      colour: n % 3 === 0 ? 'Pink' : 'Black',
+    }),
+  ],
+  [
+    1,
+    (shop, n, quantity) => ({
+      type: 'order.edit',
+      id: pick(shop.orders.values(), n),
+      lines: [{ id: 1, quantity, colour: 'Pink' }],
+    }),
+  ],
+  [
+    2,
+    (shop, n, amount) => ({
+      type: 'part.merge',
+      id: partWith(shop, lidPlate(n)),
+      parts: [partWith(shop, lidPlate(amount))],
+    }),
+  ],
+  [1, (_, n) => ({ type: 'part.create', name: 'Lid', plates: [{ fileId: lidPlate(n) }] })],
+  [
+    1,
+    (shop, n, quantity) => ({
+      type: 'part.setPlate',
+      id: partWith(shop, lidPlate(n)),
+      fileId: lidPlate(n),
+      quantity,
+    }),
+  ],
+  [
+    1,
+    (shop, n) => {
+      const [old, revision] = n % 2 === 0 ? [LID, fileId('three')] : [fileId('three'), LID];
+      return { type: 'part.setPlate', id: partWith(shop, old), fileId: revision, replaces: { fileId: old } };
+    },
+  ],
+  [
+    16,
+    (shop, n, amount) => {
+      const printerId = amount % 3 === 0 ? 'P2' : 'P1';
+      return {
+        type: 'job.start',
+        id: openJob(shop, n),
+        printer: printerId,
+        spool: spoolOn(printerId, amount > 5),
+        cleared: true,
+        anyway: true,
+        acceptParts: amount === 8,
+      };
+    },
+  ],
+  [
+    3,
+    (shop, n) => ({
+      type: 'print.accept',
+      id: pick(
+        [...shop.prints.values()].filter(({ substitute }) => substitute),
+        n,
+      ),
+    }),
+  ],
+  [
+    2,
+    (shop, n, amount) => {
+      const running = runningPrint(shop, n);
+      const to = spoolOn(shop.prints.get(running.print)?.printer, amount > 4);
+      return { type: 'job.changeSpool', ...running, spool: to, usedMg: (amount % 2) * 1_000 };
+    },
+  ],
+  [
+    3,
+    (shop, n, amount) => ({
+      type: 'print.correct',
+      id: pick(shop.prints.values(), n),
+      usage: [{ spool: spoolOn('P1', amount > 4) }],
     }),
   ],
   [

@@ -3,8 +3,9 @@ import type { CommandInput } from '../commands.ts';
 import type { Job } from '../model.ts';
 import { summariseOrder } from '../orders/summary.ts';
 import { countOf, stockKey } from '../parts/stock.ts';
+import { RECENT_JOBS } from '../state/archive-append.ts';
 import { file, fileId, plate } from './files.ts';
-import { printer, ShopFixture, spool } from './shop-fixture.ts';
+import { job, printer, ShopFixture, spool } from './shop-fixture.ts';
 
 /** A plate has four lids, or one box. Each takes an hour and 100 g of black PLA. */
 export const LID = fileId('lid');
@@ -77,8 +78,19 @@ export class OrderShop extends ShopFixture {
     return this;
   }
 
+  /** Has every finished job archived. */
+  archiveJobs(): this {
+    for (let n = 0; n < RECENT_JOBS; n += 1) this.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
+    if (this.archive.jobs.length === 0) throw new Error('no job was archived');
+    return this;
+  }
+
+  lastActivity(): string {
+    return String(this.archive.activity.length);
+  }
+
   /** Undoes an activity, by default the latest. */
-  undo(id = String(this.archive.activity.length)): this {
+  undo(id = this.lastActivity()): this {
     return this.do({ type: 'activity.undo', id });
   }
 }

@@ -1,18 +1,21 @@
 /**
- * Undoes a correction or an assignment of a print. Only the print must be unchanged: its spools, printer and jobs get
+ * Undoes a correction, an assignment or an acceptance of a print. Only the print must be unchanged: its spools, printer and jobs get
  * the difference, so later prints do not stand in the way.
  */
+import { isSameValue } from '../canonical.ts';
 import { edit, refuse } from '../handler.ts';
 import type { Activity, ActivityChange, Job, Print } from '../model.ts';
 import { checkMove, recountJobs } from '../prints/assignment.ts';
 import { rebook } from '../prints/correction.ts';
 import { cancelJob } from '../prints/handlers.ts';
 import { replan } from '../prints/rejects.ts';
+import { isDelivered } from '../prints/substitutes.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { isUnchanged } from '../activity/activity.ts';
 
-export const isCorrection = (action: string) => action === 'print.correct' || action === 'print.assign';
+export const isCorrection = (action: string) =>
+  ['print.correct', 'print.assign', 'print.accept'].includes(action);
 
 /** Returns null on success, otherwise a refusal. */
 export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Meta): CommandResult | null {
@@ -24,17 +27,23 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   const isMoved = restored.job !== print.job;
   const isRecounted = isMoved || restored.outcome !== print.outcome;
   const wasRejected = isRecounted && print.rejects.length > 0 && change.after?.rejects === undefined;
-  const isResumed = print.outcome === 'running' && !isMoved;
-  if (!isUnchanged(change, print) || wasRejected || isResumed)
+  const isRebooked = !isMoved && !isSameValue(restored, { ...print, substitute: restored.substitute });
+  const isResumed = print.outcome === 'running' && isRebooked;
+  const isTooLate = restored.substitute && isDelivered(draft, print);
+  if (!isUnchanged(change, print) || wasRejected || isResumed || isTooLate)
     return refuse({ code: 'changedSince', params: { kind: 'print', id: print.id } });
   const jobs = changes.filter(
     (one) => one.table === 'jobs' && isUnchanged(one, draft.getLiveOrArchived('jobs', one.id)),
   );
-  const refusal = isMoved
-    ? checkMove(draft, print, restored)
-    : rebook(draft, print, restored, restored.usage, meta);
+  const refusal = isMoved ? checkMove(draft, print, restored) : null;
   if (refusal !== null) return refusal;
-  if (isMoved) recountJobs(draft, print, restored);
+  const counted = recountJobs(
+    draft,
+    print,
+    isMoved ? restored : { ...print, substitute: restored.substitute },
+  );
+  const unbooked = isRebooked ? rebook(draft, counted, restored, restored.usage, meta) : null;
+  if (unbooked !== null) return unbooked;
   for (const job of jobs) restoreUncounted(draft, job, meta);
   return null;
 }

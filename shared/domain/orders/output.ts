@@ -1,0 +1,142 @@
+/**
+ * Compares what a job makes with what its order or its minimum stock asked for. The job's own fields are not trusted,
+ * since they can be edited.
+ */
+import { distinct } from '../../lib/arrays.ts';
+import { actorCan } from '../access/actor.ts';
+import { isSameValue } from '../canonical.ts';
+import { edit, forbidden, refuse } from '../handler.ts';
+import { isOwned, type JobMaterial } from '../jobs/schema.ts';
+import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
+import { variantWithFile } from '../jobs/variants.ts';
+import { type Content, contentOf, type SpoolWithFilament } from '../machines/slot-states.ts';
+import type { Job, Print, Printer, PrintMaterial } from '../model.ts';
+import { canBeSame, entryOf, libraryOf } from '../parts/plates.ts';
+import { isSamePlate, type MadeOf } from '../parts/schema.ts';
+import { madeOf, sameAs, suiting } from '../parts/stock.ts';
+import { factsIn } from '../preflight/facts.ts';
+import { recountJobs } from '../prints/assignment.ts';
+import { isDelivered, otherPartOf } from '../prints/substitutes.ts';
+import type { CommandResult, Meta } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { wantedBy } from './choices.ts';
+import { findOwnedJob } from './cost.ts';
+import { minimumsIn } from './stock.ts';
+
+/** Whether such parts will do for the job's order or minimum stock. An operator may have allowed any colour. */
+function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
+  const choice =
+    draft.get('orders', job.order ?? '')?.items.find(({ jobs }) => jobs.includes(job.id)) ??
+    minimumsIn(draft, job.part ?? '').get(job.stockKey ?? '')?.choice;
+  const wanted = choice ? wantedBy(libraryOf(draft), choice, job.anyColour) : job.materials;
+  const isWaived = job.anyColour && job.ownColourRule;
+  return suiting(wanted.map((entry) => (isWaived ? { ...entry, colourRequired: false } : entry)))(made);
+}
+
+const filamentOf = (draft: Draft, spool: Id | null) =>
+  draft.get('filaments', draft.get('spools', spool ?? '')?.filament ?? '');
+
+/** What a material is sure to be printed in, with a filament that may be only partly known. */
+function printedIn({ material, colour, colourRequired, weightMg }: JobMaterial, content?: Content | null) {
+  const colours = content?.colour ? content : { colour: colourRequired ? colour : null, hex: null };
+  return { ...colours, material: content?.material ?? material, weightMg };
+}
+
+const spoolsOf = ({ earlier, spool }: PrintMaterial) =>
+  [...earlier.filter(({ usedMg }) => usedMg > 0).map((one) => one.spool), spool].filter(Boolean);
+
+/** What a print's parts are made of: its spools, or else what its slots report, or else what its job asked for. */
+function madeBy(draft: Draft, print: Print, job: Job, isLoaded: boolean): MadeOf {
+  const facts = factsIn(draft);
+  const printer = draft.get('printers', print.printer);
+  const slots = printer && isLoaded ? facts.about(printer).slots : [];
+  const { materials } = variantWithFile(facts.records, job, print);
+  return madeOf(
+    materials.flatMap((entry, position) => {
+      const used = print.materials[position];
+      const contents = (used ? spoolsOf(used) : [])
+        .flatMap((spool) => facts.finder.get(spool) ?? [])
+        .map((found) => (isOnlyByTray(entry, found, printer) ? null : contentOf(found.filament)));
+      if (contents.length === 0) return printedIn(entry, slots[(used?.slot ?? 0) - 1]?.content);
+      // A part that was finished in another material is not what was asked for.
+      const others = contents.filter((content) => !canBeSame(content?.material ?? null, entry.material));
+      return (others.length > 0 ? others : contents).map((content) => printedIn(entry, content));
+    }),
+  );
+}
+
+/** Preflight also accepts a spool by the colour that its tray reports. Its parts then have the colour that was asked for. */
+const isOnlyByTray = (entry: JobMaterial, found: SpoolWithFilament, printer: Printer | undefined) =>
+  !filamentSuits(entry, found.filament) && suitsByTray(entry, found.filament, trayColour(printer, found));
+
+const filamentsIn = (draft: Draft, { materials }: Print) =>
+  materials.map((material) => distinct(spoolsOf(material).map((spool) => filamentOf(draft, spool)?.id)));
+
+function withFilaments(draft: Draft, before: Print | undefined, print: Print, job: Job): Print {
+  const known = before?.job === job.id ? before.madeOf : null;
+  const filaments = filamentsIn(draft, print);
+  const isLoaded = (before ?? print).outcome === 'running';
+  // Charging no spool does not change what the parts are.
+  const isForgotten = print.outcome !== 'running' && filaments.flat().length === 0;
+  if (before && known && (isForgotten || isSameValue(filaments, filamentsIn(draft, before)))) return print;
+  const made = madeBy(draft, print, job, isLoaded);
+  if (known && sameAs(known)(made)) return print;
+  // A start has said whether it may be a substitute, so one that preflight passes is never printed again.
+  const mayBe = before ? !isDelivered(draft, before) : print.substitute;
+  return { ...print, madeOf: made, substitute: mayBe && !isWanted(draft, job, made) };
+}
+
+function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
+  if (isSamePlate(before, print) && before.outcome !== 'running') return print;
+  const other = otherPartOf(draft, print, job);
+  // Only an outside print learns its plate after its start.
+  const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
+  const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part ?? ''), print) : undefined;
+  return {
+    ...print,
+    parts: entry?.quantity ?? print.parts,
+    substitute: print.substitute || other !== undefined,
+  };
+}
+
+/** Call after each command. It sets `madeOf` and `substitute` when a print's job, spools or plate have changed. */
+export function reviewOutput(draft: Draft): void {
+  for (const { table, id, before } of [...draft.touched()]) {
+    const print = table === 'prints' ? draft.getLiveOrArchived(table, id) : undefined;
+    // An undo puts both fields back by itself.
+    if (table !== 'prints' || print === undefined || print.madeOf !== (before ?? print).madeOf) continue;
+    const job = findOwnedJob(draft, print.job);
+    const made = job && withFilaments(draft, before, print, job);
+    const next = job && made ? withPlate(draft, before ?? print, made, job) : { ...print, ...UNOWNED };
+    if (isSameValue(next, print)) continue;
+    recountJobs(draft, print, next);
+    // A printer that feeds from another slot than it was told to would do so again and again.
+    const isUnattended = print.decision !== null && before?.outcome === 'running' && print.outcome === 'done';
+    if (job && isUnattended && next.substitute && !print.substitute)
+      edit(draft, 'jobs', job.id, { held: true });
+  }
+}
+
+const UNOWNED = { madeOf: null, substitute: false };
+const PLATE_FIELDS = ['file', 'fileId', 'plateIndex', 'printerModel', 'nozzleUm', 'materials'] as const;
+
+/** Call after `job.edit`. Returns a refusal if the job would now print something that was not asked for, otherwise null. */
+export function checkOwnedEdit(draft: Draft, meta: Meta): CommandResult | null {
+  for (const { table, id, before } of draft.touched()) {
+    const job = table === 'jobs' ? draft.get(table, id) : undefined;
+    if (table !== 'jobs' || !job || !before || !isOwned(job)) continue;
+    const isChanged = (name: keyof Job) => !isSameValue(before[name], job[name]);
+    // Otherwise the part and its plate decide these.
+    if (job.fileId === null && (isChanged('part') || isChanged('partsPerPlate')))
+      return refuse({ code: 'partFileDeleted', params: { name: before.name } });
+    if (!PLATE_FIELDS.some(isChanged) && !isChanged('anyColour')) continue;
+    if (!actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+    const made = job.materials.map((entry) => {
+      const filament = filamentOf(draft, entry.spool);
+      return printedIn(entry, filament && contentOf(filament));
+    });
+    if (!isWanted(draft, job, madeOf(made))) return refuse({ code: 'ownedFilament', params: { job: id } });
+  }
+  return null;
+}
