@@ -25,7 +25,10 @@ afterAll(() => server.http.close());
 
 /** A decision is `allowed`, `invalid` or the missing permission. Business rules may still refuse what is allowed. */
 function decisionOf({ status, body }: TestResponse): string {
-  if (status === 403) return (body as { params: { permission: string } }).params.permission;
+  if (status === 403) {
+    const { code, params } = body as { code: string; params: { permission: string } };
+    return code === 'partShared' ? 'allowed' : params.permission;
+  }
   if (status === 400) return 'invalid';
   return [200, 201, 404, 409, 422].includes(status) ? 'allowed' : String(status);
 }

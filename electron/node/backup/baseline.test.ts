@@ -11,6 +11,8 @@ import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { z } from 'zod';
 import { SESSION_PATH } from '#shared/contract/access.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { decrypt } from '../../platform/aes-gcm.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
@@ -94,13 +96,22 @@ it.each([
 
 it('keeps the parts in stock for each product', async () => {
   const Products = z.array(z.object({ sku: z.string(), parts: z.array(z.object({ part: z.string() })) }));
+  const Entries = z.array(z.object({ quantity: z.int() }));
+  // The stock was a number, and is now a list by material and colour.
+  const Stock = z.union([z.int(), Entries.transform((entries) => sumBy(entries, 'quantity'))]);
   const stockBySku = (products: unknown, parts: z.infer<typeof Records>) =>
     Products.parse(products).map(({ sku, parts: used }) => [
       sku,
-      used.map(({ part }) => parts.find(({ id }) => id === part)?.['stock']),
+      used.map(({ part }) => [part, Stock.parse(parts.find(({ id }) => id === part)?.['stock'])]),
     ]);
   const before = stockBySku(recorded('/products'), recorded('/parts'));
-  expect(before).toContainEqual(['KIT', [1, 5]]);
+  expect(before).toContainEqual([
+    'KIT',
+    [
+      ['PT-0002', 1],
+      ['PT-0001', 5],
+    ],
+  ]);
   expect(stockBySku(await list('/products'), await list('/parts'))).toEqual(before);
 });
 
@@ -111,12 +122,28 @@ it('scans its files', async () => {
   await expect.poll(unscanned, { timeout: 10_000 }).toEqual([]);
 });
 
+it('prints as many plates and parts as before, even after the scan', async () => {
+  const fields = 'id copies parts partsPerPlate fileId';
+  expect(pick(await list('/jobs'), fields)).toEqual(pick(recorded('/jobs'), fields));
+});
+
+it('gives each plate one part, and merges the files that a job had for other printers', async () => {
+  const parts = await list('/parts');
+  expect(parts).toHaveLength(12);
+  expect(pick(parts.slice(0, 5), 'name plates.quantity')).toEqual(
+    Object.entries({ 'cable-clips': [4], 'corner-bracket': [1, 1], spacer: [1], Box: [1], Lid: [1] }).map(
+      ([name, quantities]) => ({ name, 'plates.quantity': quantities }),
+    ),
+  );
+});
+
 it('keeps the activity', async () => {
   const fields = 'id at action operator note';
   const before = recorded('/activity');
   // The list is newest first, and the restore may add to it.
   const restored = (await list('/activity')).slice(-before.length);
   expect(pick(restored, fields)).toEqual(pick(before, fields));
+  expect(restored.filter(({ converted }) => converted !== true)).toEqual([]);
 });
 
 it('reports the same history', async () => {
@@ -166,7 +193,7 @@ it('lets a person sign in with their password', async () => {
   expect(response.status).toBe(200);
 });
 
-// This changes the shop, so it comes last.
+// These change the shop, so they come last.
 it('still runs the print on the self-clearing printer, and books it to its order and spool', async () => {
   expect(await get('/prints/P-0205')).toMatchObject({
     printer: 'Voron-24',
@@ -179,4 +206,33 @@ it('still runs the print on the self-clearing printer, and books it to its order
 
   expect(await get('/orders/O-0006')).toMatchObject({ wantedParts: 4, goodParts: 2 });
   expect(await get('/spools/S-0013')).toMatchObject({ remainingMg: remainingMg - 700, reservedMg: 0 });
+});
+
+const run = async (command: CommandInput) =>
+  expect(await node.workstation.execute(command), command.type).toMatchObject({ ok: true });
+
+it('finishes an open order, and then the minimum stock, in the colour that they ask for', async () => {
+  const product = { maker: 'Acme', material: 'PLA', colour: 'Red', hex: '#ff0000' };
+  await run({ type: 'printer.create', id: 'X1C', maker: 'Bambu Lab', model: 'X1 Carbon' });
+  await run({ type: 'spool.create', id: 'red', filament: { product }, totalMg: 1_000_000 });
+  const print = async (id: string) => {
+    await run({ type: 'job.start', id, printer: 'X1C', spool: 'red', cleared: true });
+    await run({ type: 'job.finish', id });
+  };
+  await print('J-0209');
+  expect(await get('/orders/O-0005')).toMatchObject({ state: 'ready', goodParts: 6 });
+  await print('J-0204');
+  expect(await get('/parts/PT-0005')).toMatchObject({
+    stock: [{ colours: [{ colour: 'Red' }], quantity: 1 }],
+  });
+  expect(await list('/jobs', '?part=PT-0005&status=Queued')).toMatchObject([
+    { id: 'J-0204', parts: 3, done: 1 },
+  ]);
+});
+
+it('fills a new order from the restored stock, and takes back a part of an old print', async () => {
+  await run({ type: 'order.create', id: 'new', customer: 'Ada', lines: [{ sku: 'CLIPS', quantity: 2 }] });
+  expect(await get('/orders/new')).toMatchObject({ state: 'ready', partsFromStock: 4 });
+  await run({ type: 'job.reject', id: 'J-0205', parts: 1 });
+  expect(await get('/parts/PT-0001')).toMatchObject({ stock: [], printed: 6 });
 });

@@ -17,8 +17,9 @@ import { saveOriginals } from '../recovery/notice.ts';
 import { NewerSnapshotError, StateError } from '../../cluster/replica/errors.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { fileSize, listDirectory } from '../../platform/files.ts';
-import { FILES, type Manifest, withArchive } from './archive.ts';
+import { BASELINE_FORMAT, FILES, type Manifest, withArchive } from './archive.ts';
 import { matchesChecksum } from './checksum.ts';
+import { convertRecords } from './convert/records.ts';
 import { withBackupErrors } from './errors.ts';
 import { unwrapKey } from './passphrase.ts';
 
@@ -87,7 +88,9 @@ export async function restoreBackup(
   await assertNoShop(directory);
   const restore = () =>
     withArchive(backup.path, async (archive) => {
-      const { external } = archive.manifest;
+      const { external, format } = archive.manifest;
+      const records =
+        format === BASELINE_FORMAT ? convertRecords(archive.records(), backup.createdAt) : archive.records();
       const pathOf = ({ name }: BlobRef) => join(dirname(backup.path), FILES, name);
       const read = (blob: BlobRef) => (external ? readFile(pathOf(blob)) : archive.readBlob(blob));
       const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
@@ -103,7 +106,7 @@ export async function restoreBackup(
         }
         if (key !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(key);
       };
-      return startNewEpoch(directory, archive.records(), member, fill, { withoutSecrets: key === null });
+      return startNewEpoch(directory, records, member, fill, { withoutSecrets: key === null });
     });
   const membership = await withBackupErrors(directory, () => restore().catch(rethrowStateError));
   log.info(

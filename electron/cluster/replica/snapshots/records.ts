@@ -153,7 +153,7 @@ function segmentLine(archive: ArchiveName, { first, count, ids, sha256, bytes }:
   return JSON.stringify(['segment', { archive, first, count, ids, sha256, bytes: bytes.toString('base64') }]);
 }
 
-function parseLine(line: string): [string, unknown] {
+export function parseLine(line: string): [string, unknown] {
   let value: unknown;
   try {
     value = JSON.parse(line);
