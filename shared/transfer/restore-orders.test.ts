@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { withoutHistory } from '../contract/full-export.ts';
-import { SingleSchema } from '../domain/commands.ts';
+import { type CommandInput, type InternalCommand, SingleSchema } from '../domain/commands.ts';
 import type { Tables } from '../domain/state/tables.ts';
 import { drain } from '../domain/steps.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
@@ -21,7 +21,7 @@ function restore(text: string, into: ShopFixture) {
 const LID_FILE = file('lid', { plates: [plate({ objectCount: 4 })] });
 
 /** A shop with only what the commands add, some time after the exported one. */
-function laterShop(...commands: Parameters<OrderShop['do']>): OrderShop {
+function laterShop(...commands: (CommandInput | InternalCommand)[]): OrderShop {
   const empty = Object.setPrototypeOf(new ShopFixture(), OrderShop.prototype) as OrderShop;
   return empty.advance(DAY_MS).do(...commands);
 }

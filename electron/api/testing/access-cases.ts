@@ -99,6 +99,7 @@ const CASES: Cases = {
   'printer.faultsEnded': ['nobody', { ...aboutPrinter, keys: [] }],
   'job.dispatch': ['nobody', { id, printer: id, after: null, decision: 'next' }],
   'printer.fileRemoved': ['nobody', { ...aboutPrinter, name: id }],
+  'print.accept': ['operator', { id }],
   'print.fail': ['operator', { id }],
   'print.cancel': ['operator', { id }],
   'print.correct': ['operator', { id }],

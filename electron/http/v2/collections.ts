@@ -47,6 +47,14 @@ export function printerDisplayState(printer: Records['printers']) {
 export const printSource = ({ outcome, usage }: Records['prints']) =>
   outcome === 'running' ? null : worstSource(usage);
 
+/** Adds the `part` of each plate. */
+export function presentFile({ index, parts }: State, file: Records['files']) {
+  const ids = [...index.find('parts', byFile(file.id))];
+  const partOf = (plateIndex: number) =>
+    ids.find((id) => entryOf(parts.get(id), { fileId: file.id, plateIndex })) ?? null;
+  return { ...file, plates: file.plates.map((plate) => ({ ...plate, part: partOf(plate.index) })) };
+}
+
 /** Adds the fields that the API computes to a record of this kind. */
 export function present(shop: State, kind: KindName, record: object): object {
   if (kind === 'tasks') {
@@ -58,13 +66,7 @@ export function present(shop: State, kind: KindName, record: object): object {
     const name = nameOfPrint(shop, print, jobOf(shop, print));
     return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
   }
-  if (kind === 'files') {
-    const { id: fileId, plates } = record as Records['files'];
-    const parts = [...shop.index.find('parts', byFile(fileId))];
-    const partOf = (plateIndex: number) =>
-      parts.find((id) => entryOf(shop.parts.get(id), { fileId, plateIndex })) ?? null;
-    return { ...record, plates: plates.map((plate) => ({ ...plate, part: partOf(plate.index) })) };
-  }
+  if (kind === 'files') return presentFile(shop, record as Records['files']);
   if (kind === 'printers') {
     const printer = record as Records['printers'];
     return {

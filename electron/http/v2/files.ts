@@ -12,7 +12,7 @@ import { HttpError } from '../errors.ts';
 import { allowSlowBody } from '../plugins/protocol.ts';
 import type { ZodApp } from '../plugins/validation.ts';
 import { abortWhenStalled, onResponseClosed } from '../responses.ts';
-import { locationOf, present } from './collections.ts';
+import { locationOf, presentFile } from './collections.ts';
 import { Binary, IdParams, mediaResponse, OperatorHeaders, problems } from './schemas.ts';
 
 /** The most concurrent uploads on one server. Each holds a buffer and an open file. */
@@ -104,7 +104,7 @@ function registerUpload(app: ZodApp): void {
           sizeBytes: declaredSize(raw),
         });
         reply.code(201).header('location', locationOf('files', file.id));
-        return { id: file.id, created, entity: present(workstation.shop, 'files', file) };
+        return { id: file.id, created, entity: presentFile(workstation.shop, file) };
       } finally {
         release();
         // A browser reads an error response only after it has sent the whole body.

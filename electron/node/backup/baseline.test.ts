@@ -132,7 +132,7 @@ it('gives each plate one part, and merges the files that a job had for other pri
   expect(parts).toHaveLength(12);
   expect(pick(parts.slice(0, 5), 'name plates.quantity')).toEqual(
     Object.entries({ 'cable-clips': [4], 'corner-bracket': [1, 1], spacer: [1], Box: [1], Lid: [1] }).map(
-      ([name, quantities]) => ({ name, 'plates.quantity': quantities }),
+      ([name, quantities]) => ({ name, 'plates.quantity': quantities.map((quantity) => ({ quantity })) }),
     ),
   );
 });
@@ -214,7 +214,13 @@ const run = async (command: CommandInput) =>
 it('finishes an open order, and then the minimum stock, in the colour that they ask for', async () => {
   const product = { maker: 'Acme', material: 'PLA', colour: 'Red', hex: '#ff0000' };
   await run({ type: 'printer.create', id: 'X1C', maker: 'Bambu Lab', model: 'X1 Carbon' });
-  await run({ type: 'spool.create', id: 'red', filament: { product }, totalMg: 1_000_000 });
+  await run({
+    type: 'spool.create',
+    id: 'red',
+    filament: { product },
+    totalMg: 1_000_000,
+    remainingMg: 1_000_000,
+  });
   const print = async (id: string) => {
     await run({ type: 'job.start', id, printer: 'X1C', spool: 'red', cleared: true });
     await run({ type: 'job.finish', id });
@@ -226,6 +232,7 @@ it('finishes an open order, and then the minimum stock, in the colour that they 
     stock: [{ colours: [{ colour: 'Red' }], quantity: 1 }],
   });
   expect(await list('/jobs', '?part=PT-0005&status=Queued')).toMatchObject([
+    { id: 'J-0062', order: null, stockKey: null },
     { id: 'J-0204', parts: 3, done: 1 },
   ]);
 });
@@ -233,6 +240,6 @@ it('finishes an open order, and then the minimum stock, in the colour that they 
 it('fills a new order from the restored stock, and takes back a part of an old print', async () => {
   await run({ type: 'order.create', id: 'new', customer: 'Ada', lines: [{ sku: 'CLIPS', quantity: 2 }] });
   expect(await get('/orders/new')).toMatchObject({ state: 'ready', partsFromStock: 4 });
-  await run({ type: 'job.reject', id: 'J-0205', parts: 1 });
+  await run({ type: 'job.reject', id: 'J-0205', parts: 1, reason: 'Warped' });
   expect(await get('/parts/PT-0001')).toMatchObject({ stock: [], printed: 6 });
 });

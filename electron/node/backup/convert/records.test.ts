@@ -1,4 +1,5 @@
 /** Adds records of format 6 that the backup of d0cef8e5 lacks to its own. */
+import { Readable } from 'node:stream';
 import { expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
 import { fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
@@ -12,7 +13,10 @@ import { convertRecords } from './records.ts';
 
 type Row = [kind: string, value: Record<string, unknown>];
 
-const lines = await withArchive(BASELINE.path, ({ records }) => Array.fromAsync(records()));
+const lines = await withArchive(
+  BASELINE.path,
+  async ({ records }) => (await Readable.from(records()).toArray()) as string[],
+);
 const rows = lines.map((line) => JSON.parse(line) as Row);
 const original = (table: string, id: string) =>
   rows.find(([kind, value]) => kind === table && value['id'] === id)?.[1] ?? {};
