@@ -1,16 +1,23 @@
 import { useShallow } from 'zustand/react/shallow';
 import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
 import type { LineSummary } from '#shared/domain/orders/summary.ts';
+import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { partHref } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { type Catalogue, contentsOf, formatMadeOf } from './colours.ts';
 
 export const useCatalogue = (): Catalogue =>
   useReplica(useShallow(({ tables: { parts, files, settings } }) => ({ parts, files, settings })));
+
+/** A colour's name is drawn in the shade of the shop's filament of that name, if there is one. */
+export function NamedSwatch({ colour }: Readonly<{ colour: string }>) {
+  const filament = [...useTable('filaments').values()].find((one) => one.hex && sameText(one.colour, colour));
+  return <Swatch hex={filament?.hex} colour={colour} />;
+}
 
 /** The customer reads a slip, so it has no links or progress. */
 type SlipProps = Readonly<{ onSlip?: boolean }>;
@@ -58,7 +65,7 @@ function Colours({ item, onSlip }: Readonly<{ item: OrderItem }> & SlipProps) {
   return contents.map((entry, position) => (
     <span key={position} className="colour-name">
       {entry.colours.map((one) => (
-        <Swatch key={one.colour} {...one} />
+        <NamedSwatch key={one.colour} colour={one.colour} />
       ))}
       {contents.length > 1 && `${translator.number(entry.quantity)} × `}
       {formatMadeOf(translator, entry) || anyColour}

@@ -19,7 +19,6 @@ import { MoreFields } from '../../components/forms/more-fields.tsx';
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
-import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { partOfPlate, useLibrary } from '../files/parts.ts';
@@ -39,6 +38,7 @@ import {
 } from '../orders/form/lines.ts';
 import { linesSchema, newLine } from '../orders/form/order-schema.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
+import { NamedSwatch } from '../orders/line-name.tsx';
 
 function useProductSchema() {
   const { decimal } = useSchemas();
@@ -169,19 +169,21 @@ function ColoursField() {
   return (
     <>
       <TextField name="colours" label={t('products.fields.colours')} hint={t('products.coloursHint')} />
-      <fieldset className="choices" aria-label={t('products.shopColours')} hidden={offered.length === 0}>
-        {offered.map((colour) => (
-          <label key={colour}>
-            <input
-              type="checkbox"
-              checked={chosen.some((other) => sameText(other, colour))}
-              onChange={({ target }) => choose(colour, target.checked)}
-            />
-            <Swatch colour={colour} />
-            {colour}
-          </label>
-        ))}
-      </fieldset>
+      {offered.length > 0 && (
+        <fieldset className="choices" aria-label={t('products.shopColours')}>
+          {offered.map((colour) => (
+            <label key={colour}>
+              <input
+                type="checkbox"
+                checked={chosen.some((other) => sameText(other, colour))}
+                onChange={({ target }) => choose(colour, target.checked)}
+              />
+              <NamedSwatch colour={colour} />
+              {colour}
+            </label>
+          ))}
+        </fieldset>
+      )}
     </>
   );
 }

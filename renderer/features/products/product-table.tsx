@@ -7,7 +7,6 @@ import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
-import { Swatch } from '../../components/swatch.tsx';
 import { toggleSort } from '../../lib/sorting.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -17,6 +16,7 @@ import { partHref } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { setFilter } from '../filters-store.ts';
 import { useMoney } from '../orders/figures.tsx';
+import { NamedSwatch } from '../orders/line-name.tsx';
 import type { ProductColumn, ProductFilter, ProductRow } from './selectors.ts';
 
 const keyOf = ({ product }: ProductRow) => product.id;
@@ -109,7 +109,7 @@ function Name({ product, colours }: ProductRow) {
         <p className="order-line-facts">
           {colours.map(({ colour, stock, coming }) => (
             <span key={colour} className="colour-name">
-              <Swatch colour={colour} />
+              <NamedSwatch colour={colour} />
               {formatMaterial(translator, { colour })} <Stock product={product} stock={stock} />
               {coming > 0 && ` ${t('products.coming', { number: number(coming) })}`}
             </span>

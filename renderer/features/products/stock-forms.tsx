@@ -59,7 +59,6 @@ function CountForm({ name, choices, other }: CountFormProps) {
     .refine(({ colour, stock }) => colour !== null || stock === null, { path: ['colour'], params })
     .refine(({ colour, stock }) => colour === null || stock !== null, { path: ['stock'], params });
   const listed = z.object(Object.fromEntries(rows.map(({ field }) => [field, count])));
-  const isOnePart = rows.every(({ part }) => part === rows[0]?.part);
   return (
     <CommandForm
       title={t('products.count.title', { name })}
@@ -92,7 +91,8 @@ function CountForm({ name, choices, other }: CountFormProps) {
           key={row.field}
           name={row.field}
           label={
-            joinFacts(!isOnePart && findPart(shop, row.part)?.name, formatMadeOf(translator, row)) || name
+            joinFacts(other === undefined && findPart(shop, row.part)?.name, formatMadeOf(translator, row)) ||
+            name
           }
           width={3}
           numeric

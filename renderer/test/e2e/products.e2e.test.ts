@@ -4,8 +4,9 @@ import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { hasFocus, tabTo, untilFocused } from '../support/keyboard.ts';
+import { hasFocus, tabTo } from '../support/keyboard.ts';
 import {
+  button,
   dialogOf,
   expectFieldError,
   expectText,
@@ -14,16 +15,21 @@ import {
   openByButton,
   openByMenu,
   submit,
-  waitForDetached,
 } from '../support/pages.ts';
 
-const fixture = setupE2e([{ type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] }], {
-  workstations: 1,
-});
+const fixture = setupE2e(
+  [
+    { type: 'filament.create', maker: 'eSun', material: 'PETG', colour: 'Lilac', hex: null },
+    { type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] },
+  ],
+  {
+    workstations: 1,
+  },
+);
 const get = async (path: string): Promise<unknown> =>
   (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${path}`)).json();
 
-it('makes a product from dropped files by keyboard, and keeps its stock when a file is replaced', async () => {
+it('makes a product from dropped files by keyboard, and keeps its stock by colour', async () => {
   const page = await fixture().ui.open(1);
   const { keyboard } = page;
   const row = page.getByRole('row', { name: 'Shelf kit' });
@@ -34,14 +40,13 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
 
   await dropFiles(page, samplePath('corner-bracket.gcode'), samplePath('spacer.gcode'));
   const form = dialogOf(page, 'New product');
-  await expectText(form.getByRole('group', { name: 'Part 2' }), 'spacer.gcode');
+  await expectText(form.getByRole('group', { name: 'spacer' }), 'per plate');
   await hasFocus(fieldOf(form, 'Name'));
   for (const text of ['Shelf kit', 'KIT', '12.50', '3']) {
     await keyboard.type(text);
     await keyboard.press('Tab');
   }
-  await untilFocused(page, 'Remove part 1');
-  await keyboard.press('Tab');
+  await tabTo(page, 'Upload…');
   await keyboard.press('Tab');
   await keyboard.type('2');
   await keyboard.press('Enter');
@@ -54,7 +59,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
 
   await tabTo(page, 'Count stock of Shelf kit');
   await keyboard.press('Enter');
-  await hasFocus(fieldOf(dialogOf(page, 'Count stock of Shelf kit'), 'corner-bracket.gcode'));
+  await hasFocus(fieldOf(dialogOf(page, 'Count stock of Shelf kit'), 'corner bracket · PETG Orange'));
   await keyboard.type('7');
   await keyboard.press('Tab');
   await keyboard.type('9');
@@ -62,24 +67,37 @@ it('makes a product from dropped files by keyboard, and keeps its stock when a f
   // The order takes one kit.
   await expect.poll(figures).toEqual([2, 3, 1]);
 
-  const replace = await openByMenu(row, 'Shelf kit', 'Replace a file…', 'Replace a file of Shelf kit');
-  await dropFiles(page, samplePath('cable-clips.gcode'));
-  await expectText(replace, 'cable-clips.gcode');
-  await waitForDetached(replace.getByRole('list', { name: 'Uploads' }));
-  await submit(replace, 'Replace');
   const edit = await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
-  await fill(edit.getByRole('group', { name: 'Part 1' }), { 'Quantity per product': '1' });
+  await fill(edit.getByRole('group', { name: 'corner bracket' }), { 'Quantity per product': '1' });
   await submit(edit, 'Save');
   await expect.poll(figures).toEqual([5, 3, NaN]);
-  expect(await get('parts')).toMatchObject({
-    items: [{ name: 'cable-clips.gcode', stock: 5 }, { stock: 8 }],
-  });
 
   await page.evaluate(() => (location.hash = '#/orders'));
   const order = await openByButton(page, 'New order', 'New order');
-  await fill(order, { Items: 'PD-0001' });
+  await fill(order, { Items: 'product:PD-0001' });
   const estimate = order.getByRole('region', { name: 'Estimate' });
   await expectText(estimate, 'Now', '2 parts from stock');
   await fill(order, { Quantity: '9' });
   await expectText(estimate, '13 parts from stock', /Filament to buy\s+[\d.]+\sg PLA/);
+  await button(order, 'Cancel').click();
+
+  await page.evaluate(() => (location.hash = '#/products'));
+  await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
+  await fill(edit, { Colours: 'Red' });
+  await edit.getByRole('checkbox', { name: 'Lilac' }).check();
+  await submit(edit, 'Save');
+  await expectText(row, '3 each', /Red\s+0[^]+\(\+3\)\s+Lilac\s+0[^]+\(\+3\)/);
+  const count = await openByButton(row, 'Count stock of Shelf kit', 'Count stock of Shelf kit');
+  await fill(count, { 'corner bracket · PETG Lilac': '4', 'spacer · PLA Lilac': '6' });
+  await submit(count, 'Save');
+  await expectText(row, /Red\s+0[^]+Lilac\s+4/);
+
+  await page.evaluate(() => (location.hash = '#/orders'));
+  await openByButton(page, 'New order', 'New order');
+  await fill(order, { Customer: 'Grace', Items: 'product:PD-0001' });
+  await expectText(order, 'KIT · 0 in stock');
+  await fill(order, { Colour: 'Lilac' });
+  await expectText(order, 'KIT · 4 in stock');
+  await submit(order, 'Create order');
+  await expectText(page.getByRole('main'), 'Ready', /corner bracket\s+Lilac/);
 });

@@ -40,7 +40,7 @@ export const products: Translation<typeof english> = {
   aliasHint: 'Für Shops, die dieses Produkt unter einer anderen SKU führen. Mit Kommas trennen.',
   addPart: 'Teil hinzufügen …',
   openPart: '{{name}} öffnen',
-  ownColour: 'Die des Produkts',
+  ownColour: 'Farbe des Produkts',
   coloursHint:
     'Mehrere Farben mit Kommas trennen. Jede hat ihren eigenen Bestand und gilt für die Teile ohne eigene Farbe.',
   shopColours: 'Farben der vorhandenen Filamente',
@@ -49,7 +49,7 @@ export const products: Translation<typeof english> = {
   count: {
     action: 'Bestand zählen',
     title: 'Bestand von {{name}} zählen',
-    text: 'Teile, die für Bestellungen zurückgelegt sind, nicht mitzählen.',
+    text: 'Einzelne Teile zählen, ohne die für Bestellungen zurückgelegten.',
     other: 'Weitere Farbe',
   },
 };

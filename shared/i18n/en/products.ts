@@ -38,7 +38,7 @@ export const products = {
   aliasHint: 'For shops that know this product by another SKU. Separate them with commas.',
   addPart: 'Add a part…',
   openPart: 'Open {{name}}',
-  ownColour: 'The product’s',
+  ownColour: 'The product’s colour',
   coloursHint:
     'If you sell it in several, list them with commas. Each has its own stock, and goes to the parts without a colour.',
   shopColours: 'Colours of your filaments',
@@ -47,7 +47,7 @@ export const products = {
   count: {
     action: 'Count stock',
     title: 'Count stock of {{name}}',
-    text: 'Leave out the parts that are set aside for orders.',
+    text: 'Count single parts, and leave out those that are set aside for orders.',
     other: 'Another colour',
   },
 } as const;

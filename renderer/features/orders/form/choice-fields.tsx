@@ -10,7 +10,6 @@ import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { Swatch } from '../../../components/swatch.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useTable } from '../../../store/replica/replica-store.ts';
 import { MaterialField } from '../../filament/forms/product-fields.tsx';
@@ -18,7 +17,7 @@ import { coloursOf } from '../../filament/selectors.ts';
 import { useLibrary } from '../../files/parts.ts';
 import { PlateQuantity } from '../../files/plate-quantity.tsx';
 import { formatMadeOf, requiredBy } from '../colours.ts';
-import { useCatalogue } from '../line-name.tsx';
+import { NamedSwatch, useCatalogue } from '../line-name.tsx';
 import { lineField, missingFor, platesFor } from './lines.ts';
 
 type PartsProps = Readonly<{ parts: readonly PartChoice[] }>;
@@ -55,7 +54,7 @@ export function ColourField({ name, parts, offered = [], placeholder }: ColourFi
     placeholder ?? (formatMadeOf(translator, { material: null, colours }) || t('forms.choose.anyColour'));
   const describe = (colour: string) => formatMaterial(translator, { colour });
   const shown = value.trim() || colours[0]?.colour;
-  const field = { name, label: t('forms.fields.colour'), icon: shown && <Swatch colour={shown} /> };
+  const field = { name, label: t('forms.fields.colour'), icon: shown && <NamedSwatch colour={shown} /> };
   if (offered.length === 0)
     return <SuggestField {...field} placeholder={blank} suggestions={suggestions} describe={describe} />;
   return (
