@@ -73,7 +73,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
       await keyboard.press('Tab');
       await keyboard.type(text);
     }
-    await hasFocus(button(form, `Remove ${name.replace('.gcode', '').replace('-', ' ')}`));
+    await hasFocus(button(form, `Remove ${name.replace('.gcode', '')}`));
   }
   await keyboard.press('Tab');
   await keyboard.press('Enter');
@@ -97,7 +97,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
     ),
   );
   // The clips were sliced in blue.
-  await expectText(main, 'Open', '2 of 3 parts', /cable clips: \d+ printed in Orange went to stock/);
+  await expectText(main, 'Open', '2 of 3 parts', /cable-clips: \d+ printed in Orange went to stock/);
   await tabTo(page, 'Accept for this order');
   await keyboard.press('Enter');
   await expectText(main, 'Ready', '3 of 3 parts');
@@ -110,7 +110,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   const printed = await page.locator('body').innerText();
   await page.emulateMedia({ media: null });
   expect(printed).toMatch(
-    /^Packing slip[^]+Zed Ltd[^]+corner bracket\s+Orange\s+1\s+cable clips\s+Orange\s+1\s+spacer\s+PETG\s+Orange\s+1\s*$/,
+    /^Packing slip[^]+Zed Ltd[^]+corner-bracket\s+Orange\s+1\s+cable-clips\s+Orange\s+1\s+spacer\s+PETG\s+Orange\s+1\s*$/,
   );
   expect(printed).not.toMatch(/\d\.50|Cost|Margin/);
   await keyboard.press('Escape');
@@ -165,7 +165,7 @@ it('asks once how many a plate makes and what it weighs', async () => {
   await submit(form, 'Create order');
   await page.getByRole('heading', { level: 1, name: 'Ada' }).waitFor();
   await expectText(page.getByRole('table', { name: 'Items' }), 'nut', 'Any colour');
-  const jobs: unknown = await (await fetchAsOwner(`${shop.url(1)}/api/v2/jobs?q=nut`)).json();
+  const jobs: unknown = await (await fetchAsOwner(`${shop.url(1)}/api/v2/jobs?search=nut`)).json();
   expect(jobs).toMatchObject({ items: [{ copies: 2, weightMg: 12_000 }] });
 
   await page.evaluate(() => (location.hash = '#/orders'));

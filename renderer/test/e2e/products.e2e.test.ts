@@ -59,7 +59,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
 
   await tabTo(page, 'Count stock of Shelf kit');
   await keyboard.press('Enter');
-  await hasFocus(fieldOf(dialogOf(page, 'Count stock of Shelf kit'), 'corner bracket · PETG Orange'));
+  await hasFocus(fieldOf(dialogOf(page, 'Count stock of Shelf kit'), 'corner-bracket · PETG Orange'));
   await keyboard.type('7');
   await keyboard.press('Tab');
   await keyboard.type('9');
@@ -68,7 +68,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await expect.poll(figures).toEqual([2, 3, 1]);
 
   const edit = await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');
-  await fill(edit.getByRole('group', { name: 'corner bracket' }), { 'Quantity per product': '1' });
+  await fill(edit.getByRole('group', { name: 'corner-bracket' }), { 'Quantity per product': '1' });
   await submit(edit, 'Save');
   await expect.poll(figures).toEqual([5, 3, NaN]);
 
@@ -88,7 +88,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await submit(edit, 'Save');
   await expectText(row, '3 each', /Red\s+0[^]+\(\+3\)\s+Lilac\s+0[^]+\(\+3\)/);
   const count = await openByButton(row, 'Count stock of Shelf kit', 'Count stock of Shelf kit');
-  await fill(count, { 'corner bracket · PETG Lilac': '4', 'spacer · PLA Lilac': '6' });
+  await fill(count, { 'corner-bracket · PETG Lilac': '4', 'spacer · PLA Lilac': '6' });
   await submit(count, 'Save');
   await expectText(row, /Red\s+0[^]+Lilac\s+4/);
 
@@ -99,5 +99,5 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await fill(order, { Colour: 'Lilac' });
   await expectText(order, 'KIT · 4 in stock');
   await submit(order, 'Create order');
-  await expectText(page.getByRole('main'), 'Ready', /corner bracket\s+Lilac/);
+  await expectText(page.getByRole('main'), 'Ready', /corner-bracket\s+Lilac/);
 });
