@@ -165,7 +165,7 @@ it('asks once how many a plate makes and what it weighs', async () => {
   await submit(form, 'Create order');
   await page.getByRole('heading', { level: 1, name: 'Ada' }).waitFor();
   await expectText(page.getByRole('table', { name: 'Items' }), 'nut', 'Any colour');
-  const jobs: unknown = await (await fetchAsOwner(`${shop.url(1)}/api/v2/jobs?search=nut`)).json();
+  const jobs: unknown = await (await fetchAsOwner(`${shop.url(1)}/api/v2/jobs?customer=Ada`)).json();
   expect(jobs).toMatchObject({ items: [{ copies: 2, weightMg: 12_000 }] });
 
   await page.evaluate(() => (location.hash = '#/orders'));

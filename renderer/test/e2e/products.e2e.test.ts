@@ -78,7 +78,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   const estimate = order.getByRole('region', { name: 'Estimate' });
   await expectText(estimate, 'Now', '2 parts from stock');
   await fill(order, { Quantity: '9' });
-  await expectText(estimate, '13 parts from stock', /Filament to buy\s+[\d.]+\sg PLA/);
+  await expectText(estimate, '13 parts from stock', /Filament to buy\s+[\d.]+\sg PETG/);
   await button(order, 'Cancel').click();
 
   await page.evaluate(() => (location.hash = '#/products'));
