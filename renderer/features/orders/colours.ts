@@ -1,5 +1,4 @@
 /** The colours that an order or a product asks for, and those that its parts really have. */
-import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { wantedBy } from '#shared/domain/orders/choices.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
@@ -7,8 +6,6 @@ import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, suiting } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
-import type { Translator } from '#shared/i18n/translator.ts';
-import { distinct } from '#shared/lib/arrays.ts';
 
 export type Catalogue = Pick<Shop, 'parts' | 'files' | 'settings'>;
 
@@ -20,12 +17,6 @@ export const suitsChoice = (shop: Catalogue, choice: PartChoice) => suiting(want
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>
   madeOf(wantedIn(shop, choice).map((one) => (one.colourRequired ? one : { ...one, colour: null })));
-
-/** The colours' names, after the material if there is one. Empty if there is neither. */
-export function formatMadeOf(translator: Translator, { material, colours }: MadeOf): string {
-  const names = distinct(colours.map(({ colour }) => formatMaterial(translator, { colour })));
-  return [material, names.join('/')].filter(Boolean).join(' ');
-}
 
 /** Leaves out a material that is the required one, and so goes without saying. */
 export const comparedWith = <T extends MadeOf>(required: MadeOf, made: T): T =>
@@ -40,5 +31,5 @@ export function contentsOf(shop: Catalogue, item: OrderItem): Stock {
   const others = item.held.filter((entry) => !isAsAsked(entry));
   return [{ ...required, quantity: item.wanted - countOf(others) }, ...others]
     .filter(({ quantity }) => quantity > 0)
-    .map((entry) => comparedWith(required, entry));
+    .map((entry) => (item.material === null ? comparedWith(required, entry) : entry));
 }

@@ -1,4 +1,5 @@
 import { useShallow } from 'zustand/react/shallow';
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOf, type OrderItem } from '#shared/domain/orders/schema.ts';
 import type { LineSummary } from '#shared/domain/orders/summary.ts';
 import { sameText } from '#shared/domain/text.ts';
@@ -8,7 +9,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { partHref } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
-import { type Catalogue, contentsOf, formatMadeOf } from './colours.ts';
+import { type Catalogue, contentsOf } from './colours.ts';
 
 export const useCatalogue = (): Catalogue =>
   useReplica(useShallow(({ tables: { parts, files, settings } }) => ({ parts, files, settings })));
@@ -40,7 +41,7 @@ export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'lin
       <div className="file">
         <strong>{linked(line.name, isKit ? undefined : first)}</strong>
         <p className="order-line-facts">
-          <span>{joinFacts(line.sku !== line.name && line.sku, line.material, !first && line.colour)}</span>
+          <span>{joinFacts(line.sku !== line.name && line.sku, !first && line.colour)}</span>
           {first && !isKit && <Colours item={first} onSlip={onSlip} />}
         </p>
         {isKit &&
@@ -68,7 +69,7 @@ function Colours({ item, onSlip }: Readonly<{ item: OrderItem }> & SlipProps) {
         <NamedSwatch key={one.colour} colour={one.colour} />
       ))}
       {contents.length > 1 && `${translator.number(entry.quantity)} × `}
-      {formatMadeOf(translator, entry) || anyColour}
+      {joinFacts(formatMadeOf(translator, entry), entry.colours.length === 0 && anyColour)}
     </span>
   ));
 }

@@ -1,6 +1,7 @@
 /** Counts the stock of a product's parts, or of one part, by colour. */
 import { useState } from 'react';
 import { z } from 'zod';
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { Colour, type Product, StockCount } from '#shared/domain/orders/schema.ts';
 import { defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
@@ -13,7 +14,6 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
-import { formatMadeOf } from '../orders/colours.ts';
 import { ColourField } from '../orders/form/choice-fields.tsx';
 import { useCatalogue } from '../orders/line-name.tsx';
 import { countsFor, variantsOf } from './selectors.ts';

@@ -154,7 +154,7 @@ it('asks once how many a plate makes and what it weighs', async () => {
   const form = await openByButton(page, 'New order', 'New order');
   await dropFiles(page, writeNuts());
   const line = form.getByRole('group', { name: 'nut', exact: true });
-  await fill(line, { Quantity: '8', 'Weight (g)': '12' });
+  await fill(line, { Quantity: '8', 'Weight per plate (g)': '12' });
   await expectText(line, '1 per plate · 8 plates', 'How many does a plate make?');
   expect(await fieldOf(line, 'Colour').getAttribute('placeholder')).toBe('Any colour');
   expect(await line.locator('.swatch').count()).toBe(0);

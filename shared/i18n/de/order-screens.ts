@@ -48,6 +48,7 @@ export const orderScreens: Translation<typeof english> = {
     plates_one: '{{number}} Platte',
     plates_other: '{{number}} Platten',
     inStock: '{{number}} auf Lager',
+    weight: 'Gewicht pro Platte (g)',
     howMany: 'Wie viele ergibt eine Platte? Das steht nicht in der Datei.',
     notStated: 'Diese Angabe fehlt in der Datei.',
     startsAgain: 'Die bisherigen Teile zählen dann nicht mehr, und die ganze Menge wird neu gedruckt.',

@@ -46,6 +46,7 @@ export const orderScreens = {
     plates_one: '{{number}} plate',
     plates_other: '{{number}} plates',
     inStock: '{{number}} in stock',
+    weight: 'Weight per plate (g)',
     howMany: 'How many does a plate make? The file does not say.',
     notStated: 'The file does not state this.',
     startsAgain: 'The parts so far will no longer count, and the whole quantity will be printed again.',

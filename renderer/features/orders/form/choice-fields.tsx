@@ -16,7 +16,7 @@ import { MaterialField } from '../../filament/forms/product-fields.tsx';
 import { coloursOf } from '../../filament/selectors.ts';
 import { useLibrary } from '../../files/parts.ts';
 import { PlateQuantity } from '../../files/plate-quantity.tsx';
-import { formatMadeOf, requiredBy } from '../colours.ts';
+import { requiredBy } from '../colours.ts';
 import { NamedSwatch, useCatalogue } from '../line-name.tsx';
 import { lineField, missingFor, platesFor } from './lines.ts';
 
@@ -49,11 +49,11 @@ export function ColourField({ name, parts, offered = [], placeholder }: ColourFi
   const open = parts.filter((part, position) => part !== recoloured[position]);
   const suggestions = useShopColours(open);
   if (open.length === 0) return null;
-  const colours = placeholder ? [] : open.flatMap((part) => requiredBy(shop, part).colours);
-  const blank =
-    placeholder ?? (formatMadeOf(translator, { material: null, colours }) || t('forms.choose.anyColour'));
   const describe = (colour: string) => formatMaterial(translator, { colour });
-  const shown = value.trim() || colours[0]?.colour;
+  const sliced = placeholder ? [] : open.flatMap((part) => requiredBy(shop, part).colours);
+  const names = distinct(sliced.map(({ colour }) => describe(colour)));
+  const blank = placeholder ?? (names.join('/') || t('forms.choose.anyColour'));
+  const shown = value.trim() || (names.length === 1 && sliced[0]?.colour);
   const field = { name, label: t('forms.fields.colour'), icon: shown && <NamedSwatch colour={shown} /> };
   if (offered.length === 0)
     return <SuggestField {...field} placeholder={blank} suggestions={suggestions} describe={describe} />;
@@ -99,7 +99,7 @@ export function PartDetails({ line, choice }: Readonly<{ line: string; choice: P
         </SelectField>
       )}
       {missing.includes('weightMg') && (
-        <TextField name={lineField(line, 'weightMg')} label={t('files.missing.weightMg')} numeric />
+        <TextField name={lineField(line, 'weightMg')} label={t('orderScreens.form.weight')} numeric />
       )}
     </div>
   );

@@ -57,8 +57,11 @@ export function linesSchema(decimal: DecimalSeparator, library: Library, maxLine
     const lines = keys.flatMap((key) => {
       const texts = lineTexts(values, key);
       const choice = choiceIn(library, texts);
-      const missing = storedIdOf(key) === undefined ? missingFor(library, choice) : [];
-      const { data, error } = lineSchema(decimal, quantity, missing).safeParse(texts);
+      const missing = missingFor(library, choice);
+      // A stored line stays editable, whatever has happened to its plates.
+      const required = storedIdOf(key) === undefined ? missing : [];
+      const shown = missing.includes('weightMg') ? texts : { ...texts, weightMg: '' };
+      const { data, error } = lineSchema(decimal, quantity, required).safeParse(shown);
       for (const issue of error?.issues ?? []) {
         const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'weightMg';
         context.addIssue({ ...issue, path: [lineField(key, name)] });

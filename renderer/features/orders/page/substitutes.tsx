@@ -1,3 +1,4 @@
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { goodPartsOn } from '#shared/domain/jobs/parts.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { neededParts, type Order, type OrderItem } from '#shared/domain/orders/schema.ts';
@@ -9,7 +10,7 @@ import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useTable } from '../../../store/replica/replica-store.ts';
 import { asOneCommand } from '../../files/queue-plates.ts';
-import { comparedWith, formatMadeOf, requiredBy } from '../colours.ts';
+import { comparedWith, requiredBy } from '../colours.ts';
 import { useCatalogue } from '../line-name.tsx';
 
 const partsOn = (print: Print) => (print.outcome === 'running' ? print.parts : goodPartsOn(print));
