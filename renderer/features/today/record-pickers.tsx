@@ -1,8 +1,8 @@
-/** The pickers for spools, products, parts and library files. */
+/** The pickers for spools, products and parts. */
 import { useCallback } from 'react';
 import { productName } from '#shared/contract/refusal-messages.ts';
-import { findPart, findPlate, type Library, platesOf } from '#shared/domain/parts/plates.ts';
-import type { LibraryFile, Product, Shop } from '#shared/domain/model.ts';
+import { findPart, type Library, platesOf } from '#shared/domain/parts/plates.ts';
+import type { Product, Shop } from '#shared/domain/model.ts';
 import { slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { freeOn } from '#shared/domain/spools/schema.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -14,7 +14,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { byName } from '../../lib/collections.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
-import { PartThumbnail, Thumbnail } from '../files/thumbnail.tsx';
+import { PartThumbnail } from '../files/thumbnail.tsx';
 
 type SpoolPickerProps = Omit<PickerProps, 'describe'> &
   Readonly<{
@@ -88,23 +88,5 @@ export function partOption({ t }: Translator, library: Library, id: string): Pic
     detail: joinFacts(...distinct(files.map(({ printerModel }) => printerModel))),
     icon: <PartThumbnail part={id} />,
     terms: files.flatMap(({ name, tags }) => [name, ...tags]).join(' '),
-  };
-}
-
-/** @param plateIndex chooses the picture and the print time. By default, they are those of the first plate. */
-export function fileOption(
-  { millimetres, duration }: Translator,
-  file: LibraryFile,
-  plateIndex?: number,
-): Omit<PickerOption, 'value'> {
-  const { name, printerModel, nozzleUm, tags } = file;
-  const plate = findPlate(file, plateIndex);
-  const materials = distinct(plate?.filaments.map(({ material }) => material) ?? []);
-  return {
-    title: name,
-    detail: joinFacts(printerModel, nozzleUm && millimetres(nozzleUm), ...materials),
-    amount: plate?.estimateSeconds ? duration(plate.estimateSeconds * 1_000) : undefined,
-    icon: <Thumbnail file={file} plateIndex={plateIndex} />,
-    terms: tags.join(' '),
   };
 }

@@ -310,7 +310,7 @@ const FORMS: {
     async open(page) {
       await (await fileRow(page)).waitFor();
       await page.evaluate(() => (location.hash = '#/files/PT-0001'));
-      return openByButton(page, 'Count stock', 'Count stock of spacer');
+      return openByButton(page, 'Count…', 'Count stock of spacer');
     },
     refused: { 'PT-0001/': '2', 'PT-0001/PLA': '3', colour: 'Teal', stock: '-1' },
     expectedError: /at least 0/,

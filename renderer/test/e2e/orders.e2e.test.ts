@@ -172,7 +172,8 @@ it('asks once how many a plate makes and what it weighs', async () => {
   await openByButton(page, 'New order', 'New order');
   await fieldOf(form, 'Items').click();
   await page.keyboard.insertText('MK4S_12m');
-  await page.getByRole('option', { name: 'nut' }).click();
+  await page.getByRole('option', { name: 'nut', selected: true }).waitFor();
+  await page.keyboard.press('Enter');
   await expectText(line, '4 per plate · 1 plate');
   expect(await line.innerText()).not.toMatch(/How many|Weight/);
 });
