@@ -24,20 +24,19 @@ const outlook = {
     }),
 };
 
+const MissingPlates = z.object({
+  models: z.array(z.string()).meta({ description: 'The idle printer models that lack a plate of `parts`.' }),
+  parts: z.array(z.object({ id: z.string(), name: z.string() })),
+  expectedAt: z.number().meta({ description: 'When the order would finish if they had one.' }),
+});
+export type MissingPlates = z.output<typeof MissingPlates>;
+
 export const OrderFigures = z.object({
   ...outlook,
-  missingPlates: z
-    .object({
-      models: z.array(z.string()).readonly(),
-      parts: z.array(z.object({ id: z.string(), name: z.string() })).readonly(),
-      expectedAt: z.number(),
-      late: z.boolean(),
-    })
-    .nullish()
-    .meta({
-      description:
-        'The idle printer models that lack a plate of its parts, and its finish if they had one. Null if that would not help. Only in an estimate, and in a late order that is read by its ID.',
-    }),
+  missingPlates: MissingPlates.nullish().meta({
+    description:
+      'Null if no plate would help. Only in an estimate, and in a late order that is read by its ID.',
+  }),
   wantedParts: z.int(),
   goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),
   partsFromStock: z.int(),

@@ -41,12 +41,11 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
  * the other printer turns to something else, so the job never waits behind other work.
  */
 export function leavesRest(model: Model, fit: Fit, at: number): boolean {
-  const { job, waiting } = fit.work;
+  const { work, variant } = fit;
+  const isOnJob = ({ lastJob, freeAt }: PrinterState) =>
+    lastJob === work.job.id && freeAt >= at && freeAt < Infinity;
+  if (variant.partsPerPlate <= work.waiting || !model.printers.some(isOnJob)) return false;
   const goesOn: IsAvailable = (printer, other) =>
-    printer.lastJob === job.id &&
-    printer.freeAt >= at &&
-    printer.freeAt < Infinity &&
-    other.variant.partsPerPlate < fit.variant.partsPerPlate &&
-    hasFilament(printer, other);
-  return fit.variant.partsPerPlate > waiting && betterForRest(model, fit, at, goesOn).length > 0;
+    isOnJob(printer) && other.variant.partsPerPlate < variant.partsPerPlate && hasFilament(printer, other);
+  return betterForRest(model, fit, at, goesOn).length > 0;
 }

@@ -1,11 +1,11 @@
 /** Formats the planner's reasons as sentences. */
 import { formatBlocker, formatBlockers } from '../contract/blocker-messages.ts';
+import type { MissingPlates } from '../contract/orders.ts';
 import { formatPrinterFault, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
-import type { MissingPlates } from './missing-plates.ts';
 import type { OrderObstacle } from './order-outlook.ts';
 import type { Obstacle, Outlook } from './outlook.ts';
 import type { Wait } from './waits.ts';
@@ -77,10 +77,10 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
   }
 }
 
-/** @param time `finishAt`, as the caller shows times */
+/** @param time `expectedAt`, as the caller shows times */
 export const formatMissingPlates = (
   { t, andList }: Translator,
-  { models, parts }: Pick<MissingPlates, 'models' | 'parts'>,
+  { models, parts }: MissingPlates,
   time: string,
 ): string =>
   t('estimate.missingPlates', {

@@ -45,8 +45,7 @@ it('names the idle models, and the finish that their plates really give', () => 
   const { outlook, missingPlates } = estimate(6);
   expect(outlook.late).toBe(true);
   expect(missingPlates).toMatchObject({
-    finishAt: now + 130 * MINUTE_MS,
-    late: false,
+    expectedAt: now + 130 * MINUTE_MS,
     parts: [{ id: 'clip' }],
   });
   expect(formatMissingPlates(ENGLISH, missingPlates!, '11:10')).toBe(
@@ -54,14 +53,17 @@ it('names the idle models, and the finish that their plates really give', () => 
   );
   for (const model of ['MINI', 'XL'])
     shop.do(plateFile(model, { model }), { type: 'part.setPlate', id: 'clip', fileId: fileId(model) });
-  expect(estimate(6)).toMatchObject({ outlook: { finishAt: missingPlates?.finishAt }, missingPlates: null });
+  expect(estimate(6)).toMatchObject({
+    outlook: { finishAt: missingPlates?.expectedAt },
+    missingPlates: null,
+  });
 });
 
 it('gives a finish to an order that no printer has a plate for', () => {
   addPrinter('MINI');
   expect(estimate(1)).toMatchObject({
     outlook: { finishAt: null },
-    missingPlates: { models: ['MINI'], finishAt: now + HOUR_MS },
+    missingPlates: { models: ['MINI'], expectedAt: now + HOUR_MS },
   });
 });
 

@@ -1,11 +1,11 @@
 /** Which idle printer models an order cannot use, and when it would finish if its parts were sliced for them. */
+import type { MissingPlates } from '../contract/orders.ts';
 import { isGenericModel } from '../domain/machines/models.ts';
-import type { LibraryFile, Printer } from '../domain/model.ts';
+import type { Job, LibraryFile, Printer } from '../domain/model.ts';
 import type { Order } from '../domain/orders/schema.ts';
 import { platesOf } from '../domain/parts/plates.ts';
 import { needsSlicing } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
-import type { Id } from '../domain/text.ts';
 import { distinct, distinctBy } from '../lib/arrays.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
@@ -15,14 +15,6 @@ import { awaitedJobs, orderOutlook } from './order-outlook.ts';
 
 /** For an order without an expected finish, a printer counts as idle if it runs out of work this soon. */
 const IDLE_WITHIN_MS = 7 * DAY_MS;
-
-/** With plates of `parts` for `models`, the order would finish at `finishAt`, in epoch ms. */
-export type MissingPlates = Readonly<{
-  models: readonly string[];
-  parts: readonly Readonly<{ id: Id; name: string }>[];
-  finishAt: number;
-  late: boolean;
-}>;
 
 /**
  * Repeats the forecast as if the order's parts were also sliced for the printers that stand idle before it is done. Only
@@ -52,23 +44,23 @@ export function* missingPlates(
   );
   if (gaps.length === 0) return null;
 
-  const wanted = gaps.map(({ job, printer }) => ({ part: job.part ?? '', printer }));
-  const { jobs, timelines } = yield* forecast({ ...input, shop: withPlates(shop, wanted) });
-  const { finishAt = null, late = false } = orderOutlook(shop, order, { jobs, now }) ?? {};
+  const { jobs, timelines } = yield* forecast({ ...input, shop: withPlates(shop, gaps) });
+  const expectedAt = orderOutlook(shop, order, { jobs, now })?.finishAt ?? Infinity;
   const used = gaps.filter(({ job, printer }) =>
     timelines.get(printer.id)?.some((one) => one.job === job.id),
   );
-  if (finishAt === null || finishAt >= (before ?? Infinity) || used.length === 0) return null;
+  if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
   const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
   const models = distinct(used.map(({ printer }) => printer.model));
-  return { models, parts: distinctBy(parts, ({ id }) => id), finishAt, late };
+  return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }
 
 /** Copies each part's plates for each printer's model. The copies keep their quantity, time, nozzle and size. */
-function withPlates(shop: Records, wanted: readonly Readonly<{ part: Id; printer: Printer }>[]): Records {
+function withPlates(shop: Records, gaps: readonly Readonly<{ job: Job; printer: Printer }>[]): Records {
   const files = new Map(shop.files);
   const parts = new Map(shop.parts);
-  for (const { part: id, printer } of distinctBy(wanted, (one) => `${one.part} ${modelOf(one.printer)}`)) {
+  for (const { job, printer } of distinctBy(gaps, (gap) => `${gap.job.part} ${modelOf(gap.printer)}`)) {
+    const id = job.part ?? '';
     const part = parts.get(id);
     const copies = platesOf(shop, shop.parts.get(id)).map((plate) => {
       const file = slicedFor(plate.file, printer);
@@ -77,8 +69,7 @@ function withPlates(shop: Records, wanted: readonly Readonly<{ part: Id; printer
     });
     if (part) parts.set(id, { ...part, plates: [...part.plates, ...copies] });
   }
-  const { settings, printers, jobs, prints, spools, filaments } = shop;
-  return { settings, printers, jobs, prints, spools, filaments, files, parts };
+  return { ...shop, files, parts };
 }
 
 const modelOf = ({ maker, model }: Printer) => `${maker} ${model}`;

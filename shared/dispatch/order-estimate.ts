@@ -1,4 +1,5 @@
 /** Answers "can we deliver by Friday?" by saving an order in a copy of the shop, and comparing the two forecasts. */
+import type { MissingPlates } from '../contract/orders.ts';
 import type { Principal } from '../domain/access/permissions.ts';
 import { apply } from '../domain/apply.ts';
 import { type Command, CommandSchema } from '../domain/commands.ts';
@@ -12,7 +13,7 @@ import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
 import { RULES_VERSION } from '../domain/versions.ts';
 import { type Forecast, forecast } from './forecast.ts';
-import { type MissingPlates, missingPlates } from './missing-plates.ts';
+import { missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
 import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
 import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';

@@ -5,7 +5,7 @@ import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts'
 import { toReason } from '#shared/contract/preflight.ts';
 import { type Forecast, forecast } from '#shared/dispatch/forecast.ts';
 import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
-import { type MissingPlates, missingPlates } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates } from '#shared/dispatch/missing-plates.ts';
 import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
@@ -68,17 +68,6 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
   };
 }
 
-function toMissingPlates(missing: MissingPlates | null): OrderFigures['missingPlates'] {
-  return (
-    missing && {
-      models: missing.models,
-      parts: missing.parts,
-      expectedAt: missing.finishAt,
-      late: missing.late,
-    }
-  );
-}
-
 /** @param planned may be null if the order is not open */
 function present({ shop, now }: Input, planned: Forecast | null, order: Order): Order & OrderFigures {
   const outlook = orderOutlook(shop, order, planned && { jobs: planned.jobs, now });
@@ -94,7 +83,7 @@ export const readOrder = (workstation: Workstation, id: string): Promise<string>
     const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
     const shown = present(input, planned, order);
     const missing = planned && shown.late ? await runInSlices(missingPlates(input, order, planned)) : null;
-    return JSON.stringify({ ...shown, missingPlates: toMissingPlates(missing) });
+    return JSON.stringify({ ...shown, missingPlates: missing });
   });
 
 /** Resolves with a page as JSON. */
@@ -115,7 +104,7 @@ const readEstimate = ({ workstation, caller }: FastifyRequest, change: OrderChan
     return {
       ...toFigures(translator, outlook, summary),
       toBuy,
-      missingPlates: toMissingPlates(estimate.missingPlates),
+      missingPlates: estimate.missingPlates,
       onceSupplied: onceSupplied && toOutlook(translator, onceSupplied),
       makesLate: makesLate.map(({ kind, id, dueAt, finishAt, lateMs }) => ({
         kind,

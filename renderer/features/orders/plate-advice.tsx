@@ -1,7 +1,8 @@
 /** Says which plates would make an order finish sooner. */
 import { Fragment, useMemo, useSyncExternalStore } from 'react';
+import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
-import { type MissingPlates, missingPlates } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -12,7 +13,7 @@ export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates;
   const translator = useTranslator();
   return (
     <p className="hint plate-advice">
-      {formatMissingPlates(translator, missing, translator.upcoming(missing.finishAt, now))}
+      {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
       {missing.parts.map(({ id, name }) => (
         <Fragment key={id}>
           {' '}
