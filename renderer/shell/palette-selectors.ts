@@ -12,7 +12,7 @@ export type PaletteSection =
 const MAX_RECORDS_PER_KIND = 5;
 const MAX_SPOOLS = 20;
 const MAX_ACTIONS = 6;
-const KINDS: readonly RecordKind[] = ['printer', 'order', 'job', 'spool', 'filament', 'part'];
+const KINDS: readonly RecordKind[] = ['printer', 'part', 'order', 'job', 'spool', 'filament'];
 
 /** Returns all actions by group for an empty query, otherwise the matches, best first. */
 export function searchPalette(

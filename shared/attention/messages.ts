@@ -7,6 +7,7 @@ import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { attention } from '../i18n/en/attention.ts';
+import { distinct } from '../lib/arrays.ts';
 import type { Translator } from '../i18n/translator.ts';
 import type { AttentionItem, ItemOf, Named } from './item.ts';
 
@@ -181,7 +182,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
         return [t('attention.titles.held'), formatHold(translator, item.cause)];
       return [
         t(`attention.${item.kind}`, { count: item.jobs.length }),
-        formatNames(translator, namesOf(item.jobs)),
+        formatNames(translator, distinct(namesOf(item.jobs))),
       ];
     case 'unknownSku':
     case 'missingParts':

@@ -12,10 +12,10 @@ export function formatMaterial({ t }: Translator, { material, colour }: Partial<
   return [material, name].filter(Boolean).join(' ');
 }
 
-/** Such as `PLA Black`, or `PLA Red/White`. */
+/** The colours' names, after the material if there is one. Empty if there is neither. */
 export function formatMadeOf(translator: Translator, { material, colours }: MadeOf): string {
-  const colour = colours.map((one) => formatMaterial(translator, one)).join('/');
-  return formatMaterial(translator, { material, colour });
+  const names = distinct(colours.map(({ colour }) => formatMaterial(translator, { colour })));
+  return [material, names.join('/')].filter(Boolean).join(' ');
 }
 
 /** Two shades may have one everyday name, and then only their values tell them apart. */

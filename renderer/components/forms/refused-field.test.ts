@@ -167,7 +167,6 @@ const CASES: {
     [new Set(['externalId']), { code: 'duplicateExternalId', params: { order: 'O-1' } }, 'externalId'],
   ],
   duplicateSku: [[new Set(['sku']), { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } }, 'sku']],
-  duplicatePart: [[job, { code: 'duplicatePart', params: { name: 'Lid' } }, null]],
   partFileDeleted: [[job, { code: 'partFileDeleted', params: { name: 'Lid' } }, null]],
   ownedJob: [[new Set(['parts']), { code: 'ownedJob', params: { job: 'J-1' } }, 'parts']],
   lastCopies: [[job, { code: 'lastCopies', params: { name: 'lid.gcode' } }, null]],

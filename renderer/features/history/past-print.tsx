@@ -30,13 +30,13 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
   const { t } = translator;
   return (
     <li {...position} data-outcome={print.outcome}>
-      <span className="past-state">
+      <span>
         <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
         {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
         {print.substitute && <span className="past-check">{t('jobs.substitute.mark')}</span>}
-        {(print.photoAt !== null || print.fileId !== null) && <PrintPhoto print={print} />}
       </span>
       <span className="past-file">
+        {(print.photoAt !== null || print.fileId !== null) && <PrintPhoto print={print} />}
         <button
           type="button"
           className="past-name"

@@ -10,9 +10,9 @@ import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { formatReason } from '../prints/format-reason.ts';
 
-/** The picture of what an item asks a person to take off the plate. Renders nothing for other items. */
+/** The picture of the print that an item is about, if any. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
-  const id = item.kind === 'plate' || item.kind === 'failed' ? item.print?.id : undefined;
+  const id = 'print' in item ? item.print?.id : undefined;
   const print = useRecord('prints', id ?? '');
   return print && <PrintPhoto print={print} />;
 }

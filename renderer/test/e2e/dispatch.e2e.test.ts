@@ -73,7 +73,7 @@ it('sets up automatic dispatch, works through Today and releases a hold', async 
 
   await goTo(page, 'Jobs');
   await page.getByRole('link', { name: 'Timeline' }).click();
-  await page.getByRole('link', { name: /^corner-bracket\.gcode, .*Late/ }).click();
+  await page.getByRole('link', { name: /^corner-bracket, .*Late/ }).click();
   await expectText(main, 'Expected finish', 'late');
   await seedAsOwner(url, [{ type: 'dispatch.pause', paused: true }]);
   await expectText(main, 'Automatic dispatch is paused.');

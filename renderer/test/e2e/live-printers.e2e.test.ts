@@ -57,14 +57,14 @@ it('starts, follows, pauses and resumes a print, and clears its plate', async ()
   const card = await openPanel(page, 'A');
   await expectText(card, 'Plate to clear', 'Simulated', 'Connected via', '23 °C');
   await button(card, 'Plate is clear, start').click();
-  await toastOf(page, 'corner-bracket.gcode').waitFor();
-  expect(await button(toastOf(page, 'corner-bracket.gcode'), 'Undo').count()).toBe(0);
+  await toastOf(page, 'corner-bracket').waitFor();
+  expect(await button(toastOf(page, 'corner-bracket'), 'Undo').count()).toBe(0);
   await expectText(card, 'Printing');
   // The first step reaches the file's own temperature command, and the nozzle follows in the second.
   printer.advance(20 * MINUTE_MS);
   printer.advance(20 * MINUTE_MS);
   await expectText(card, '40%', /1 h.* left/, 'Layer 19 of 47', '200 / 200 °C');
-  await expectText(printerOf(page, 'A'), '40%', /1 h.* left/, 'corner-bracket.gcode', 'PETG Orange');
+  await expectText(printerOf(page, 'A'), '40%', /1 h.* left/, 'corner-bracket', 'PETG Orange');
   expect(await button(card, 'Finish').count()).toBe(0);
 
   await button(card, 'Pause').click();
@@ -89,7 +89,7 @@ it('asks whether to load the right colour or to print in the loaded one', async 
     { type: 'job.edit', id: 'J-L', materials: [{ ...product, colourRequired: true, weightMg: 20_000 }] },
   ]);
   const card = await openPanel(await fixture().ui.open(1), 'L');
-  const dialog = await openByButton(card, 'Start', 'Start corner-bracket.gcode');
+  const dialog = await openByButton(card, 'Start', 'Start corner-bracket');
   expect(await button(dialog, 'Start').isDisabled()).toBe(true);
   await dialog.getByRole('radio', { name: 'Use what is loaded' }).check();
   await expectText(dialog, 'needs Blue, has Orange', 'Plate is clear, start anyway');
@@ -167,7 +167,7 @@ it('stops the print when its job is cancelled', async () => {
   await page.getByRole('link', { name: /^Jobs/ }).click();
   const row = jobOf(page, 'J-H');
   await submit(
-    await openByMenu(row, 'corner-bracket.gcode', 'Cancel job', 'Cancel job corner-bracket.gcode?'),
+    await openByMenu(row, 'corner-bracket', 'Cancel job', 'Cancel job corner-bracket?'),
     'Cancel job',
   );
   await expectText(row, 'Cancelled');

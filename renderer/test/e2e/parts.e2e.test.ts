@@ -93,3 +93,24 @@ it("fills in a job from a part, prints the printer's plate and replaces rejected
   await goTo(page, 'Activity');
   await expectText(page.getByRole('main'), 'rejected 2 parts of job parts-box #2 (Cracked)', '1 bad part');
 });
+
+it('takes the figures from the plate for the chosen material', async () => {
+  const plates = [
+    { fileId: await upload('screw-tray.gcode') },
+    { fileId: await upload('corner-bracket.gcode') },
+  ];
+  const url = fixture().shop.url(1);
+  await seedAsOwner(url, [{ type: 'part.create', id: 'mixed', name: 'Mixed', plates }]);
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Jobs');
+  const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
+  await fill(form, { Part: 'mixed' });
+  await expectText(form, 'are for the Creality K1C');
+  await fill(form, { Material: 'PETG' });
+  await expectText(form, 'are for the MK4S');
+  const grams = Number(await form.locator('[name=weightMg]').inputValue());
+  await submit(form, 'Create job');
+  expect(await (await fetchAsOwner(`${url}/api/v2/jobs?part=mixed`)).json()).toMatchObject({
+    items: [{ ...plates[1], material: 'PETG', printerModel: 'MK4S', weightMg: Math.round(grams * 1_000) }],
+  });
+});

@@ -53,7 +53,7 @@ it("declines a submitter's upload and shows them the reason", async () => {
   await dropFiles(sam, samplePath('corner-bracket.gcode'));
   await expectText(sam.getByRole('region', { name: 'Uploads' }), 'Job submitted for approval');
 
-  const form = await openByButton(jobOf(ada, 'J-0001'), 'Decline job', 'Decline job corner-bracket.gcode?');
+  const form = await openByButton(jobOf(ada, 'J-0001'), 'Decline job', 'Decline job corner-bracket?');
   await fill(form, { Reason: 'Needs supports' });
   await submit(form, 'Decline job');
   await expectText(jobOf(sam, 'J-0001'), 'Declined', 'Needs supports');

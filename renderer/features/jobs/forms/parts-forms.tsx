@@ -26,34 +26,31 @@ export function QuantityFields({ job }: Readonly<{ job?: string }>) {
   const plate = useFormPlate();
   const [parts = '', typed] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
   const partsPerPlate = plate ? String(plate.quantity) : typed;
+  const width = plate ? 3 : 2;
   const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
   return (
     <>
       {parts.trim() === '' ? (
-        <TextField name="copies" label={t('forms.fields.copies')} width={2} numeric />
+        <TextField name="copies" label={t('forms.fields.copies')} width={width} numeric />
       ) : (
-        <div className="field" data-width={2}>
+        <div className="field" data-width={width}>
           <label htmlFor={id}>{t('parts.plates')}</label>
           <output id={id}>{amount && number(requiredCopies({ ...amount, copies: 1 }, prints))}</output>
         </div>
       )}
-      {plate ? (
-        <div className="field" data-width={2} role="group" aria-labelledby={`${id}-plate`}>
-          <span id={`${id}-plate`} className="label">
-            {t('forms.fields.partsPerPlate')}
-          </span>
-          <PlateQuantity plate={plate} />
-        </div>
-      ) : (
-        <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />
-      )}
+      {!plate && <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />}
       <TextField
         name="parts"
         label={t('forms.fields.parts')}
-        width={2}
+        width={width}
         placeholder={t('parts.optional')}
         numeric
       />
+      {plate && (
+        <div className="field">
+          <PlateQuantity plate={plate} />
+        </div>
+      )}
     </>
   );
 }

@@ -163,7 +163,7 @@ function Need({ item, isMain, printer }: NeedProps) {
   return (
     <div role="group" className="printer-need" data-severity={item.severity} aria-label={title}>
       {!isMain && <strong>{title}</strong>}
-      <PlatePicture item={item} />
+      {(item.kind === 'plate' || item.kind === 'failed') && <PlatePicture item={item} />}
       {file !== '' && !isRunning && (
         <p>
           {print?.job ? (

@@ -13,7 +13,7 @@ import { MainAction } from '../main-action.tsx';
 import { PrinterActions } from '../printer-actions.tsx';
 import { openOnClick, PrinterLink } from '../printer-link.tsx';
 import { type ShownCondition, useCondition } from '../use-condition.ts';
-import { PrinterPicture } from './printer-picture.tsx';
+import { PlateThumbnail, PrinterPicture } from './printer-picture.tsx';
 import { Filaments, Lines, NextLine, ProgressFigures, ProgressLine, StateBand } from './tile-parts.tsx';
 
 type PrinterTileProps = Readonly<{
@@ -52,7 +52,7 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy }: PrinterTileP
         <ProgressLine printer={id} />
       </div>
       <div className="printer-tile-body">
-        {roomy && <PrinterPicture printer={id} place="card" />}
+        {roomy ? <PrinterPicture printer={id} place="card" /> : <PlateThumbnail printer={id} />}
         <div className="printer-lines">
           <Lines printer={id} condition={condition} />
           {roomy && condition.tone === 'printing' && <NextLine printer={id} />}
