@@ -2,17 +2,7 @@
 
 import { compareNatural } from '#shared/lib/strings.ts';
 
-/** Memoises `compute` by argument identity, without keeping the argument alive. */
-export function weakMemo<A extends object, R>(compute: (argument: A) => R): (argument: A) => R {
-  const cache = new WeakMap<A, R>();
-  return (argument) => {
-    const cached = cache.get(argument);
-    if (cached !== undefined) return cached;
-    const result = compute(argument);
-    cache.set(argument, result);
-    return result;
-  };
-}
+export { weakMemo } from '#shared/lib/weak-memo.ts';
 
 /** Compares ids in natural order: `P-2` before `P-10`. */
 export function byId(a: Readonly<{ id: string }>, b: Readonly<{ id: string }>): number {

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { WorkstationWarning } from '../contract/health.ts';
 import { BusyWith, PrinterProblem } from '../contract/printer-status.ts';
 import { CURES, type Wait } from '../dispatch/waits.ts';
+import type { SingleInput } from '../domain/commands.ts';
 import { FolderProblem, RejectedFile } from '../domain/folder/schema.ts';
 import { Obstacle } from '../domain/ejection/schema.ts';
 import { AttemptReason } from '../domain/printers/connection-schema.ts';
@@ -20,7 +21,9 @@ export type Severity = (typeof SEVERITIES)[number];
 const Named = z.object({ id: z.string(), name: z.string() });
 export type Named = z.output<typeof Named>;
 
-const Subject = Named.extend({ type: z.enum(['printer', 'job', 'order', 'workstation', 'shop']) }).meta({
+const Subject = Named.extend({
+  type: z.enum(['printer', 'job', 'order', 'part', 'workstation', 'shop']),
+}).meta({
   description: "What it is about. The shop's `id` and `name` are empty.",
 });
 export type Subject = z.output<typeof Subject>;
@@ -37,6 +40,8 @@ const Content = z.object({ material: z.string().nullable(), colour: z.string().n
 
 /** The planner makes these and nothing parses them, so the schema describes only what all of them have. */
 const AnyWait = z.looseObject({ code: z.string() }) as z.ZodType as z.ZodType<Wait>;
+
+const Commands = z.array(z.looseObject({ type: z.string() })) as z.ZodType as z.ZodType<SingleInput[]>;
 
 const item = <K extends string, const A extends readonly string[], S extends z.ZodRawShape>(
   kind: K,
@@ -207,6 +212,25 @@ export const ITEM_SCHEMAS = [
       orders: z.array(Named),
     },
   ),
+  item(
+    'samePart',
+    ['merge'],
+    'New files look like revisions of a part, or like its plates for other printers.',
+    {
+      parts: z.array(z.string()).meta({ description: 'The IDs of all the parts concerned.' }),
+      files: z.array(Named).meta({ description: 'The new files.' }),
+      models: z.array(z.string()).meta({ description: 'The printer models that they are sliced for.' }),
+      replaces: z.string().nullable().meta({ description: 'The name of a file that would be replaced.' }),
+      copies: z.int().meta({ description: 'Waiting copies that would use a revision.' }),
+      affectsWork: z.boolean(),
+      yes: Commands.meta({ description: 'The batch that accepts the suggestion.' }),
+      no: Commands.meta({ description: 'The batch that declines it.' }),
+    },
+  ),
+  item('quantity', ['setQuantity'], "An order or a product relies on a guess of a plate's quantity.", {
+    source: Named,
+    plateIndex: z.int(),
+  }),
   item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', {
     count: z.int(),
   }),

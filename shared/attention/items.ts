@@ -8,6 +8,7 @@ import { compareNatural } from '../lib/strings.ts';
 import { folderItems } from './folder.ts';
 import { type AttentionItem, ITEM_SCHEMAS, type ItemKind, SEVERITIES } from './item.ts';
 import { orderItems } from './orders.ts';
+import { partItems } from './parts.ts';
 import type { AttentionPlan } from './plan.ts';
 import { printerItems } from './printers.ts';
 import { queueItems } from './queue.ts';
@@ -31,6 +32,8 @@ const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   joinRequest: 'workstations.manage',
   staffedHours: 'settings.manage',
   approval: 'jobs.approve',
+  samePart: 'jobs.manage',
+  quantity: 'jobs.manage',
   usage: 'prints.control',
 };
 
@@ -50,6 +53,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...queueItems(shop, plan),
     ...folderItems(shop, health),
     ...orderItems(shop, plan),
+    ...partItems(shop),
     ...(health ? workstationItems(health) : []),
   ]
     .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))

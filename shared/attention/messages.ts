@@ -6,6 +6,7 @@ import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
+import { joinFacts } from '../i18n/bidi.ts';
 import { attention } from '../i18n/en/attention.ts';
 import { distinct } from '../lib/arrays.ts';
 import type { Translator } from '../i18n/translator.ts';
@@ -60,7 +61,8 @@ function fileOf(item: AttentionItem): string {
   if ('print' in item) return item.print?.name ?? '';
   if (item.kind === 'start' || item.kind === 'notStarted' || item.kind === 'waiting') return item.job.name;
   if (item.kind === 'held' && item.action === 'release') return item.jobs[0]?.name ?? '';
-  if (item.kind === 'notImported' || item.kind === 'notQueued') return item.source.name;
+  if ('source' in item) return item.source.name;
+  if (item.kind === 'samePart' && item.files.length === 1) return item.files[0]?.name ?? '';
   return item.kind === 'folder' ? item.path : '';
 }
 
@@ -189,6 +191,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'lateOrder':
     case 'readyOrders':
       return formatOrderItem(translator, item);
+    case 'samePart':
+      return formatSuggestion(translator, item);
+    case 'quantity':
+      return [t('attention.titles.quantity')];
     case 'unreachable':
       return [
         t('attention.unreachable', { count: item.printers.length }),
@@ -269,10 +275,27 @@ function formatOrderItem(
   }
 }
 
-/** Whether a screen must show an item's detail in full, because it is the only place that says what stops a printer. */
+function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [string, string] {
+  const { t } = translator;
+  const { files, models, replaces, copies, yes } = item;
+  const count = files.length;
+  if (replaces === null) {
+    const text = t('attention.samePart.plates', { count });
+    return [t('attention.titles.samePart'), joinFacts(text, formatNames(translator, models))];
+  }
+  const text =
+    copies > 0
+      ? t('attention.samePart.copies', { count: copies })
+      : t('attention.samePart.replaces', { count, name: replaces });
+  const withdraws = yes.some(({ type }) => type.startsWith('job.'));
+  return [t('attention.titles.revision'), withdraws ? `${text} ${t('attention.samePart.noExtra')}` : text];
+}
+
+/** Whether a screen must show an item's detail in full, because it is the only place that says what stops a printer, or what an answer does. */
 export const needsFullDetail = (item: AttentionItem | null): boolean =>
   item?.kind === 'waiting' ||
   item?.kind === 'held' ||
+  item?.kind === 'samePart' ||
   (item?.kind === 'plate' && (item.obstacle !== null || item.noFilament));
 
 const hasTitle = (code: string): code is keyof typeof attention.waits => code in attention.waits;

@@ -21,6 +21,8 @@ const IGNORED = new Set([
   'workstationDown',
   'warning',
   'lateOrder',
+  'samePart',
+  'quantity',
   'notReady',
   'waiting',
 ]);

@@ -13,7 +13,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
 import { isOpen } from '../jobs/selectors.ts';
-import { FolderField } from './file-forms.tsx';
+import { FolderField, useAffectedParts } from './file-forms.tsx';
 import { asOneCommand } from './queue-plates.ts';
 
 type BulkProps = Readonly<{ ids: readonly string[] }>;
@@ -83,6 +83,7 @@ export function DeleteFiles({ ids }: BulkProps) {
   const kept = ids.length - unused.length;
   const description = [
     unused.length > 0 && t('files.bulk.deleteText'),
+    useAffectedParts(unused),
     kept > 0 && t('files.bulk.kept', { count: kept }),
   ];
   return (

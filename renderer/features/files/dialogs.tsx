@@ -4,8 +4,11 @@ import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../compo
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { DeleteFiles, MoveFiles, TagFiles } from './bulk-file-forms.tsx';
 import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
+import { MergePart, RenamePart } from './part-forms.tsx';
 
 export const FILE_DIALOGS = {
+  'part.edit': recordDialog('part', RenamePart),
+  'part.merge': recordDialog('part', MergePart),
   'file.edit': recordDialog('file', EditFile),
   'file.queue': recordDialog('file', QueueFile, {
     plateIndex: z.int().optional(),

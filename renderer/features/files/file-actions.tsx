@@ -1,43 +1,66 @@
-import { Boxes, Download, FolderInput, ListPlus, Pencil, Plus, Trash2, TriangleAlert } from 'lucide-react';
+import {
+  Boxes,
+  Download,
+  FolderInput,
+  ListPlus,
+  Merge,
+  Pencil,
+  Plus,
+  Split,
+  Tag,
+  Trash2,
+  TriangleAlert,
+} from 'lucide-react';
 import { useState } from 'react';
+import { plateName } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
+import { partName } from '#shared/domain/parts/name.ts';
+import type { LibraryPlate } from '#shared/domain/parts/plates.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { idOf } from '../../components/virtual-list.tsx';
+import { useClients } from '../../store/clients.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
-import { clearMessage, openDialog, showMessage } from '../../store/ui-store.ts';
-import { asOneCommand, isComplete, jobsFor, selectPlates } from './queue-plates.ts';
-import { Allowed } from '../../components/allowed.tsx';
-import { useClients } from '../../store/clients.ts';
+import { clearMessage, type OpenDialog, openDialog, showMessage } from '../../store/ui-store.ts';
+import { useMayChange } from './parts.ts';
+import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
+import type { PartRow } from './selectors.ts';
 
 type QueueButtonProps = Readonly<{
-  file: LibraryFile;
-  /** The plate to queue. Omit it to queue every plate. */
-  plateIndex?: number;
+  row: PartRow;
   /** A quiet button shows only its icon. */
   kind?: 'primary' | 'plain' | 'quiet';
 }>;
 
-/** Creates a job per plate with one click, or asks first for what the file does not state. */
-export function QueueButton({ file, plateIndex, kind }: QueueButtonProps) {
+/** Creates a job with one click, or asks first for what the part's first plate does not state. */
+export function QueueButton({
+  row: {
+    id,
+    plates: [first],
+  },
+  kind,
+}: QueueButtonProps) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
   const [sentKey, setSentKey] = useState('');
   const busy = usePendingCommands(({ byKey }) => byKey.has(sentKey));
-  const plates = selectPlates(file, plateIndex);
+  if (first === undefined) return null;
+  const { fileId, plateIndex, plate } = first;
   const queue = () => {
-    if (!isComplete(plates)) {
-      openDialog({ form: 'file.queue', id: file.id, plateIndex });
+    if (!isComplete([plate])) {
+      openDialog({ form: 'file.queue', id: fileId, plateIndex });
       return;
     }
     const key = newKey();
     setSentKey(key);
-    runCommand(asOneCommand(jobsFor(file.id, plates)), `file:${file.id}`, key);
+    runCommand(asOneCommand(jobsFor(fileId, [plate])), `part:${id}`, key);
   };
-  const label = t(plates.length > 1 ? 'files.queueAll' : 'files.queue');
+  const label = t('files.queue');
   return (
     <Allowed needs="job.create">
       <BusyButton
@@ -71,53 +94,87 @@ export function AcceptFile({ file: { id } }: Readonly<{ file: LibraryFile }>) {
   );
 }
 
-export function FileMenu({ file }: Readonly<{ file: LibraryFile }>) {
+const opens = (
+  label: string,
+  Icon: typeof Plus,
+  needs: MenuAction['needs'],
+  dialog: OpenDialog,
+): MenuAction => ({
+  label,
+  icon: <Icon size={15} />,
+  needs,
+  danger: needs === 'file.delete',
+  run: () => openDialog(dialog),
+});
+
+/** Returns a function that gives the menu entries for one file. A failed download is shown at `scope`. */
+function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
   const translator = useTranslator();
   const { t } = translator;
   const { library } = useClients();
-  const { id, name } = file;
-  const download = async () => {
-    clearMessage(`file:${id}`);
+  const download = async (file: LibraryFile) => {
+    clearMessage(scope);
     const text = await trackSlowTask('files', library.download(file, translator));
-    if (text !== null) showMessage(`file:${id}`, text);
+    if (text !== null) showMessage(scope, text);
   };
-  const actions = (): readonly MenuAction[] => [
-    {
-      label: t('components.newJob'),
-      icon: <Plus size={15} />,
-      needs: 'job.create',
-      run: () => openDialog({ form: 'job.create', fileId: id }),
-    },
-    {
-      label: t('products.fromFiles'),
-      icon: <Boxes size={15} />,
-      needs: 'product.create',
-      run: () => openDialog({ form: 'product.create', files: [id] }),
-    },
-    {
-      label: t('files.edit.action'),
-      icon: <Pencil size={15} />,
-      needs: 'file.edit',
-      run: () => openDialog({ form: 'file.edit', id }),
-    },
-    {
-      label: t('files.move.action'),
-      icon: <FolderInput size={15} />,
-      needs: 'file.edit',
-      run: () => openDialog({ form: 'files.move', ids: [id] }),
-    },
-    { label: t('files.download'), icon: <Download size={15} />, run: () => void download() },
-    {
-      label: t('files.delete.action'),
-      icon: <Trash2 size={15} />,
-      danger: true,
-      needs: 'file.delete',
-      run: () => openDialog({ form: 'file.delete', id }),
-    },
+  return (file) => [
+    opens(t('files.edit.title'), Tag, 'file.edit', { form: 'file.edit', id: file.id }),
+    { label: t('files.download'), icon: <Download size={15} />, run: () => void download(file) },
+    opens(t('files.delete.action'), Trash2, 'file.delete', { form: 'file.delete', id: file.id }),
+  ];
+}
+
+export function PartMenu({ row: { id, name, part, plates, files } }: Readonly<{ row: PartRow }>) {
+  const { t } = useTranslator();
+  const fileActions = useFileActions(`part:${id}`);
+  const mayChange = useMayChange(part);
+  const ids = files.map(idOf);
+  const [first] = plates;
+  const changes = () => [
+    opens(t('files.rename'), Pencil, 'part.edit', { form: 'part.edit', id }),
+    opens(t('files.merge.action'), Merge, 'part.merge', { form: 'part.merge', id }),
+  ];
+  const forAllFiles = () => [
+    opens(t('files.bulk.tag'), Tag, 'file.edit', { form: 'files.tag', ids }),
+    opens(t('files.bulk.delete'), Trash2, 'file.delete', { form: 'files.delete', ids }),
+  ];
+  const forPlates = ({ file, fileId, plateIndex }: LibraryPlate) => [
+    opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', fileId, plateIndex }),
+    opens(t('products.fromFiles'), Boxes, 'product.create', { form: 'product.create', files: [fileId] }),
+    opens(t('files.move.action'), FolderInput, 'file.edit', { form: 'files.move', ids }),
+    ...(files.length === 1 ? fileActions(file) : forAllFiles()),
   ];
   return (
     <Allowed needs="files.download">
-      <ActionMenu label={t('files.more', { name })} actions={actions} />
+      <ActionMenu
+        label={t('files.more', { name })}
+        actions={() => [...(mayChange ? changes() : []), ...(first ? forPlates(first) : [])]}
+      />
+    </Allowed>
+  );
+}
+
+export function PlateMenu({ row, plate }: Readonly<{ row: PartRow; plate: LibraryPlate }>) {
+  const { t } = useTranslator();
+  const runCommand = useRunCommand();
+  const { file, fileId, plateIndex } = plate;
+  const scope = `file:${fileId}`;
+  const fileActions = useFileActions(scope);
+  const canSplit = useMayChange(row.part) && row.plates.length > 1 && plate.replacedBy === null;
+  const split = () => {
+    const own = plateName({ ...file, name: partName(file.name, file) }, plateIndex);
+    const name = own === row.name ? `${own} (${file.printerModel ?? 2})` : own;
+    runCommand({ type: 'part.create', name, plates: [{ fileId, plate: plateIndex }] }, scope);
+  };
+  return (
+    <Allowed needs="files.download">
+      <ActionMenu
+        label={t('files.more', { name: plateName(file, plateIndex) })}
+        actions={() => [
+          ...(canSplit ? [{ label: t('files.split'), icon: <Split size={15} />, run: split }] : []),
+          ...fileActions(file),
+        ]}
+      />
     </Allowed>
   );
 }

@@ -4,6 +4,7 @@ import { fileFields } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { PositiveMg } from '#shared/domain/quantities.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
@@ -14,6 +15,7 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { MaterialField } from '../filament/forms/product-fields.tsx';
+import { partsOfFile, useLibrary } from './parts.ts';
 import { asOneCommand, jobsFor, missingDetails, selectPlates } from './queue-plates.ts';
 import { foldersOf } from './selectors.ts';
 
@@ -55,12 +57,22 @@ export function FolderField() {
   );
 }
 
+/** Names the parts that lose a plate if there are several, since a project's file is shared by the parts of its plates. */
+export function useAffectedParts(fileIds: readonly string[]): string {
+  const { t, andList } = useTranslator();
+  const { parts, files } = useLibrary();
+  const projects = fileIds.flatMap((id) => files.get(id) ?? []).filter(({ plates }) => plates.length > 1);
+  const names = distinct(projects.flatMap(({ id }) => partsOfFile(parts, id))).map(({ name }) => name);
+  return names.length > 1 ? t('files.delete.shared', { names: andList(names) }) : '';
+}
+
 export function DeleteFile({ file: { id, name } }: FileProps) {
   const { t } = useTranslator();
+  const affected = useAffectedParts([id]);
   return (
     <ConfirmForm
       title={t('files.delete.title', { name })}
-      description={t('files.delete.description')}
+      description={`${t('files.delete.description')} ${affected}`}
       submit={t('files.delete.submit')}
       command={{ type: 'file.delete', id }}
     />

@@ -1,7 +1,7 @@
 import { FileBox, LayoutGrid, Pencil, Rows3, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
-import type { LibraryFile, Shop } from '#shared/domain/model.ts';
-import { sumBy } from '#shared/lib/arrays.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
@@ -10,25 +10,27 @@ import { useIncrementalRender } from '../../components/use-incremental-render.ts
 import { idOf } from '../../components/virtual-list.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
-import { FileCard } from './file-card.tsx';
-import { FilePage } from './file-page.tsx';
-import { FileTable } from './file-table.tsx';
 import { FolderList } from './folders.tsx';
 import { FILE_VIEWS, useFileView } from './library-store.ts';
+import { PartCard } from './part-card.tsx';
+import { PartPage } from './part-page.tsx';
+import { PartTable } from './part-table.tsx';
+import { useLibrary } from './parts.ts';
 import { SelectionBar } from './selection-bar.tsx';
-import { findFiles, foldersOf, openFolder, tagsOf } from './selectors.ts';
+import { findParts, foldersOf, openFolder, type PartRow, rowsOf, tagsOf } from './selectors.ts';
+import { Suggestions } from './suggestions.tsx';
 import { PickFilesButton } from './uploads/file-picker.tsx';
 
-/** The file library, or one file's page. */
+/** The library, or one part's page. */
 export function FilesScreen() {
   const { t } = useTranslator();
   const { item } = useRoute();
-  const files = useTable('files');
-  if (item !== null) return <FilePage key={item} file={files.get(item)} />;
-  if (files.size > 0) return <Library files={files} />;
+  const library = useLibrary();
+  if (item !== null) return <PartPage key={item} />;
+  const rows = rowsOf(library);
+  if (rows.length > 0) return <Library rows={rows} files={library.files} />;
   return (
     <>
       <ScreenHeader title={t('shell.screens.files')} summary={t('files.none')} />
@@ -45,7 +47,7 @@ export function FilesScreen() {
 
 const VIEW_ICONS = { list: Rows3, pictures: LayoutGrid };
 
-function Library({ files }: Readonly<{ files: Shop['files'] }>) {
+function Library({ rows, files }: Readonly<{ rows: readonly PartRow[]; files: Shop['files'] }>) {
   const { t, fileSize } = useTranslator();
   const filter = useFilters((filters) => filters.files);
   const { order } = filter;
@@ -56,10 +58,10 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
   const folder = openFolder(files, filter.folder);
   const { view } = useFileView();
   const found = useMemo(
-    () => findFiles(files, { search, folder, tag, order }),
-    [files, search, folder, tag, order],
+    () => findParts(rows, { search, folder, tag, order }),
+    [rows, search, folder, tag, order],
   );
-  const size = fileSize(sumBy(found, 'sizeBytes'));
+  const size = fileSize(sumBy(distinct(found.flatMap((row) => row.files)), 'sizeBytes'));
   return (
     <>
       <ScreenHeader
@@ -73,6 +75,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
         />
         <PickFilesButton target="library" />
       </ScreenHeader>
+      <Suggestions />
       <div className="file-toolbar">
         <div role="group" className="segments" aria-label={t('filament.views.label')}>
           {FILE_VIEWS.map((choice) => {
@@ -124,7 +127,7 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
         )}
       </div>
       <div className="file-library">
-        <FolderList files={files} open={folder} />
+        <FolderList rows={rows} files={files} open={folder} />
         <div className="file-results">
           {found.length === 0 ? (
             <EmptyState
@@ -146,12 +149,12 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
             </EmptyState>
           ) : view === 'list' ? (
             <>
-              <FileTable files={found} order={order} showsFolders={folder === null} />
+              <PartTable rows={found} order={order} showsFolders={folder === null} />
               <SelectionBar shown={found} />
             </>
           ) : (
             // A new filter starts again with a few cards, however far the last one was scrolled.
-            <FileGrid key={JSON.stringify([search, folder, tag, order])} files={found} />
+            <PartGrid key={JSON.stringify([search, folder, tag, order])} rows={found} />
           )}
         </div>
       </div>
@@ -161,13 +164,13 @@ function Library({ files }: Readonly<{ files: Shop['files'] }>) {
 
 const CARDS_PER_STEP = 30;
 
-function FileGrid({ files }: Readonly<{ files: readonly LibraryFile[] }>) {
-  const [count, sentinel] = useIncrementalRender(files.length, CARDS_PER_STEP);
+function PartGrid({ rows }: Readonly<{ rows: readonly PartRow[] }>) {
+  const [count, sentinel] = useIncrementalRender(rows.length, CARDS_PER_STEP);
   return (
     <>
       <div className="file-grid">
-        {files.slice(0, count).map((file) => (
-          <FileCard key={file.id} file={file} />
+        {rows.slice(0, count).map((row) => (
+          <PartCard key={row.id} row={row} />
         ))}
       </div>
       {sentinel}

@@ -5,16 +5,19 @@ import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
-import { foldersOf, openFolder } from './selectors.ts';
+import { foldersOf, openFolder, type PartRow } from './selectors.ts';
+
+type FolderListProps = Readonly<{ rows: readonly PartRow[]; files: Shop['files']; open: string | null }>;
 
 /** Renders nothing until a file is in a folder. */
-export function FolderList({ files, open }: Readonly<{ files: Shop['files']; open: string | null }>) {
+export function FolderList({ rows, files, open }: FolderListProps) {
   const { t, number } = useTranslator();
   const folders = foldersOf(files);
-  const named = [...folders].filter(([name]) => name !== '');
-  const loose = folders.get('');
+  const named = [...folders.keys()].filter(Boolean);
+  const countIn = (folder: string | null) =>
+    rows.filter((row) => folder === null || row.folders.includes(folder)).length;
   if (named.length === 0) return null;
-  const entry = (folder: string | null, label: string, count: number) => (
+  const entry = (folder: string | null, label: string) => (
     <button
       key={folder}
       type="button"
@@ -23,14 +26,15 @@ export function FolderList({ files, open }: Readonly<{ files: Shop['files']; ope
       onClick={() => setFilter('files', { folder })}
     >
       {label === folder && <Folder size={15} />}
-      <span className="truncate">{label}</span> <span className="segment-count">{number(count)}</span>
+      <span className="truncate">{label}</span>{' '}
+      <span className="segment-count">{number(countIn(folder))}</span>
     </button>
   );
   return (
     <div role="group" className="side-list file-folders" aria-label={t('files.folders.title')}>
-      {entry(null, t('files.page.back'), files.size)}
-      {named.map(([name, { length }]) => entry(name, name, length))}
-      {loose && entry('', t('files.folders.none'), loose.length)}
+      {entry(null, t('files.folders.all'))}
+      {named.map((name) => entry(name, name))}
+      {folders.has('') && entry('', t('files.folders.none'))}
     </div>
   );
 }

@@ -1,11 +1,14 @@
 /** Looks up parts in the replica. */
 import { useShallow } from 'zustand/react/shallow';
-import type { Shop } from '#shared/domain/model.ts';
-import { entryOf } from '#shared/domain/parts/plates.ts';
+import type { Entities, Shop } from '#shared/domain/model.ts';
+import { isShared } from '#shared/domain/parts/handlers.ts';
+import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import type { Part, PlateRef } from '#shared/domain/parts/schema.ts';
+import { type KeyedTable, keysOf } from '#shared/domain/state/keys.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
-import { routeHref } from '../../shell/route.ts';
+import { routeHref, useRoute } from '../../shell/route.ts';
+import { useAllows, useIdentity } from '../../store/access/auth-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 /** The two tables that `findPart`, `platesOf` and the like read. */
@@ -21,8 +24,33 @@ const partsByFile = weakMemo((parts: Shop['parts']) =>
   ),
 );
 
+export const partsOfFile = (parts: Shop['parts'], fileId: string | null): Part[] =>
+  (partsByFile(parts).get(fileId ?? '') ?? []).map(({ part }) => part);
+
 /** The part that a plate belongs to. Without a plate number, that of any of the file's plates. */
 export const partOfPlate = (parts: Shop['parts'], plate: PlateRef): Part | undefined =>
-  partsByFile(parts)
-    .get(plate.fileId ?? '')
-    ?.find(({ part }) => plate.plateIndex === null || entryOf(part, plate))?.part;
+  partsOfFile(parts, plate.fileId).find((part) => plate.plateIndex === null || entryOf(part, plate));
+
+/** The part whose page is open, if any. */
+export function useShownPart(): Part | undefined {
+  const { screen, item } = useRoute();
+  return useReplica(({ tables }) =>
+    screen === 'files' && item !== null
+      ? (findPart(tables, item) ?? partsOfFile(tables.parts, item)[0])
+      : undefined,
+  );
+}
+
+/** Whether this page's user may change all of these parts. */
+export function useMayChange(...parts: readonly (Part | undefined)[]): boolean {
+  const allows = useAllows();
+  const actor = useIdentity()?.id;
+  return useReplica(({ tables }) => {
+    const find = <T extends KeyedTable>(table: T, key: string) =>
+      [...(tables[table] as ReadonlyMap<string, Entities[T]>).values()].filter((record) =>
+        keysOf(table, record).includes(key),
+      );
+    const isOwn = (part: Part) => allows('part.edit') && !isShared({ find }, part, actor);
+    return parts.every((part) => part !== undefined && (allows('jobs.manage') || isOwn(part)));
+  });
+}

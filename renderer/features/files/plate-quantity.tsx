@@ -2,25 +2,24 @@ import { useState } from 'react';
 import { entryOf } from '#shared/domain/parts/plates.ts';
 import type { PlateRef } from '#shared/domain/parts/schema.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
-import { useAllows } from '../../store/access/auth-store.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
-import { partOfPlate } from './parts.ts';
+import { partOfPlate, useMayChange } from './parts.ts';
 
 /** How many of its part a plate makes. It saves by itself, on Enter or when left, so it also works inside a form. */
 export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
   const { t } = useTranslator();
   const runCommand = useRunCommand();
-  const allows = useAllows();
   const [typed, setTyped] = useState<string | null>(null);
   const part = partOfPlate(useTable('parts'), plate);
+  const mayChange = useMayChange(part);
   const entry = entryOf(part, plate);
   if (part === undefined || entry === undefined) return null;
   const { fileId, plateIndex, quantity } = entry;
   const isGuess = entry.quantityFrom === 'guess';
   const guess = isGuess && <span className="tag">{t('files.quantity.guess')}</span>;
-  if (!allows('part.setPlate'))
+  if (!mayChange)
     return (
       <div className="plate-quantity">
         {quantity} {t('files.quantity.perPlate')} {guess}
@@ -58,7 +57,8 @@ export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
           className="button"
           // Keeps the focus in the field, which would otherwise save as well.
           onMouseDown={(event) => event.preventDefault()}
-          onClick={() => (typed ? saveTyped() : save(quantity))}
+          // On Today, a second click would answer for the part's next plate.
+          onClick={({ detail }) => detail > 1 || (typed ? saveTyped() : save(quantity))}
         >
           {t('files.quantity.confirm', { number: typed || quantity })}
         </button>

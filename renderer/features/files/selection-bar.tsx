@@ -1,7 +1,7 @@
-import { Boxes, FolderInput, ListPlus, PackagePlus, Tag, Trash2, X } from 'lucide-react';
+import { Boxes, FolderInput, ListPlus, Merge, PackagePlus, Tag, Trash2, X } from 'lucide-react';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
 import { MAX_PRODUCT_PARTS } from '#shared/domain/orders/schema.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
@@ -9,31 +9,40 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog, showMessage } from '../../store/ui-store.ts';
 import { updateSelection, useFileSelection } from './library-store.ts';
+import { useMayChange } from './parts.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
+import type { PartRow } from './selectors.ts';
 
-/** Bulk actions. They leave out selected files that are not among those `shown`. */
-export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[] }>) {
+/** Bulk actions. They leave out selected parts that are not among those `shown`. */
+export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>) {
   const { t, number } = useTranslator();
   const runCommand = useRunCommand();
   const selected = useFileSelection(({ ids }) => ids);
-  const files = shown.filter(({ id }) => selected.has(id));
-  const ids = files.map(idOf);
-  const chosen = t('files.bulk.chosen', { number: number(ids.length) });
+  const rows = shown.filter(({ id }) => selected.has(id));
+  const ids = distinct(rows.flatMap(({ files }) => files.map(idOf)));
+  const chosen = t('files.bulk.chosen', { number: number(rows.length) });
+  const parts = rows.map(({ part }) => part);
+  const canMerge = useMayChange(...parts) && parts.length > 1;
   const queue = () => {
-    const jobs = files.flatMap(({ id, plates }) => (isComplete(plates) ? jobsFor(id, plates) : []));
-    const rest = files.filter(({ plates }) => !isComplete(plates)).map(idOf);
+    const firsts = rows.flatMap(({ id, plates: [first] }) => (first ? { ...first, id } : []));
+    const jobs = firsts.flatMap(({ fileId, plate }) => (isComplete([plate]) ? jobsFor(fileId, [plate]) : []));
+    const rest = firsts.filter(({ plate }) => !isComplete([plate]));
     if (jobs.length > 0) runCommand(asOneCommand(jobs), 'page');
-    updateSelection(() => withAll(EMPTY_SELECTION, rest.length > 1 ? rest : []));
+    updateSelection(() => withAll(EMPTY_SELECTION, rest.length > 1 ? rest.map(idOf) : []));
     const [only] = rest;
     if (rest.length > 1) showMessage('page', t('files.bulk.incomplete', { number: number(rest.length) }));
-    else if (only !== undefined) openDialog({ form: 'file.queue', id: only });
+    else if (only) openDialog({ form: 'file.queue', id: only.fileId, plateIndex: only.plateIndex });
+  };
+  const merge = () => {
+    const [id = '', ...others] = parts.toSorted((a, b) => a.createdAt - b.createdAt).map(idOf);
+    runCommand({ type: 'part.merge', id, parts: others }, 'page');
   };
   return (
     <>
       <p role="status" className="sr-only">
-        {ids.length > 0 && chosen}
+        {rows.length > 0 && chosen}
       </p>
-      {ids.length > 0 && (
+      {rows.length > 0 && (
         <div role="region" className="selected-bar" aria-label={t('files.bulk.bar')}>
           <strong className="selected-count">{chosen}</strong>
           <button
@@ -45,7 +54,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
           >
             <X size={16} />
           </button>
-          {ids.length > MAX_BATCH ? (
+          {Math.max(rows.length, ids.length) > MAX_BATCH ? (
             <p className="selected-most">{t('files.bulk.tooMany', { most: number(MAX_BATCH) })}</p>
           ) : (
             <div className="selected-actions">
@@ -65,7 +74,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                   {t('orderScreens.new')}
                 </button>
               </Allowed>
-              {ids.length <= MAX_PRODUCT_PARTS && (
+              {rows.length <= MAX_PRODUCT_PARTS && (
                 <Allowed needs="product.create">
                   <button
                     type="button"
@@ -76,6 +85,12 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly LibraryFile[]
                     {t('products.fromFiles')}
                   </button>
                 </Allowed>
+              )}
+              {canMerge && (
+                <button type="button" className="button" onClick={merge}>
+                  <Merge size={15} />
+                  {t('files.merge.submit')}
+                </button>
               )}
               <Allowed needs="file.edit">
                 <button

@@ -1,15 +1,17 @@
-/** Searches, sorts and summarises the files in the library. */
+/** Searches and sorts the parts in the library. A part has the folders and tags of its files. */
 import type { Health } from '#shared/contract/health.ts';
-import type { Plate } from '#shared/domain/files/schema.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
+import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
+import type { Part } from '#shared/domain/parts/schema.ts';
+import { countOf } from '#shared/domain/parts/stock.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { distinct, sum } from '#shared/lib/arrays.ts';
+import { distinct, distinctBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
-export type FileColumn = 'name' | 'printer' | 'filament' | 'time' | 'added';
+export type FileColumn = 'name' | 'printer' | 'filament' | 'time' | 'stock' | 'added';
 export type FileOrder = SortOrder<FileColumn>;
 export type FileFilter = Readonly<{
   search: string;
@@ -22,49 +24,88 @@ export type FileFilter = Readonly<{
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-const sortKeys = weakMemo(
-  ({ name, printerModel, plates, createdAt }: LibraryFile): Record<FileColumn, string | number | null> => {
-    const { materials, estimateSeconds } = summarisePlates(plates);
-    return {
-      name,
-      printer: printerModel,
-      filament: materials.join() || null,
-      time: estimateSeconds,
-      added: createdAt,
-    };
-  },
-);
+export type PartRow = Readonly<{
+  id: string;
+  name: string;
+  part: Part;
+  /** Those that can be printed. */
+  plates: readonly LibraryPlate[];
+  /** Including those of earlier revisions. */
+  files: readonly LibraryFile[];
+  folders: readonly string[];
+  tags: readonly string[];
+  stock: number;
+  /** When it last got a file, in epoch milliseconds. */
+  addedAt: number;
+}>;
 
-/** Breaks ties in every column. */
-const inNameOrder = weakMemo((files: Shop['files']) =>
-  [...files.values()].sort((a, b) => collator.compare(a.name, b.name)),
-);
-
-const searchText = weakMemo(({ name, folder, tags, printerModel, plates }: LibraryFile) =>
-  [name, folder, ...tags, printerModel ?? '', ...summarisePlates(plates).materials].join('\n').toLowerCase(),
-);
-
-/** The files whose name, folder, tags, printer model or materials contain every search term. Unknown values sort last. */
-export function findFiles(
-  files: Shop['files'],
-  { search, folder, tag, order }: FileFilter,
-): readonly LibraryFile[] {
-  const terms = splitTerms(normaliseQuery(search));
-  const found = inNameOrder(files).filter(
-    (file) =>
-      (folder === null || file.folder === folder) &&
-      (tag === null || file.tags.includes(tag)) &&
-      terms.every((term) => searchText(file).includes(term)),
-  );
-  return sortRows(found, (file) => sortKeys(file)[order.column], order.descending, collator.compare);
+export function rowOf(library: Library, part: Part): PartRow {
+  const files = distinct(part.plates.flatMap(({ fileId }) => library.files.get(fileId) ?? []));
+  return {
+    id: part.id,
+    name: part.name,
+    part,
+    plates: platesOf(library, part),
+    files,
+    folders: distinct(files.map(({ folder }) => folder)),
+    tags: distinct(files.flatMap(({ tags }) => tags)),
+    stock: countOf(part.stock),
+    addedAt: Math.max(part.createdAt, ...files.map(({ createdAt }) => createdAt)),
+  };
 }
+
+/** The parts that have plates or stock, in the order of their names, which breaks ties in every column. */
+export const rowsOf = weakMemo((library: Pick<Shop, 'parts' | 'files'>): readonly PartRow[] =>
+  [...library.parts.values()]
+    .filter(({ plates, stock }) => plates.length + stock.length > 0)
+    .map((part) => rowOf(library, part))
+    .sort((a, b) => collator.compare(a.name, b.name)),
+);
+
+const sortKeys = weakMemo(
+  ({ name, plates: [first], stock, addedAt }: PartRow): Record<FileColumn, string | number | null> => ({
+    name,
+    printer: first?.file.printerModel ?? null,
+    filament: mainMaterial(first?.filaments ?? []),
+    time: first?.plate.estimateSeconds ?? null,
+    stock,
+    added: addedAt,
+  }),
+);
+
+const searchText = weakMemo(({ name, plates, files, folders, tags }: PartRow) => {
+  const materials = plates.flatMap(({ filaments }) => filaments.map(({ material }) => material));
+  const ofFiles = files.flatMap((file) => [file.name, file.printerModel]);
+  return [name, ...folders, ...tags, ...ofFiles, ...materials].join('\n').toLowerCase();
+});
+
+/** The parts whose name, files, folders, tags, printer models or materials contain every term. Unknown values sort last. */
+export function findParts(
+  rows: readonly PartRow[],
+  { search, folder, tag, order }: FileFilter,
+): readonly PartRow[] {
+  const terms = splitTerms(normaliseQuery(search));
+  const found = rows.filter(
+    (row) =>
+      (folder === null || row.folders.includes(folder)) &&
+      (tag === null || row.tags.includes(tag)) &&
+      terms.every((term) => searchText(row).includes(term)),
+  );
+  return sortRows(found, (row) => sortKeys(row)[order.column], order.descending, collator.compare);
+}
+
+/** One printer of each model in the shop. */
+export const modelsOf = weakMemo((printers: Shop['printers']) =>
+  distinctBy(
+    [...printers.values()].filter(({ retired, model }) => !retired && model !== ''),
+    ({ model }) => model,
+  ),
+);
 
 /** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */
 export const foldersOf = weakMemo(
   (files: Shop['files']): ReadonlyMap<string, readonly LibraryFile[]> =>
-    new Map(
-      [...groupBy(inNameOrder(files), ({ folder }) => folder)].sort(([a], [b]) => collator.compare(a, b)),
-    ),
+    new Map([...groupBy(files.values(), ({ folder }) => folder)].sort(([a], [b]) => collator.compare(a, b))),
 );
 
 /** The chosen folder, or null if it has lost its last file or there are no folders to choose from. */
@@ -77,23 +118,6 @@ export function openFolder(files: Shop['files'], chosen: string | null): string 
 export const tagsOf = weakMemo((files: Shop['files']): readonly string[] =>
   distinct([...files.values()].flatMap(({ tags }) => tags)).sort(collator.compare),
 );
-
-/** A total is null unless the file states every part of it. */
-export function summarisePlates(plates: readonly Plate[]) {
-  const filaments = plates.flatMap((plate) => plate.filaments);
-  return {
-    estimateSeconds: total(plates.map(({ estimateSeconds }) => estimateSeconds)),
-    weightMg: total(filaments.map(({ weightMg }) => weightMg)),
-    materials: knownValues(filaments.map(({ material }) => material)),
-    colours: knownValues(filaments.map(({ colourHex }) => colourHex)),
-  };
-}
-
-const total = (values: readonly (number | null)[]) =>
-  values.length > 0 && values.every((value) => value !== null) ? sum(values) : null;
-
-const knownValues = (values: readonly (string | null)[]) =>
-  distinct(values.filter((value) => value !== null));
 
 type Member = Pick<Health['members'][number], 'id' | 'name' | 'self'>;
 
@@ -113,10 +137,11 @@ export function describeHolders(
   return { text, names, isRedundant: false };
 }
 
-/** A file's jobs: open ones first, then the most recently ended. A current job replaces its archived version. */
-export function historyOf(fileId: string, jobs: Shop['jobs'], archived: readonly Job[]): readonly Job[] {
+/** A part's jobs: open ones first, then the most recently ended. A current job replaces its archived version. */
+export function historyOf(part: string, jobs: Shop['jobs'], archived: readonly Job[]): readonly Job[] {
   const endOf = ({ completedAt }: Job) => completedAt ?? Number.MAX_SAFE_INTEGER;
-  return [...jobs.values(), ...archived.filter(({ id }) => !jobs.has(id))]
-    .filter((job) => job.fileId === fileId)
-    .sort((a, b) => endOf(b) - endOf(a) || byId(b, a));
+  const current = [...jobs.values()].filter((job) => job.part === part);
+  return [...current, ...archived.filter(({ id }) => !jobs.has(id))].sort(
+    (a, b) => endOf(b) - endOf(a) || byId(b, a),
+  );
 }

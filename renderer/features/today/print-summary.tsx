@@ -5,15 +5,17 @@ import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
+import { PartThumbnail } from '../files/thumbnail.tsx';
 import { PrintExtent } from '../prints/print-facts.tsx';
 import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { formatReason } from '../prints/format-reason.ts';
 
-/** The picture of the print that an item is about, if any. */
+/** The picture of the print or part that an item is about, if any. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const id = 'print' in item ? item.print?.id : undefined;
   const print = useRecord('prints', id ?? '');
+  if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
   return print && <PrintPhoto print={print} />;
 }
 

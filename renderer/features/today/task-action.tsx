@@ -17,6 +17,8 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 import { PauseDispatch } from '../dispatch/pause-dispatch.tsx';
+import { PlateQuantity } from '../files/plate-quantity.tsx';
+import { SuggestionButtons } from '../files/suggestions.tsx';
 import { setFilter } from '../filters-store.ts';
 import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
@@ -179,6 +181,15 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       );
     case 'unknownSku':
       return <UnknownSkuMenu item={item} />;
+    case 'samePart':
+      return <SuggestionButtons item={item} />;
+    case 'quantity':
+      return (
+        <PlateQuantity
+          key={`${item.source.id}/${item.plateIndex}`}
+          plate={{ fileId: item.source.id, plateIndex: item.plateIndex }}
+        />
+      );
     case 'missingParts':
       return (
         <Runs needs="order.requeue" command={{ type: 'order.requeue', id }}>

@@ -21,7 +21,7 @@ function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
   if (item.subject.type === 'order' || 'orders' in item) return 'orders';
   if (action === 'openSettings') return 'settings';
-  if (kind === 'notImported' || kind === 'notQueued') return 'files';
+  if (item.subject.type === 'part' || 'source' in item) return 'files';
   if (kind === 'stock') return 'filament';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
   return action === 'openShop' || action === 'admit' ? 'shop' : 'jobs';

@@ -106,17 +106,19 @@ export const createPart = command(
     summary:
       'Add a part, and take its plates from the parts that had them. One that loses all its plates is merged into it.',
   },
-  createSchema(partFields).extend({
-    plates: z
-      .array(DescribedPlate)
-      .min(1, 'must not be empty')
-      .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`),
-  }),
+  createSchema(partFields)
+    .omit({ distinct: true })
+    .extend({
+      plates: z
+        .array(DescribedPlate)
+        .min(1, 'must not be empty')
+        .max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES} plates`),
+    }),
   (draft, { id: requestedId, name, plates }, meta) => {
     if (requestedId !== undefined && draft.isTaken('parts', requestedId))
       return duplicateId('parts', requestedId);
     const id = requestedId ?? draft.newId('parts');
-    draft.put('parts', newRecord(partFields, { id, name, plates: [], createdAt: meta.at }));
+    draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], createdAt: meta.at }));
     for (const plate of plates) {
       const taken = takePlate(draft, id, plate, meta);
       if (isResult(taken)) return taken;
@@ -126,7 +128,7 @@ export const createPart = command(
 );
 
 export const editPart = command(
-  { permission: 'jobs.submit', summary: 'Rename a part.' },
+  { permission: 'jobs.submit', summary: 'Rename a part, or say that it is not one with a similar name.' },
   editSchema(partFields),
   (draft, { id, ...fields }, meta) => {
     const part = partToChange(draft, id, meta);

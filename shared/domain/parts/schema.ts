@@ -40,6 +40,9 @@ export type StockEntry = z.output<typeof StockEntry>;
 export const partFields = {
   id: managed(z.string()),
   name: input(Name, { csv: ['Name'] }),
+  distinct: input(z.boolean().default(false), {
+    description: 'A person says that it is not an older part with a similar name, so no merge is suggested.',
+  }),
   plates: managed(z.array(PartPlate), {
     description: 'Every sliced plate in the library belongs to one part.',
   }),

@@ -25,7 +25,7 @@ export const actions: Translation<typeof english> = {
     goOrders: 'Bestellungen',
     goProducts: 'Produkte',
     goTimeline: 'Zeitplan',
-    goFiles: 'Dateien',
+    goFiles: 'Bibliothek',
     goPrints: 'Drucke',
     goReports: 'Berichte',
     goActivity: 'Verlauf',

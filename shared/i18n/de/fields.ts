@@ -96,6 +96,7 @@ export const fields: Translation<typeof english> = {
     stock: 'Bestand',
     order: 'Bestellung',
     part: 'Teil',
+    distinct: 'bleibt getrennt',
     job: 'Auftrag',
     usage: 'Filament',
     duration: 'Druckzeit',

@@ -18,7 +18,7 @@ export const shell: Translation<typeof english> = {
     products: 'Produkte',
     prints: 'Drucke',
     reports: 'Berichte',
-    files: 'Dateien',
+    files: 'Bibliothek',
     activity: 'Verlauf',
     shop: 'Werkstatt',
     settings: 'Einstellungen',

@@ -24,7 +24,7 @@ export const actions = {
     goOrders: 'Orders',
     goProducts: 'Products',
     goTimeline: 'Timeline',
-    goFiles: 'Files',
+    goFiles: 'Library',
     goPrints: 'Prints',
     goReports: 'Reports',
     goActivity: 'Activity',

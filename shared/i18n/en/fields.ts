@@ -95,6 +95,7 @@ export const fields = {
     stock: 'in stock',
     order: 'order',
     part: 'part',
+    distinct: 'kept separate',
     job: 'job',
     usage: 'filament',
     duration: 'print time',

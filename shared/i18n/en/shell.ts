@@ -17,7 +17,7 @@ export const shell = {
     products: 'Products',
     prints: 'Prints',
     reports: 'Reports',
-    files: 'Files',
+    files: 'Library',
     activity: 'Activity',
     shop: 'Shop',
     settings: 'Settings',

@@ -31,7 +31,9 @@ export function usePickFiles(): (target: UploadTarget) => void {
   };
 }
 
-export function PickFilesButton({ target }: Readonly<{ target: Extract<UploadTarget, string> }>) {
+export function PickFilesButton({
+  target,
+}: Readonly<{ target: Extract<UploadTarget, string | { part: string }> }>) {
   const { t } = useTranslator();
   const pickFiles = usePickFiles();
   return (
@@ -42,7 +44,7 @@ export function PickFilesButton({ target }: Readonly<{ target: Extract<UploadTar
         onClick={() => pickFiles(target)}
       >
         <FileUp size={16} />
-        {t(`files.pick.${target}`)}
+        {t(`files.pick.${typeof target === 'string' ? target : 'part'}`)}
       </button>
     </Allowed>
   );

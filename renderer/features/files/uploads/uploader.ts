@@ -4,6 +4,7 @@ import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
+import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
@@ -11,14 +12,19 @@ import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 /**
  * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
  * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
+ * `part` adds it to the library as a plate of that part.
  */
-export type UploadTarget = 'library' | 'queue' | Readonly<{ printer: string } | { draft: string }>;
+export type UploadTarget =
+  'library' | 'queue' | Readonly<{ printer: string } | { draft: string } | { part: string }>;
 
 export const printerOf = (target: UploadTarget) =>
   typeof target === 'object' && 'printer' in target ? target.printer : undefined;
 
 export const draftOf = (target: UploadTarget) =>
   typeof target === 'object' && 'draft' in target ? target.draft : undefined;
+
+const partOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'part' in target ? target.part : undefined;
 
 export type UploadStatus = Readonly<
   | { state: 'waiting' }
@@ -76,7 +82,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
     const result = await upload(file, { signal: sending.controller.signal, onProgress });
     const record = result.ok ? await waitForRecord(replica, result.id) : undefined;
     if (record === undefined) fail(result.ok ? 'unknownOutcome' : result.error);
-    else if (target === 'library' || draftOf(target) !== undefined)
+    else if (target !== 'queue' && printerOf(target) === undefined)
       setStatus(key, { state: known.has(record.id) ? 'known' : 'added', record });
     else setStatus(key, { state: isComplete(record.plates) ? 'uploaded' : 'incomplete', record });
   };
@@ -92,6 +98,23 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
       asOneCommand(ready.flatMap(({ record }) => jobsFor(record.id, record.plates, {}, printer))),
     );
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
+  };
+
+  /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
+  const addPlates = async (id: string, uploads: readonly Upload[]) => {
+    const plateIndex = replica.getState().tables.parts.get(id)?.plates[0]?.plateIndex;
+    const commands = uploads
+      .flatMap(({ status }) => ('record' in status ? status.record : []))
+      .map(
+        (file) =>
+          ({
+            type: 'part.setPlate',
+            id,
+            fileId: file.id,
+            plate: findPlate(file, plateIndex)?.index,
+          }) as const,
+      );
+    if (commands.length > 0) await run(asOneCommand(commands));
   };
 
   return {
@@ -111,6 +134,8 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
         if (folder !== '' && ids.length > 0)
           await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));
+        const part = partOf(target);
+        if (part !== undefined) await addPlates(part, uploads);
         return uploads;
       });
       previous = done;

@@ -5,6 +5,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
+import { useMayChange, useShownPart } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
@@ -45,8 +46,11 @@ export function WindowDrop() {
   const form = useUiStore(({ dialog }) => dialog?.form);
   const usual = useDropTarget();
   const canUpload = allows('files.upload');
+  const shown = useShownPart();
+  const part = useMayChange(shown) && form === undefined ? shown : undefined;
   const targetIn = (zone: string | null) => {
     if (zone === ORDER_ZONE) return 'order';
+    if (part !== undefined) return { part: part.id };
     return usual === 'queue' && zone !== null ? { printer: zone } : usual;
   };
   // The import dialog takes its own drops.
@@ -74,7 +78,11 @@ export function WindowDrop() {
       <div>
         <FileUp size={32} />
         <strong>
-          {typeof target === 'string' ? t(`files.drop.${target}`) : t('files.drop.printer', target)}
+          {typeof target === 'string'
+            ? t(`files.drop.${target}`)
+            : 'part' in target
+              ? t('files.drop.part', { name: part?.name ?? '' })
+              : t('files.drop.printer', target)}
         </strong>
         <p className="muted">{t('files.drop.formats')}</p>
       </div>

@@ -1,0 +1,132 @@
+import { HardDrive, TriangleAlert } from 'lucide-react';
+import { memo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct, sum } from '#shared/lib/arrays.ts';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { Swatch } from '../../components/swatch.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { PartMenu, QueueButton } from './file-actions.tsx';
+import { partHref } from './parts.ts';
+import { describeHolders, modelsOf, type PartRow } from './selectors.ts';
+import { PartThumbnail } from './thumbnail.tsx';
+
+export type RowProps = Readonly<{ row: PartRow }>;
+
+export const PartCard = memo(function PartCard({ row }: RowProps) {
+  const { t, duration, number } = useTranslator();
+  const { id, name, plates, stock, tags } = row;
+  const seconds = plates[0]?.plate.estimateSeconds;
+  return (
+    <article className="card file-card" aria-label={name}>
+      <PartThumbnail part={id} />
+      <div className="file-card-facts">
+        <h2>
+          <a href={partHref(id)}>{name}</a>
+        </h2>
+        <Models plates={plates} />
+        <Filament row={row} />
+        <p className="muted">
+          {joinFacts(
+            seconds ? duration(seconds * 1_000) : false,
+            stock > 0 && t('files.inStock', { number: number(stock) }),
+          )}
+        </p>
+        <MissingCopy row={row} />
+        <Tags tags={tags} />
+      </div>
+      <div className="file-card-foot">
+        <QueueButton row={row} />
+        <PartMenu row={row} />
+      </div>
+      <InlineNotice scope={`part:${id}`} />
+    </article>
+  );
+});
+
+/** The shop's printer models that can print the plates. A plate that fits none shows the model that it is sliced for. */
+export function Models({ plates }: Pick<PartRow, 'plates'>) {
+  const { t } = useTranslator();
+  const printers = modelsOf(useTable('printers'));
+  const names = plates.flatMap(({ file: { printerModel } }) => {
+    if (printerModel === null) return t('files.anyPrinter');
+    const fitting = printers.filter((printer) => fitsModel(printerModel, printer));
+    return fitting.length > 0 ? fitting.map(({ model }) => model) : printerModel;
+  });
+  const text = distinct(names).join(', ');
+  return (
+    <span className="truncate" title={text}>
+      {text}
+    </span>
+  );
+}
+
+/** What the part's first plate needs. */
+export function Filament({ row: { plates } }: RowProps) {
+  const { t, roundedWeight } = useTranslator();
+  const filaments = plates[0]?.filaments ?? [];
+  const [colour = null, ...moreColours] = distinct(filaments.flatMap(({ colourHex }) => colourHex ?? []));
+  const weights = filaments.flatMap(({ weightMg }) => weightMg ?? []);
+  if (filaments.length === 0) return null;
+  const text = joinFacts(
+    distinct(filaments.flatMap(({ material }) => material ?? [])).join(', ') || t('files.unknownMaterial'),
+    weights.length === filaments.length && roundedWeight(sum(weights)),
+  );
+  return (
+    <span className="product" title={text}>
+      <Swatch hex={colour} more={moreColours} />
+      <span className="truncate">{text}</span>
+    </span>
+  );
+}
+
+/** Marks a part with a file that has fewer copies than it could have. */
+export function MissingCopy({ row: { files } }: RowProps) {
+  const translator = useTranslator();
+  const warning = useReplica(({ health }) => {
+    const members = health?.members ?? [];
+    return files
+      .filter(({ holders }) => members.some(({ id }) => !holders.includes(id)))
+      .map(({ holders }) => describeHolders(translator, holders, members))
+      .find(({ isRedundant }) => !isRedundant)?.text;
+  });
+  if (warning === undefined) return null;
+  return (
+    <span role="img" className="file-holders" data-redundant={false} aria-label={warning} title={warning}>
+      <TriangleAlert aria-hidden size={13} />
+    </span>
+  );
+}
+
+/** The computers that hold the file. */
+export function Holders({ file }: Readonly<{ file: LibraryFile }>) {
+  const translator = useTranslator();
+  const holders = useReplica(
+    useShallow(({ health }) => health && describeHolders(translator, file.holders, health.members)),
+  );
+  if (holders === null) return null;
+  const { text, names, isRedundant } = holders;
+  const Icon = isRedundant ? HardDrive : TriangleAlert;
+  return (
+    <p className="file-holders" data-redundant={isRedundant}>
+      <Icon size={13} />
+      {isRedundant ? `${text}: ${names}` : text}
+    </p>
+  );
+}
+
+export function Tags({ tags }: Readonly<{ tags: readonly string[] }>) {
+  if (tags.length === 0) return null;
+  return (
+    <ul className="file-tags">
+      {tags.map((tag) => (
+        <li key={tag} className="tag truncate">
+          {tag}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,173 @@
+import { ArrowLeft, Pencil, SearchX } from 'lucide-react';
+import { useMemo } from 'react';
+import { ANY_TIME } from '#shared/domain/jobs/search.ts';
+import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
+import { withFile } from '#shared/domain/parts/plates.ts';
+import type { Part } from '#shared/domain/parts/schema.ts';
+import { stockKey } from '#shared/domain/parts/stock.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { EmptyState } from '../../components/empty-state.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { LoadMore } from '../../components/load-more.tsx';
+import { Swatch } from '../../components/swatch.tsx';
+import { routeHref } from '../../shell/route.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
+import { openDialog } from '../../store/ui-store.ts';
+import { FinishedJobActions } from '../jobs/archive/archive-section.tsx';
+import { JobActions } from '../jobs/job-actions.tsx';
+import type { JobProps } from '../jobs/job-row.tsx';
+import { JobList } from '../jobs/job-table.tsx';
+import { isOpen } from '../jobs/selectors.ts';
+import { useHistorySearch } from '../jobs/use-history-search.ts';
+import { Opens } from '../today/buttons.tsx';
+import { PartMenu, QueueButton } from './file-actions.tsx';
+import { useLibrary, useMayChange, useShownPart } from './parts.ts';
+import { PlateDetails } from './plate-details.tsx';
+import { historyOf, modelsOf, type PartRow, rowOf } from './selectors.ts';
+import { Suggestions } from './suggestions.tsx';
+import { PartThumbnail } from './thumbnail.tsx';
+import { PickFilesButton } from './uploads/file-picker.tsx';
+
+type PartProps = Readonly<{ part: Part }>;
+
+/** The plates, stock and print history of the part that the route names. */
+export function PartPage() {
+  const { t } = useTranslator();
+  const library = useLibrary();
+  const part = useShownPart();
+  const mayChange = useMayChange(part);
+  const back = (
+    <a className="back" href={routeHref('files')}>
+      <ArrowLeft aria-hidden size={15} />
+      {t('shell.screens.files')}
+    </a>
+  );
+  if (part === undefined)
+    return (
+      <EmptyState
+        level={1}
+        icon={<SearchX aria-hidden size={32} />}
+        title={t('files.page.missing')}
+        action={back}
+      >
+        {t('forms.gone.part')}
+      </EmptyState>
+    );
+  const row = rowOf(library, part);
+  const revisions = part.plates.flatMap((entry) => (entry.replacedBy && withFile(library, entry)) ?? []);
+  return (
+    <div className="file-page">
+      {back}
+      <header className="screen-head">
+        <div className="screen-title">
+          <h1 tabIndex={-1}>{part.name}</h1>
+          {mayChange && (
+            <button
+              type="button"
+              className="button icon quiet"
+              aria-label={t('files.rename')}
+              title={t('files.rename')}
+              onClick={() => openDialog({ form: 'part.edit', id: part.id })}
+            >
+              <Pencil size={15} />
+            </button>
+          )}
+        </div>
+        <div className="screen-actions">
+          <QueueButton row={row} kind="primary" />
+          <PartMenu row={row} />
+        </div>
+      </header>
+      <InlineNotice scope={`part:${part.id}`} />
+      <Suggestions part={part.id} />
+      <div className="file-columns">
+        <section className="card page-part" aria-label={t('parts.plates')}>
+          <h2>{t('parts.plates')}</h2>
+          {row.plates.map((plate) => (
+            <PlateDetails key={`${plate.fileId}/${plate.plateIndex}`} row={row} plate={plate} />
+          ))}
+          <div className="plate-add">
+            <LackingModels row={row} />
+            {mayChange && <PickFilesButton target={{ part: part.id }} />}
+          </div>
+          {revisions.length > 0 && (
+            <details>
+              <summary>{t('files.page.revisions', { count: revisions.length })}</summary>
+              {revisions.toReversed().map((plate) => (
+                <PlateDetails key={`${plate.fileId}/${plate.plateIndex}`} row={row} plate={plate} />
+              ))}
+            </details>
+          )}
+        </section>
+        <Stock part={part} />
+      </div>
+      <PrintHistory part={part} />
+    </div>
+  );
+}
+
+function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
+  const { t, andList } = useTranslator();
+  const lacking = modelsOf(useTable('printers'))
+    .filter((printer) => !plates.some(({ file }) => fitsModel(file.printerModel, printer)))
+    .map(({ model }) => model);
+  return (
+    <p className="muted">{lacking.length > 0 && t('files.page.lacking', { models: andList(lacking) })}</p>
+  );
+}
+
+function Stock({ part: { id, stock } }: PartProps) {
+  const { t, number } = useTranslator();
+  const title = t('files.columns.stock');
+  return (
+    <section className="card page-part part-stock" aria-label={title}>
+      <PartThumbnail part={id} />
+      <h2>{title}</h2>
+      {stock.length === 0 && <p className="muted">{t('files.page.noStock')}</p>}
+      {stock.map((entry) => {
+        const [hex = null, ...more] = entry.colours.flatMap((one) => one.hex ?? []);
+        return (
+          <p key={stockKey(entry)} className="product">
+            <Swatch hex={hex} more={more} />
+            {joinFacts(
+              entry.material ?? t('files.unknownMaterial'),
+              ...entry.colours.map(({ colour }) => colour),
+            )}
+            <strong>{number(entry.quantity)}</strong>
+          </p>
+        );
+      })}
+      <Opens needs="part.count" dialog={{ form: 'part.count', id }}>
+        {t('files.page.count')}
+      </Opens>
+    </section>
+  );
+}
+
+function HistoryActions({ job }: JobProps) {
+  return isOpen(job.status) ? <JobActions job={job} /> : <FinishedJobActions job={job} />;
+}
+
+function PrintHistory({ part: { id } }: PartProps) {
+  const { t } = useTranslator();
+  const current = useTable('jobs');
+  const query = { text: '', status: null, ...ANY_TIME, part: id };
+  const { found, searching, failed, progress, loadMore } = useHistorySearch(query);
+  const jobs = useMemo(() => historyOf(id, current, found), [id, current, found]);
+  const isComplete = progress !== null && progress.scanned === progress.total;
+  const title = t('files.page.history');
+  return (
+    <section aria-label={title}>
+      <h2 className="section-title">{title}</h2>
+      {jobs.length > 0 && <JobList label={title} jobs={jobs} actions={HistoryActions} />}
+      {jobs.length === 0 && isComplete && <p className="muted">{t('files.page.neverPrinted')}</p>}
+      <LoadMore
+        hasMore={failed || (progress !== null && !isComplete)}
+        loading={searching}
+        failed={failed}
+        onLoad={loadMore}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,142 @@
+import { mayBeCut, type PlateFilament } from '#shared/domain/files/schema.ts';
+import { plateName } from '#shared/domain/jobs/files.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { latestRevision, type LibraryPlate } from '#shared/domain/parts/plates.ts';
+import { isSameSetup } from '#shared/domain/parts/suggestions.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { Fact } from '../../components/fact.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { Swatch } from '../../components/swatch.tsx';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { Runs } from '../today/buttons.tsx';
+import { AcceptFile, PlateMenu } from './file-actions.tsx';
+import { Holders, Models, Tags } from './part-card.tsx';
+import { useMayChange } from './parts.ts';
+import { PlateQuantity } from './plate-quantity.tsx';
+import type { PartRow } from './selectors.ts';
+import { Thumbnail } from './thumbnail.tsx';
+
+type FileProps = Readonly<{ file: LibraryFile }>;
+type PlateProps = Readonly<{ row: PartRow; plate: LibraryPlate }>;
+
+/** One plate on its part's page. */
+export function PlateDetails({ row, plate }: PlateProps) {
+  const { t, duration, millimetres } = useTranslator();
+  const { file, plateIndex, filaments } = plate;
+  const { estimateSeconds, objectCount, plateType, changer, scan } = plate.plate;
+  const name = plateName(file, plateIndex);
+  const objects = objectCount !== null && t('files.objects', { count: objectCount });
+  const times = scan?.repeats ?? 1;
+  return (
+    <section className="file-plate" aria-label={name}>
+      <Thumbnail file={file} plateIndex={plateIndex} />
+      <div>
+        <h3>
+          <Models plates={[plate]} />
+        </h3>
+        <p className="muted">
+          {joinFacts(
+            ...nozzlesOf(file).map((um) => millimetres(um)),
+            estimateSeconds !== null && duration(estimateSeconds * 1_000),
+            objects && (times > 1 ? t('files.page.repeats', { objects, times }) : objects),
+            plateType ?? false,
+            changer !== undefined && t('files.page.changer', { changer }),
+          )}
+        </p>
+        {filaments.map((filament) => (
+          <FilamentLine key={filament.tool} file={file} filament={filament} />
+        ))}
+        <details>
+          <summary className="muted">{name}</summary>
+          <FileDetails file={file} />
+        </details>
+        {!file.acceptedAsWhole && mayBeCut(file) && <AcceptFile file={file} />}
+        <InlineNotice scope={`file:${file.id}`} />
+      </div>
+      <div className="plate-actions">
+        <PlateQuantity plate={plate} />
+        <Replace row={row} plate={plate} />
+        <PlateMenu row={row} plate={plate} />
+      </div>
+    </section>
+  );
+}
+
+/** Brings an earlier revision back, or makes a plate the revision of an older one for the same printer. */
+function Replace({ row: { part, plates }, plate }: PlateProps) {
+  const { t } = useTranslator();
+  const old = plate.replacedBy
+    ? latestRevision(part, plate)
+    : plates.findLast((other) => other.file.createdAt < plate.file.createdAt && isSameSetup(other, plate));
+  if (!useMayChange(part) || !old?.fileId) return null;
+  const replaces = { fileId: old.fileId, plate: old.plateIndex };
+  return (
+    <Runs
+      needs="part.setPlate"
+      command={{
+        type: 'part.setPlate',
+        id: part.id,
+        fileId: plate.fileId,
+        plate: plate.plateIndex,
+        replaces,
+      }}
+    >
+      {t(plate.replacedBy ? 'files.page.useAgain' : 'files.page.replaceOlder')}
+    </Runs>
+  );
+}
+
+/** Every nozzle size that the file uses, in µm. */
+const nozzlesOf = ({ nozzleUm, plates }: LibraryFile) =>
+  distinct([nozzleUm, ...plates.flatMap(({ filaments }) => filaments.map((one) => one.nozzleUm))]).filter(
+    (um) => typeof um === 'number',
+  );
+
+function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: PlateFilament }>) {
+  const { t, grams, millimetres } = useTranslator();
+  const {
+    tool,
+    material,
+    colourHex,
+    defaultColour,
+    weightMg,
+    flushMg,
+    side,
+    nozzleUm = file.nozzleUm,
+  } = filament;
+  const hasTools = file.plates.some(({ filaments }) => filaments.some((one) => one.tool > 0));
+  return (
+    <p className="product">
+      <Swatch hex={colourHex} />
+      {joinFacts(
+        hasTools && t('files.page.tool', { number: tool + 1 }),
+        material ?? t('files.unknownMaterial'),
+        weightMg !== null && grams(weightMg),
+        flushMg !== undefined && t('files.page.flushed', { weight: grams(flushMg) }),
+        side !== undefined && t(`files.page.side.${side}`),
+        nozzleUm !== null && nozzlesOf(file).length > 1 && millimetres(nozzleUm).replace(' ', '\u00a0'),
+        defaultColour === true && t('files.page.defaultColour'),
+      )}
+    </p>
+  );
+}
+
+function FileDetails({ file }: FileProps) {
+  const { t, fileSize, dateAndTime } = useTranslator();
+  const { printerModel, slicer, slicerVersion, tags } = file;
+  return (
+    <dl className="printer-facts">
+      <Fact name={t('files.page.model')}>{printerModel}</Fact>
+      <Fact name={t('files.page.slicer')}>{slicer && `${slicer} ${slicerVersion ?? ''}`}</Fact>
+      <Fact name={t('ejection.file.label')}>{file.ejects ? t('ejection.file.marked') : null}</Fact>
+      <Fact name={t('files.page.size')}>{fileSize(file.sizeBytes)}</Fact>
+      <Fact name={t('files.page.added')}>{dateAndTime(file.createdAt)}</Fact>
+      <Fact name={t('files.page.stored')}>
+        <Holders file={file} />
+      </Fact>
+      <Fact name={t('forms.fields.folder')}>{file.folder}</Fact>
+      <Fact name={t('files.tags')}>{tags.length === 0 ? null : <Tags tags={tags} />}</Fact>
+    </dl>
+  );
+}

@@ -1,0 +1,194 @@
+import { describe, expect, it } from 'vitest';
+import type { CommandInput } from '../domain/commands.ts';
+import { waitingCopies } from '../domain/jobs/schema.ts';
+import { platesOf } from '../domain/parts/plates.ts';
+import { file, fileId, plate } from '../domain/testing/files.ts';
+import { order, product } from '../domain/testing/orders.ts';
+import { plateFile } from '../domain/testing/parts.ts';
+import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { ENGLISH } from '../i18n/translator.ts';
+import { formatItem } from './messages.ts';
+import { partItems, suggestionItems } from './parts.ts';
+
+const MODELS = ['MK4S', 'MINIIS', 'COREONE', 'XL5', 'K1C', 'P1S'];
+const sliced = (name: string, model = 'MK4S') => `${name}_0.2mm_PLA_${model}_2h5m`;
+const add = (name: string, model = 'MK4S', spec = {}) => plateFile(sliced(name, model), { model, ...spec });
+const idOf = (name: string, model?: string) => fileId(sliced(name, model));
+const queue = (id: string, name: string, fields = {}): CommandInput => ({
+  type: 'job.create',
+  id,
+  fileId: idOf(name),
+  ...fields,
+});
+const project = (name: string, model: string) =>
+  file(sliced(name, model), { printerModel: model, plates: [plate(), plate({ index: 2 })] });
+const guessed = (name: string, model = 'MK4S') =>
+  file(sliced(name, model), { printerModel: model, plates: [plate({ objectCount: null })] });
+
+/** Answers the only question. */
+function answer(shop: ShopFixture, reply: 'yes' | 'no'): ShopFixture {
+  const items = suggestionItems(shop);
+  expect(items).toHaveLength(1);
+  shop.do({ type: 'batch', commands: items[0]?.[reply] ?? [] });
+  expect(suggestionItems(shop)).toEqual([]);
+  return shop;
+}
+
+/** Each part's name and number of current plates. */
+const library = (shop: ShopFixture) =>
+  [...shop.parts.values()]
+    .filter(({ plates }) => plates.length > 0)
+    .map((part) => `${part.name}: ${platesOf(shop, part).length}`);
+
+const waiting = (shop: ShopFixture) =>
+  [...shop.jobs.values()]
+    .filter((job) => job.completedAt === null && waitingCopies(job) > 0)
+    .map((job) => `${waitingCopies(job)} × ${job.file.split('_')[0]}`);
+
+describe('plates for other printers', () => {
+  it('makes one part of six files with one answer, and none without', () => {
+    const shop = new ShopFixture().do(...MODELS.map((model) => add('clip', model)));
+    expect(library(shop)).toHaveLength(6);
+    expect(partItems(shop)).toEqual([]);
+    expect(library(answer(shop, 'yes'))).toEqual(['clip: 6']);
+  });
+
+  it('finds a renamed part by its files and by its new name', () => {
+    const shop = new ShopFixture().do(
+      add('clip'),
+      { type: 'part.edit', id: 'PT-0001', name: 'Cable holder' },
+      add('clip', 'K1C'),
+      add('cable_holder', 'P1S'),
+    );
+    expect(library(answer(shop, 'yes'))).toEqual(['Cable holder: 3']);
+  });
+
+  it("keeps a project's plates apart, and asks once for all of them", () => {
+    const shop = new ShopFixture().do(project('box', 'MK4S'));
+    expect(suggestionItems(shop)).toEqual([]);
+    shop.do(...MODELS.slice(1).map((model) => project('box', model)));
+    expect(library(answer(shop, 'yes'))).toEqual(['box #1: 6', 'box #2: 6']);
+  });
+
+  it.each([
+    ['another quantity', add('clip v2', 'MK4S', { quantity: 8 })],
+    ['another material', add('clip v2', 'MK4S', { material: 'PETG' })],
+    ['another nozzle', file('clip v2', { nozzleUm: 600 })],
+  ])('takes %s for another plate, not a revision', (_, second) => {
+    expect(library(answer(new ShopFixture().do(add('clip'), second), 'yes'))).toEqual(['clip: 2']);
+  });
+
+  it('does not ask about other names, or again after a no or a split', () => {
+    const shop = new ShopFixture().do(add('clip'), add('clip 2'), add('clips'), add('clip', 'K1C'));
+    expect(library(answer(shop, 'no'))).toHaveLength(4);
+    shop.do(
+      { type: 'part.merge', id: 'PT-0001', parts: ['PT-0004'] },
+      { type: 'part.create', name: 'clip', plates: [{ fileId: idOf('clip', 'K1C') }] },
+    );
+    expect(suggestionItems(shop)).toEqual([]);
+  });
+
+  it('is on Today while copies wait that could use the other printer', () => {
+    const shop = new ShopFixture().do(add('clip'), queue('J', 'clip'), add('clip', 'K1C'));
+    expect(partItems(shop)).toMatchObject([{ kind: 'samePart', severity: 'notice', models: ['K1C'] }]);
+  });
+});
+
+describe('revisions', () => {
+  const corrected = (fields = {}) =>
+    new ShopFixture()
+      .do(printer('P1'), spool('S1'), add('clip'), queue('old', 'clip', { copies: 5 }))
+      .advance(1_000)
+      .do(add('clip v2'), queue('new', 'clip v2', fields));
+
+  it('replaces the waiting copies, and prints no more than were asked for', () => {
+    const shop = corrected();
+    expect(partItems(shop).map((item) => formatItem(ENGLISH, item))).toEqual([
+      {
+        title: 'A new version?',
+        detail: '5 copies of the old version are waiting. If you replace it, no extra copy is printed.',
+        file: sliced('clip v2'),
+      },
+    ]);
+    expect(waiting(answer(shop, 'yes'))).toEqual(['5 × clip v2']);
+    expect(library(shop)).toEqual(['clip: 1']);
+  });
+
+  it('keeps both on request', () => {
+    expect(waiting(answer(corrected(), 'no'))).toEqual(['5 × clip', '1 × clip v2']);
+  });
+
+  it('counts a correction that has already started as one of the copies', () => {
+    const shop = corrected().do({ type: 'job.start', id: 'new', printer: 'P1', spool: 'S1', anyway: true });
+    expect(waiting(answer(shop, 'yes'))).toEqual(['4 × clip v2']);
+    expect(shop.job('new').running).toBe(1);
+  });
+
+  it.each([
+    [{ copies: 3 }, '3 × clip v2'],
+    [{ customer: 'Ada' }, '1 × clip v2'],
+  ])('keeps a new job with %j, which somebody asked for', (fields, kept) => {
+    expect(waiting(answer(corrected(fields), 'yes'))).toEqual(['5 × clip v2', kept]);
+  });
+
+  it('goes to the last of several corrections', () => {
+    const shop = corrected().advance(1_000).do(add('clip v3'), queue('newer', 'clip v3'));
+    expect(waiting(answer(shop, 'yes'))).toEqual(['5 × clip v3']);
+  });
+
+  it("replaces an order's copies", () => {
+    const shop = new ShopFixture().do(
+      add('clip'),
+      order('O', [{ fileId: idOf('clip'), quantity: 3 }]),
+      add('clip fixed'),
+      queue('new', 'clip fixed'),
+    );
+    expect(waiting(answer(shop, 'yes'))).toEqual(['3 × clip fixed']);
+  });
+
+  it('leaves Today and the new job alone if no old copy waits', () => {
+    const shop = corrected().do({ type: 'job.cancel', id: 'old' });
+    expect(partItems(shop)).toEqual([]);
+    expect(waiting(answer(shop, 'yes'))).toEqual(['1 × clip v2']);
+  });
+
+  it('is undone as a whole', () => {
+    const shop = corrected();
+    const result = shop.try({ type: 'batch', commands: suggestionItems(shop)[0]?.yes ?? [] });
+    const [before = 0, last = 0] = (result.ok && result.activityRange) || [];
+    for (let id = last; id > before; id--) shop.do({ type: 'activity.undo', id: String(id) });
+    expect(waiting(shop)).toEqual(['5 × clip', '1 × clip v2']);
+    expect(partItems(shop)).toHaveLength(1);
+  });
+});
+
+describe('guessed quantities', () => {
+  const nuts = { fileId: idOf('nut'), quantity: 8 };
+  const set = (model: string, quantity: number): CommandInput => ({
+    type: 'part.setPlate',
+    id: 'PT-0001',
+    fileId: idOf('nut', model),
+    quantity,
+  });
+
+  it('asks nothing about a plain job', () => {
+    expect(partItems(new ShopFixture().do(guessed('nut'), queue('J', 'nut')))).toEqual([]);
+  });
+
+  it('asks once for two orders, whose work goes on meanwhile', () => {
+    const shop = new ShopFixture().do(guessed('nut'), order('A', [nuts]), order('B', [nuts]));
+    expect(partItems(shop)).toMatchObject([{ id: 'quantity/PT-0001', severity: 'task' }]);
+    expect(waiting(shop)).toEqual(['8 × nut', '8 × nut']);
+    shop.do(set('MK4S', 4));
+    expect(partItems(shop)).toEqual([]);
+    expect(waiting(shop)).toEqual(['2 × nut', '2 × nut']);
+  });
+
+  it("goes through a product's plates in one row, and accepts 1 as an answer", () => {
+    const shop = new ShopFixture().do(guessed('nut'), guessed('nut', 'K1C'), product({ parts: [nuts] }));
+    answer(shop, 'yes');
+    expect(partItems(shop)).toMatchObject([{ source: { id: idOf('nut') } }]);
+    expect(partItems(shop.do(set('MK4S', 1)))).toMatchObject([{ source: { id: idOf('nut', 'K1C') } }]);
+    expect(partItems(shop.do(set('K1C', 6)))).toEqual([]);
+  });
+});

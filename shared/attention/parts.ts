@@ -1,0 +1,131 @@
+/** Questions about parts. No work waits for their answers. */
+import type { SingleInput } from '../domain/commands.ts';
+import { isOwned, waitingCopies } from '../domain/jobs/schema.ts';
+import { variantsOf } from '../domain/jobs/variants.ts';
+import type { Job, Shop } from '../domain/model.ts';
+import { neededParts } from '../domain/orders/schema.ts';
+import { findPart, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
+import { isSamePlate, type Part } from '../domain/parts/schema.ts';
+import { type Match, type Suggestion, suggestions } from '../domain/parts/suggestions.ts';
+import { distinct, sumBy } from '../lib/arrays.ts';
+import { groupBy } from '../lib/maps.ts';
+import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts';
+
+const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
+
+/** Today leaves a suggestion to the library unless the answer changes what is printed. */
+export function partItems(shop: Shop): AttentionItem[] {
+  return [...suggestionItems(shop).filter(({ affectsWork }) => affectsWork), ...quantityItems(shop)];
+}
+
+/** Returns an item for each part of an open order or a product that has a plate with a guessed quantity. */
+function quantityItems(shop: Shop): AttentionItem[] {
+  const ordered = [...shop.orders.values()].flatMap((order) =>
+    order.state === 'open' ? order.items.filter((item) => neededParts(order, item) > 0) : [],
+  );
+  const sold = [...shop.products.values()].flatMap(({ retired, parts }) => (retired ? [] : parts));
+  const parts = distinct([...ordered, ...sold].flatMap(({ part }) => findPart(shop, part) ?? []));
+  return parts.flatMap((part) => {
+    const guessed = platesOf(shop, part).find(({ quantityFrom }) => quantityFrom === 'guess');
+    if (guessed === undefined) return [];
+    const { file, plateIndex } = guessed;
+    const source = { id: file.id, name: file.name };
+    return { ...about('quantity', 'task', subjectOf(part)), action: 'setQuantity', source, plateIndex };
+  });
+}
+
+type JobsOf = (part: Part) => readonly Job[];
+
+/** Returns an item for each of `suggestions`, with the commands for either answer. */
+export function suggestionItems(shop: Pick<Shop, 'parts' | 'files' | 'jobs'>): ItemOf<'samePart'>[] {
+  const found = suggestions(shop);
+  const jobs = groupBy(found.length > 0 ? shop.jobs.values() : [], ({ part }) => part);
+  return found.flatMap((matches) => suggestionItem(shop, matches, ({ id }) => jobs.get(id) ?? []));
+}
+
+const isWaiting = (job: Job) => job.completedAt === null && waitingCopies(job) > 0;
+
+function suggestionItem(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  matches: Suggestion,
+  jobsOf: JobsOf,
+): ItemOf<'samePart'> | [] {
+  const [first] = matches;
+  if (first === undefined) return [];
+  const parts = matches.flatMap(({ part, others }) => [part, ...others]);
+  const others = matches.flatMap((match) => match.others);
+  const added = others.flatMap((part) => platesOf(shop, part));
+  const replacing = matches.flatMap(({ revisions }) => revisions.flatMap((versions) => versions.slice(1)));
+  const work = matches.map((match) => workOf(shop, match, jobsOf));
+  const copies = sumBy(
+    work.flatMap(({ waiting }) => waiting),
+    waitingCopies,
+  );
+  return {
+    ...about('samePart', copies > 0 ? 'task' : 'notice', subjectOf(first.part)),
+    action: 'merge',
+    parts: parts.map(({ id }) => id),
+    files: distinct(added.map(({ file }) => file)).map(({ id, name }) => ({ id, name })),
+    models: distinct(added.flatMap(({ file }) => file.printerModel ?? [])),
+    replaces: first.revisions[0]?.[0]?.file.name ?? null,
+    copies,
+    affectsWork: copies > 0 || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
+    yes: [...work.flatMap(withdrawals), ...matches.flatMap(mergeCommands)],
+    no: others.map(({ id }) => ({ type: 'part.edit', id, distinct: true })),
+  };
+}
+
+function mergeCommands({ part: { id }, others, revisions }: Match): SingleInput[] {
+  const named = ({ fileId, plateIndex }: LibraryPlate) => ({ fileId, plate: plateIndex });
+  const revise = (versions: readonly LibraryPlate[]) =>
+    versions.flatMap((plate, position): SingleInput | [] => {
+      const old = versions[position - 1];
+      return old ? { type: 'part.setPlate', id, ...named(plate), replaces: named(old) } : [];
+    });
+  return [{ type: 'part.merge', id, parts: others.map((other) => other.id) }, ...revisions.flatMap(revise)];
+}
+
+/** `waiting` would print a plate that is replaced. `extra` only came with the files that replace it. */
+type Work = Readonly<{ waiting: readonly Job[]; extra: readonly Job[] }>;
+
+/** Whether a job is as a drop, a slicer or the watched folder creates it. With any other, somebody asked for more. */
+const cameWithFile = (job: Job) =>
+  job.status !== 'Cancelled' &&
+  !isOwned(job) &&
+  job.copies === 1 &&
+  job.parts === null &&
+  job.customer === '';
+
+function workOf(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  { part, others, revisions }: Match,
+  jobsOf: JobsOf,
+): Work {
+  const jobs = [part, ...others].flatMap(jobsOf);
+  const waiting = new Set<Job>();
+  const extra = new Set<Job>();
+  for (const versions of revisions) {
+    const outdated: Job[] = [];
+    for (const plate of versions) {
+      const own = jobs.filter((job) => variantsOf(shop, job).some((used) => isSamePlate(used, plate)));
+      for (const job of own)
+        if (cameWithFile(job) && outdated.some(({ createdAt }) => createdAt <= job.createdAt)) extra.add(job);
+      if (plate !== versions.at(-1)) outdated.push(...own.filter((job) => isWaiting(job) && !extra.has(job)));
+    }
+    for (const job of outdated) waiting.add(job);
+  }
+  return { waiting: [...waiting], extra: [...extra] };
+}
+
+/** A correction is not more work: its own job is cancelled, or counts as a waiting copy if it has started. */
+function withdrawals({ waiting, extra }: Work): SingleInput[] {
+  const unstarted = extra.filter(isWaiting);
+  const commands = unstarted.map(({ id }): SingleInput => ({ type: 'job.cancel', id }));
+  const job = waiting.find((one) => !isOwned(one) && one.parts === null);
+  if (job === undefined || unstarted.length === extra.length) return commands;
+  const copies = job.copies - Math.min(extra.length - unstarted.length, waitingCopies(job));
+  return [
+    ...commands,
+    copies === 0 ? { type: 'job.cancel', id: job.id } : { type: 'job.edit', id: job.id, copies },
+  ];
+}

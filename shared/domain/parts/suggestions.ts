@@ -1,0 +1,82 @@
+/** Guesses from their names which parts are the same thing. It changes nothing: a person decides. */
+import { groupBy } from '../../lib/maps.ts';
+import { compareNatural } from '../../lib/strings.ts';
+import { weakMemo } from '../../lib/weak-memo.ts';
+import type { LibraryFile } from '../files/schema.ts';
+import { isSameModel } from '../machines/models.ts';
+import type { Shop } from '../model.ts';
+import { nameKey, partName } from './name.ts';
+import { isInMaterial, type Library, type LibraryPlate, mainMaterial, platesOf } from './plates.ts';
+import type { Part } from './schema.ts';
+
+/** Newer parts that are probably `part`, for another printer or in a later version. */
+export type Match = Readonly<{
+  part: Part;
+  others: readonly Part[];
+  /** Each list has the versions of one plate, oldest first. There are at least two. */
+  revisions: readonly (readonly LibraryPlate[])[];
+}>;
+
+/** One question for a person. It has a match for each plate of a project, and usually just one. */
+export type Suggestion = readonly Match[];
+
+const partKey = weakMemo(({ name }: Part) => nameKey(name.replace(/ #\d+$/, '')));
+const fileKey = weakMemo((file: LibraryFile) => nameKey(partName(file.name, file)));
+
+/** The plates of one project have the same name but are different things, so a key includes the plate's number. */
+function keysOf({ files }: Library, part: Part): string[] {
+  const ofFiles = part.plates.flatMap(({ fileId, plateIndex }) => {
+    const file = files.get(fileId);
+    return file ? `${fileKey(file)}#${plateIndex}` : [];
+  });
+  const own = `${partKey(part)}#${part.plates[0]?.plateIndex}`;
+  return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles];
+}
+
+/** Returns the open questions, in the order of their oldest parts. A renamed part is also known by its files' names. */
+export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
+  const oldestFirst = [...shop.parts.values()]
+    .filter(({ plates }) => plates.length > 0)
+    .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
+  const known = new Map<string, Part>();
+  const others = new Map<Part, Part[]>();
+  for (const part of oldestFirst) {
+    const keys = keysOf(shop, part);
+    const older = part.distinct ? undefined : known.get(keys[0] ?? '');
+    if (older) others.set(older, [...(others.get(older) ?? []), part]);
+    else for (const key of keys) known.set(key, part);
+  }
+  const matches = [...others].map(([part, newer]) => ({
+    part,
+    others: newer,
+    revisions: revisionsOf(
+      platesOf(shop, part),
+      newer.flatMap((other) => platesOf(shop, other)),
+    ),
+  }));
+  return [...groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
+}
+
+/** Whether two plates are for the same printer model, nozzle and material, so that one can be the other's revision. */
+export function isSameSetup(a: LibraryPlate, b: LibraryPlate): boolean {
+  const { printerModel, nozzleUm } = a.file;
+  const other = b.file.printerModel;
+  const isModel = printerModel && other ? isSameModel(printerModel, other) : printerModel === other;
+  return isModel && nozzleUm === b.file.nozzleUm && isInMaterial(a, mainMaterial(b.filaments));
+}
+
+/** A plate with another quantity is more likely a second layout than a correction. */
+const canBeSameLayout = (a: LibraryPlate, b: LibraryPlate) =>
+  a.quantity === b.quantity || a.quantityFrom === 'guess' || b.quantityFrom === 'guess';
+
+function revisionsOf(current: readonly LibraryPlate[], added: readonly LibraryPlate[]): LibraryPlate[][] {
+  const lists = current.map((plate) => [plate]);
+  for (const plate of added) {
+    const versions = lists.findLast((list) =>
+      list.every((old) => isSameSetup(old, plate) && canBeSameLayout(old, plate)),
+    );
+    if (versions) versions.push(plate);
+    else lists.push([plate]);
+  }
+  return lists.filter(({ length }) => length > 1);
+}
