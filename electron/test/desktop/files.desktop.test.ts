@@ -39,7 +39,7 @@ it('streams a large file into the library and back to disk', { timeout: 3 * TIME
   const data = await createTempDir();
   const { app } = await startSolo(data);
   const page = await waitForShopUi(app);
-  await page.getByRole('link', { name: 'Files' }).click();
+  await page.getByRole('link', { name: 'Library' }).click();
   const before = Number(await evalInMain(app, 'process.memoryUsage.rss()'));
   await evalInMain(
     app,
@@ -48,7 +48,7 @@ it('streams a large file into the library and back to disk', { timeout: 3 * TIME
 
   await dropFiles(page, original);
   await page.getByText(/^[\d.]+ MB of 200/).waitFor();
-  await page.getByRole('button', { name: 'More actions for large.gcode' }).click({ timeout: TIMEOUT_MS });
+  await page.getByRole('button', { name: 'More actions for large' }).click({ timeout: TIMEOUT_MS });
   const chosen = JSON.stringify({ canceled: false, filePath: copy });
   await evalInMain(app, `void (require('electron').dialog.showSaveDialog = async () => (${chosen}))`);
   await page.getByRole('menuitem', { name: 'Download' }).click();
@@ -71,5 +71,5 @@ it('opens the file picker from the app menu', async () => {
   await until('the page has no user gesture', async () => (await evalInMain(app, hasGesture)) === false);
   await evalInMain(app, `require('electron').Menu.getApplicationMenu().getMenuItemById('addFiles').click()`);
   await (await opened).setFiles(samplePath('spacer.gcode'));
-  await page.getByText('Added to Files', { exact: true }).waitFor();
+  await page.getByText('Added to the library', { exact: true }).waitFor();
 });

@@ -140,7 +140,7 @@ export function PartMenu({ row: { id, name, part, plates, files } }: Readonly<{ 
   ];
   const forPlates = ({ file, fileId, plateIndex }: LibraryPlate) => [
     opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', fileId, plateIndex }),
-    opens(t('products.fromFiles'), Boxes, 'product.create', { form: 'product.create', files: [fileId] }),
+    opens(t('products.fromFiles'), Boxes, 'product.create', { form: 'product.create', parts: [id] }),
     opens(t('files.move.action'), FolderInput, 'file.edit', { form: 'files.move', ids }),
     ...(files.length === 1 ? fileActions(file) : forAllFiles()),
   ];

@@ -68,7 +68,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
                 <button
                   type="button"
                   className="button"
-                  onClick={() => openDialog({ form: 'order.create', files: ids })}
+                  onClick={() => openDialog({ form: 'order.create', parts: rows.map(idOf) })}
                 >
                   <PackagePlus size={15} />
                   {t('orderScreens.new')}
@@ -79,7 +79,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
                   <button
                     type="button"
                     className="button"
-                    onClick={() => openDialog({ form: 'product.create', files: ids })}
+                    onClick={() => openDialog({ form: 'product.create', parts: rows.map(idOf) })}
                   >
                     <Boxes size={15} />
                     {t('products.fromFiles')}

@@ -4,7 +4,7 @@ import { OrderForm } from './form/order-form.tsx';
 import { PrintPackingSlip } from './packing-slip.tsx';
 
 export const ORDER_DIALOGS = {
-  'order.create': dialog(OrderForm, { files: BY_IDS.ids.optional() }),
+  'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional() }),
   'order.edit': recordDialog('order', OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.slip': recordDialog('order', PrintPackingSlip),

@@ -4,7 +4,7 @@ import { CreateProduct, EditProduct } from './product-forms.tsx';
 import { CountPart, CountProduct } from './stock-forms.tsx';
 
 export const PRODUCT_DIALOGS = {
-  'product.create': dialog(CreateProduct, { sku: z.string().optional(), files: BY_IDS.ids.optional() }),
+  'product.create': dialog(CreateProduct, { sku: z.string().optional(), parts: BY_IDS.ids.optional() }),
   'product.edit': recordDialog('product', EditProduct),
   'product.count': recordDialog('product', CountProduct),
   'part.count': recordDialog('part', CountPart),

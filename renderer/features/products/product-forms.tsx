@@ -9,7 +9,6 @@ import {
   type Product,
   productFields,
 } from '#shared/domain/orders/schema.ts';
-import { partName } from '#shared/domain/parts/name.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
@@ -21,7 +20,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { partOfPlate, useLibrary } from '../files/parts.ts';
+import { useLibrary } from '../files/parts.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
 import { useFormUploads } from '../files/uploads/form-uploads.tsx';
 import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
@@ -32,7 +31,6 @@ import {
   addLines,
   choiceIn,
   lineKeys,
-  linesForFile,
   lineTexts,
   storedLineValues,
 } from '../orders/form/lines.ts';
@@ -57,10 +55,9 @@ const waitingLine = ({ orders }: Shop, sku: string) =>
     .flatMap(({ state, lines }) => (state === 'open' ? lines.filter(hasUnknownSku) : []))
     .findLast((line) => bySku(line.sku) === bySku(sku));
 
-/** `files` become its parts. */
-type CreateProductProps = Readonly<{ sku?: string | undefined; files?: readonly string[] | undefined }>;
+type CreateProductProps = Readonly<{ sku?: string | undefined; parts?: readonly string[] | undefined }>;
 
-export function CreateProduct({ sku = '', files = [] }: CreateProductProps) {
+export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const schema = useProductSchema();
@@ -68,18 +65,15 @@ export function CreateProduct({ sku = '', files = [] }: CreateProductProps) {
   const [defaults] = useState(() => {
     const { tables } = useReplica.getState();
     const line = waitingLine(tables, sku);
-    const chosen = files.flatMap((id) => tables.files.get(id) ?? []);
-    const [first] = chosen;
-    const part = first && partOfPlate(tables.parts, { fileId: first.id, plateIndex: null });
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line?.name ?? part?.name ?? partName(first?.name ?? ''),
+      name: line?.name ?? tables.parts.get(parts[0] ?? '')?.name ?? '',
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
       ...addLines(
         {},
-        chosen.flatMap(linesForFile).map((one) => ({ ...one, quantity: '1' })),
+        parts.map((part) => ({ part, quantity: '1' })),
       ),
     };
   });

@@ -195,13 +195,13 @@ async function withTwoSpools(page: Page, action: string, title: string): Promise
 
 /** Adds a file that does not name its material, and returns its row. */
 async function fileRow(page: Page): Promise<Locator> {
-  await dropFiles(await screen(page, 'Files'), samplePath('spacer.gcode'));
-  return page.getByRole('row', { name: 'File spacer.gcode' });
+  await dropFiles(await screen(page, 'Library'), samplePath('spacer.gcode'));
+  return page.getByRole('row', { name: 'spacer', exact: true });
 }
 
 async function selectedFile(page: Page): Promise<Locator> {
   await (await fileRow(page)).getByRole('checkbox').check();
-  return page.getByRole('region', { name: 'Selected files' });
+  return page.getByRole('region', { name: 'Selection' });
 }
 
 const SPACER = sha256(readFileSync(samplePath('spacer.gcode')));
@@ -232,6 +232,7 @@ type FormsWithoutInput =
   | 'printer.record'
   | `${string}.retire`
   | `sku.${'choose' | 'remove'}`
+  | 'part.merge'
   | 'spool.scan'
   | 'spools.label'
   | `order.${'cancel' | 'slip'}`
@@ -265,7 +266,13 @@ const FORMS: {
   },
   'file.edit': {
     title: 'Edit file',
-    open: async (page) => openByMenu(await fileRow(page), 'spacer.gcode', 'Rename or tag', 'Edit file'),
+    open: async (page) => openByMenu(await fileRow(page), 'spacer', 'Edit file', 'Edit file'),
+    refused: { name: '' },
+    expectedError: /must not be empty/,
+  },
+  'part.edit': {
+    title: 'Rename',
+    open: async (page) => openByMenu(await fileRow(page), 'spacer', 'Rename', 'Rename'),
     refused: { name: '' },
     expectedError: /must not be empty/,
   },

@@ -3,6 +3,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
+import { sha256 } from '#electron/files/library/testing/gcode.ts';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { dropFiles } from '../support/drop-files.ts';
@@ -38,7 +39,7 @@ const fixture = setupE2e(
   { workstations: 1 },
 );
 
-const fileOf = (page: Page, name: string) => page.getByRole('row', { name: `File ${name}`, exact: true });
+const partOf = (page: Page, name: string) => page.getByRole('row', { name, exact: true });
 const jobsOf = (page: Page, file: string) => page.getByRole('row').filter({ hasText: file });
 const uploadsOf = (page: Page) => page.getByRole('region', { name: 'Uploads' });
 const poll = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: UI_TIMEOUT_MS });
@@ -49,9 +50,10 @@ const expectThumbnail = (within: Locator) =>
   );
 
 it('turns a dropped file into a job, and prints it again from its history', async () => {
-  const name = 'corner-bracket.gcode';
+  const name = 'corner-bracket';
+  const file = `${name}.gcode`;
   const page = await fixture().ui.open(1);
-  await dropFiles(page, samplePath(name));
+  await dropFiles(page, samplePath(file));
   const printer = printerOf(page, 'MK4S-1');
   await expectThumbnail(printer);
   await goTo(page, 'Jobs');
@@ -61,10 +63,12 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await goTo(page, 'Printers');
   await button(await openPanel(page, 'MK4S-1'), 'Start').click();
   await button(printer, 'Finish').click();
-  await goTo(page, 'Files');
-  await expectText(fileOf(page, name), 'MK4S', '0.4 mm');
+  await goTo(page, 'Library');
+  await expectText(partOf(page, name), 'MK4S', 'PETG');
   await page.getByRole('link', { name }).click();
-  await expectText(page.getByRole('main'), 'On this computer only');
+  const plate = page.getByRole('region', { name: file });
+  await plate.getByText(file).click();
+  await expectText(plate, '0.4 mm', 'On this computer only');
   const history = page.getByRole('table', { name: 'Print history' });
   await expectText(history, 'Done', 'MK4S-1');
   await button(history, 'Print again').click();
@@ -72,9 +76,9 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await expectText(history, 'Done', '0 of 1');
 
   const header = page.getByRole('main').locator('header').first();
-  const dialog = await openByMenu(header, name, 'Delete', `Delete ${name}?`);
+  const dialog = await openByMenu(header, name, 'Delete', `Delete ${file}?`);
   await button(dialog, 'Delete file').click();
-  await expectText(dialog, `the job ${name} needs it`);
+  await expectText(dialog, /the job .* needs it/);
 });
 
 it('queues every plate of the good files, explains the bad ones, and undoes the drop in one step', async () => {
@@ -117,20 +121,23 @@ it('asks only for what a picked file does not state', async () => {
   await fill(dialog, { Material: 'PETG' });
   expect(await dialog.locator('input').count()).toBe(1);
   await submit(dialog, 'Add to queue');
-  await expectText(jobsOf(page, 'spacer.gcode'), 'PETG', /\d g/);
+  await expectText(jobsOf(page, 'spacer'), 'PETG', /\d g/);
 });
 
-it('only stores a file dropped on Files, where it can be renamed, found, downloaded and deleted', async () => {
+it('only stores a file dropped on the library, where it can be renamed, found, downloaded and deleted', async () => {
   const page = await fixture().ui.open(1);
-  await goTo(page, 'Files');
+  await goTo(page, 'Library');
   await dropFiles(page, samplePath('pen-cup.ufp'), samplePath('first-aid-sign.gcode'));
-  await fileOf(page, 'first-aid-sign.gcode').waitFor();
-  const dialog = await openByMenu(fileOf(page, 'pen-cup.ufp'), 'pen-cup.ufp', 'Rename or tag', 'Edit file');
-  await fill(dialog, { Name: 'Cup', Tags: 'office, gifts' });
+  await partOf(page, 'first-aid-sign').waitFor();
+  const dialog = await openByMenu(partOf(page, 'pen-cup'), 'pen-cup', 'Edit file', 'Edit file');
+  await fill(dialog, { Tags: 'office, gifts' });
   await submit(dialog, 'Save');
-  await page.getByRole('searchbox').fill('gifts');
-  await waitForDetached(fileOf(page, 'first-aid-sign.gcode'));
-  const card = fileOf(page, 'Cup');
+  const rename = await openByMenu(partOf(page, 'pen-cup'), 'pen-cup', 'Rename', 'Rename');
+  await fill(rename, { Name: 'Cup' });
+  await submit(rename, 'Save');
+  await page.getByRole('searchbox').fill('gifts pen-cup.ufp');
+  await waitForDetached(partOf(page, 'first-aid-sign'));
+  const card = partOf(page, 'Cup');
   // The app's native dialog is covered by files.desktop.test.ts.
   if (inject('host') === 'browser') {
     await button(card, 'More actions for Cup').click();
@@ -141,19 +148,18 @@ it('only stores a file dropped on Files, where it can be renamed, found, downloa
     );
   }
   // A job would make this fail.
-  await submit(await openByMenu(card, 'Cup', 'Delete', 'Delete Cup?'), 'Delete file');
+  await submit(await openByMenu(card, 'Cup', 'Delete', 'Delete pen-cup.ufp?'), 'Delete file');
   await waitForDetached(card);
 });
 
 it('moves, tags, queues and deletes several files at once', async () => {
-  const xl = 'corner-bracket-xl.gcode';
-  const sign = 'first-aid-sign.gcode';
-  const cup = 'pen-cup.ufp';
+  const xl = 'corner-bracket-xl';
+  const sign = 'first-aid-sign';
   const page = await fixture().ui.open(1);
-  const bar = page.getByRole('region', { name: 'Selected files' });
-  const select = (name: string) => fileOf(page, name).getByRole('checkbox').check();
-  await goTo(page, 'Files');
-  await dropFiles(page, samplePath(xl), samplePath(sign));
+  const bar = page.getByRole('region', { name: 'Selection' });
+  const select = (name: string) => partOf(page, name).getByRole('checkbox').check();
+  await goTo(page, 'Library');
+  await dropFiles(page, samplePath(`${xl}.gcode`), samplePath(`${sign}.gcode`));
   await select(xl);
   await select(sign);
   const move = await openByButton(bar, 'Move to folder…', 'Move 2 files');
@@ -162,13 +168,13 @@ it('moves, tags, queues and deletes several files at once', async () => {
   const tag = await openByButton(bar, 'Tag…', 'Tag 2 files');
   await fill(tag, { 'Add tags': 'spare' });
   await submit(tag, 'Save');
-  await expectText(fileOf(page, sign), 'spare');
+  await expectText(partOf(page, sign), 'spare');
   await button(bar, 'Add to queue').click();
   await waitForDetached(bar);
 
   await button(page, 'Acme 2').click();
-  await dropFiles(page, samplePath(cup));
-  await fileOf(page, cup).waitFor();
+  await dropFiles(page, samplePath('pen-cup.ufp'));
+  await partOf(page, 'pen-cup').waitFor();
   const rename = await openByButton(page, 'Rename folder', 'Rename folder');
   await rename.getByLabel('Folder', { exact: true }).fill('Zed');
   await submit(rename, 'Save');
@@ -178,6 +184,60 @@ it('moves, tags, queues and deletes several files at once', async () => {
   await expectText(remove, '2 selected files stay');
   await submit(remove, 'Delete');
   await button(page, 'Zed 2').waitFor();
+});
+
+/** Writes a sample as if it were another model, sliced for another printer. */
+async function sliced(name: string, model: string): Promise<string> {
+  const sample = await readFile(samplePath('corner-bracket.gcode'), 'utf8');
+  const path = join(await createTempDir(), `${name}_0.4n_0.2mm_PETG_${model}_25m.gcode`);
+  await writeFile(path, `${sample.replaceAll('MK4S', model)}; ${name}\n`);
+  return path;
+}
+
+it('makes one part of six files with one answer, then splits, merges and adds a plate', async () => {
+  const models = ['MK4S', 'MK3.5', 'MINIIS', 'COREONE', 'XL', 'MK3S'];
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Library');
+  await dropFiles(page, ...(await Promise.all(models.map((model) => sliced('hook', model)))));
+  await poll(() => partOf(page, 'hook').count()).toBe(6);
+  await button(page.getByRole('region', { name: 'hook: The same thing?' }), 'Merge').click();
+  await poll(() => partOf(page, 'hook').count()).toBe(1);
+  await expectText(partOf(page, 'hook'), ...models);
+
+  await page.getByRole('link', { name: 'hook', exact: true }).click();
+  const plates = page.getByRole('region', { name: 'Plates' }).getByRole('region');
+  await plates.last().getByRole('button', { name: /^More actions/ }).click();
+  await page.getByRole('menuitem', { name: 'Split off as its own part' }).click();
+  await poll(() => plates.count()).toBe(5);
+  const merge = await openByMenu(page.getByRole('main'), 'hook', 'Merge with…', 'Merge into hook');
+  await merge.getByRole('option', { name: /^hook \(MK3S\)/ }).click();
+  await submit(merge, 'Merge');
+  await poll(() => plates.count()).toBe(6);
+  await dropFiles(page, await sliced('untitled', 'K1C'));
+  await poll(() => plates.count()).toBe(7);
+  await button(toastsOf(page), 'Undo').last().click();
+  await poll(() => plates.count()).toBe(6);
+});
+
+it('offers a corrected file on Today, and can go back to the earlier one', async () => {
+  const page = await fixture().ui.open(1);
+  await goTo(page, 'Today');
+  const first = await sliced('knob', 'MK4S');
+  await dropFiles(page, first);
+  await expectText(uploadsOf(page), 'Job queued');
+  await dropFiles(page, await sliced('knob_v2', 'MK4S'));
+  const question = page.getByRole('listitem', { name: 'knob A new version?' });
+  await expectText(question, '1 copy of the old version');
+  await button(question, 'Replace').click();
+  await waitForDetached(question);
+
+  // A link to a file leads to its part.
+  await page.evaluate((id) => (location.hash = `#/files/${id}`), sha256(await readFile(first)));
+  await expectText(page.getByRole('table', { name: 'Print history' }), 'Cancelled', '0 of 1');
+  await page.getByText('1 earlier revision').click();
+  await button(page, 'Use this again').click();
+  await expectText(page.getByRole('region', { name: 'Plates' }).getByRole('region').first(), 'knob_0.4n');
+  await button(page.getByRole('region', { name: /^knob_v2/ }), 'Use this again').waitFor();
 });
 
 it('opens the import dialog for a dropped table', async () => {

@@ -142,9 +142,9 @@ describe('a shop of one', () => {
   it('restores a daily backup on a new computer', async () => {
     const [office, spare, drive] = await Promise.all([member(), joiner(), createTempDir()]);
     await addPrinter(office, 'BEFORE');
-    await goTo(office, 'Files');
+    await goTo(office, 'Library');
     await dropFiles(office, samplePath('parts-box.gcode.3mf'));
-    await office.getByRole('row', { name: /^File / }).waitFor();
+    await office.getByRole('row', { name: 'parts-box #1' }).waitFor();
     await changeFolder(office, drive);
     await backUpNow(office);
     await addPrinter(office, 'AFTER');

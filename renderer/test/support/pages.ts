@@ -11,7 +11,7 @@ export type ScreenName =
   | 'Filament'
   | 'Jobs'
   | 'Orders'
-  | 'Files'
+  | 'Library'
   | 'Reports'
   | 'Activity'
   | 'Shop'

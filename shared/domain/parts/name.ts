@@ -1,5 +1,5 @@
 /** Names a part after its file. Runs in the state machine, so it uses nothing that depends on the Unicode version. */
-import type { FileMetadata } from '../files/schema.ts';
+import type { LibraryFile } from '../files/schema.ts';
 import { POLYMERS } from '../filaments/vocabulary.ts';
 import { lowerCase, upperCase } from '../letter-case.ts';
 
@@ -44,7 +44,7 @@ function curaPrefix(printerModel: string): string {
   return words.map((word) => (word.length > 3 && /\D/.test(word) ? word[0] : word)).join('');
 }
 
-type Slicing = Pick<FileMetadata, 'printerModel' | 'plates'>;
+type Slicing = Pick<LibraryFile, 'printerModel' | 'plates'>;
 
 /** Whether a word describes the plate rather than the thing: its quantity, its material or its printer. */
 function describesPlate(word: string, file?: Slicing): boolean {

@@ -35,7 +35,6 @@ export const forms: Translation<typeof english> = {
     product: 'Dieses Produkt gibt es nicht mehr.',
     print: 'Einen laufenden Druck von {{job}} gibt es nicht mehr.',
     file: 'Diese Datei gibt es nicht mehr.',
-    part: 'Das gibt es in der Bibliothek nicht mehr.',
     member: 'Diesen Arbeitsplatz gibt es in der Werkstatt nicht mehr.',
   },
   issues: {

@@ -35,7 +35,6 @@ export const forms = {
     product: 'This product no longer exists.',
     print: '{{job}} is no longer printing.',
     file: 'This file is no longer in the library.',
-    part: 'This is no longer in the library.',
     member: 'That workstation is no longer in the shop.',
   },
   /** Validation messages. */

@@ -1,4 +1,4 @@
-/** The Files screen, uploads, and thumbnails on the other screens. */
+/** The library, uploads, and thumbnails on the other screens. */
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,9 +40,11 @@ export const FILE_FORMS = {
     name: 'files-edit',
     stage,
     screen: 'files',
-    act: menu('cable-clips.gcode', 'Rename or tag'),
+    act: menu('cable-clips', 'Edit file'),
   },
-  'file.delete': { name: 'files-delete', stage, screen: 'files', act: menu('cable-clips.gcode', 'Delete') },
+  'file.delete': { name: 'files-delete', stage, screen: 'files', act: menu('cable-clips', 'Delete') },
+  'part.edit': { name: 'files-rename', stage, screen: 'files', act: menu('cable-clips', 'Rename') },
+  'part.merge': { name: 'files-merge', stage, screen: 'files', act: menu('cable-clips', 'Merge with…') },
   'file.queue': {
     name: 'files-missing-details',
     stage,
@@ -62,7 +64,7 @@ export const FILES: readonly Scene[] = [
     name: 'files-page',
     stage,
     screen: 'files',
-    act: ({ page }) => page.getByRole('link', { name: /^parts/ }).click(),
+    act: ({ page }) => page.getByRole('link', { name: /^parts/ }).first().click(),
     fullPage: true,
   },
   { name: 'files-in-queue', stage, screen: 'jobs' },

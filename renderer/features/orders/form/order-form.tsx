@@ -20,26 +20,24 @@ import { useSummary } from '../use-summary.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
 import { LineRows } from './line-rows.tsx';
-import { addLines, linesForFile, storedLineValues } from './lines.ts';
+import { addLines, lineForPart, storedLineValues } from './lines.ts';
 import { orderCommand, orderSchema } from './order-schema.ts';
 
 type OrderFormProps = Readonly<{
   /** The order to edit. */
   order?: Order;
-  /** The ids of the library files that a new order starts with. */
-  files?: readonly string[];
+  /** The ids of the parts that a new order starts with. */
+  parts?: readonly string[];
 }>;
 
 /** Creates or edits a whole order. */
-export function OrderForm({ order, files = [] }: OrderFormProps) {
+export function OrderForm({ order, parts = [] }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const shop = useReplica(useShallow(({ tables: { parts, files, orders } }) => ({ parts, files, orders })));
   const id = order?.id;
   const schema = useMemo(() => orderSchema(decimal, shop, id), [decimal, shop, id]);
-  const [firstLines] = useState(() =>
-    files.flatMap((file) => shop.files.get(file) ?? []).flatMap((file) => linesForFile(file)),
-  );
+  const [firstLines] = useState(() => parts.map((part) => lineForPart(shop, part)));
   const isWaiting = useFormUploads().some(isUploading);
   const isLocked = order !== undefined && !isActive(order);
   return (
