@@ -138,8 +138,8 @@ export function PartMenu({ row: { id, name, part, plates, files } }: Readonly<{ 
     opens(t('files.bulk.tag'), Tag, 'file.edit', { form: 'files.tag', ids }),
     opens(t('files.bulk.delete'), Trash2, 'file.delete', { form: 'files.delete', ids }),
   ];
-  const forPlates = ({ file, fileId, plateIndex }: LibraryPlate) => [
-    opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', fileId, plateIndex }),
+  const forPlates = ({ file }: LibraryPlate) => [
+    opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', part: id }),
     opens(t('products.fromFiles'), Boxes, 'product.create', { form: 'product.create', parts: [id] }),
     opens(t('files.move.action'), FolderInput, 'file.edit', { form: 'files.move', ids }),
     ...(files.length === 1 ? fileActions(file) : forAllFiles()),

@@ -1,7 +1,7 @@
 /** Looks up parts in the replica. */
 import { useShallow } from 'zustand/react/shallow';
 import type { Entities, Shop } from '#shared/domain/model.ts';
-import { isShared } from '#shared/domain/parts/handlers.ts';
+import { isShared } from '#shared/domain/parts/access.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import type { Part, PlateRef } from '#shared/domain/parts/schema.ts';
 import { type KeyedTable, keysOf } from '#shared/domain/state/keys.ts';
@@ -44,7 +44,7 @@ export function useShownPart(): Part | undefined {
 /** Whether this page's user may change all of these parts. */
 export function useMayChange(...parts: readonly (Part | undefined)[]): boolean {
   const allows = useAllows();
-  const actor = useIdentity()?.id;
+  const actor = useIdentity()?.id ?? null;
   return useReplica(({ tables }) => {
     const find = <T extends KeyedTable>(table: T, key: string) =>
       [...(tables[table] as ReadonlyMap<string, Entities[T]>).values()].filter((record) =>

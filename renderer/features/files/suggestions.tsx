@@ -1,16 +1,19 @@
 /** Asks whether files with similar names are the same thing. */
 import { useMemo } from 'react';
+import { useStore } from 'zustand';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { formatItem } from '#shared/attention/messages.ts';
 import { suggestionItems } from '#shared/attention/parts.ts';
 import { MiddleCut } from '../../components/middle-cut.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
+import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { Runs } from '../today/buttons.tsx';
 import { useLibrary } from './parts.ts';
 import { asOneCommand } from './queue-plates.ts';
 import { PartThumbnail } from './thumbnail.tsx';
+import { isActive } from './uploads/upload-panel.tsx';
 
 const MAX_SHOWN = 2;
 
@@ -20,7 +23,9 @@ export function Suggestions({ part }: Readonly<{ part?: string }>) {
   const library = useLibrary();
   const jobs = useTable('jobs');
   const items = useMemo(() => suggestionItems({ ...library, jobs }), [library, jobs]);
-  if (!useAllows()('jobs.manage')) return null;
+  // Waits for the rest of a drop, so that one answer covers all its files.
+  const isUploading = useStore(useClients().uploader.store, ({ uploads }) => uploads.some(isActive));
+  if (!useAllows()('jobs.manage') || isUploading) return null;
   const shown = items.filter(({ parts }) => part === undefined || parts.includes(part)).slice(-MAX_SHOWN);
   return shown.map((item) => {
     const { title, detail, file } = formatItem(translator, item);

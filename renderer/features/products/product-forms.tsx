@@ -27,13 +27,7 @@ import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
 import { AddLines } from '../orders/form/add-lines.tsx';
 import { useShopColours } from '../orders/form/choice-fields.tsx';
 import { LineRows } from '../orders/form/line-rows.tsx';
-import {
-  addLines,
-  choiceIn,
-  lineKeys,
-  lineTexts,
-  storedLineValues,
-} from '../orders/form/lines.ts';
+import { addLines, choiceIn, lineKeys, lineTexts, storedLineValues } from '../orders/form/lines.ts';
 import { linesSchema, newLine } from '../orders/form/order-schema.ts';
 import { useSetValues } from '../orders/form/use-set-values.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';

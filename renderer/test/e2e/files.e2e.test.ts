@@ -206,7 +206,10 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
 
   await page.getByRole('link', { name: 'hook', exact: true }).click();
   const plates = page.getByRole('region', { name: 'Plates' }).getByRole('region');
-  await plates.last().getByRole('button', { name: /^More actions/ }).click();
+  await plates
+    .last()
+    .getByRole('button', { name: /^More actions/ })
+    .click();
   await page.getByRole('menuitem', { name: 'Split off as its own part' }).click();
   await poll(() => plates.count()).toBe(5);
   const merge = await openByMenu(page.getByRole('main'), 'hook', 'Merge with…', 'Merge into hook');

@@ -64,7 +64,11 @@ export const FILES: readonly Scene[] = [
     name: 'files-page',
     stage,
     screen: 'files',
-    act: ({ page }) => page.getByRole('link', { name: /^parts/ }).first().click(),
+    act: ({ page }) =>
+      page
+        .getByRole('link', { name: /^parts/ })
+        .first()
+        .click(),
     fullPage: true,
   },
   { name: 'files-in-queue', stage, screen: 'jobs' },
