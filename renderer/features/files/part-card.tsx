@@ -50,11 +50,11 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
 /** The shop's printer models that can print the plates. A plate that fits none shows the model that it is sliced for. */
 export function Models({ plates }: Pick<PartRow, 'plates'>) {
   const { t } = useTranslator();
-  const printers = modelsOf(useTable('printers'));
+  const models = modelsOf(useTable('printers'));
   const names = plates.flatMap(({ file: { printerModel } }) => {
     if (printerModel === null) return t('files.anyPrinter');
-    const fitting = printers.filter((printer) => fitsModel(printerModel, printer));
-    return fitting.length > 0 ? fitting.map(({ model }) => model) : printerModel;
+    const fitting = models.filter(({ printer }) => fitsModel(printerModel, printer));
+    return fitting.length > 0 ? fitting.map(({ name }) => name) : printerModel;
   });
   const text = distinct(names).join(', ');
   return (

@@ -110,8 +110,8 @@ export function PartPage() {
 function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
   const { t, andList } = useTranslator();
   const lacking = modelsOf(useTable('printers'))
-    .filter((printer) => !plates.some(({ file }) => fitsModel(file.printerModel, printer)))
-    .map(({ model }) => model);
+    .filter(({ printer }) => !plates.some(({ file }) => fitsModel(file.printerModel, printer)))
+    .map(({ name }) => name);
   return (
     <p className="muted">{lacking.length > 0 && t('files.page.lacking', { models: andList(lacking) })}</p>
   );

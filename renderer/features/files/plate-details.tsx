@@ -11,7 +11,7 @@ import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { Runs } from '../today/buttons.tsx';
 import { AcceptFile, PlateMenu } from './file-actions.tsx';
-import { Holders, Models, Tags } from './part-card.tsx';
+import { Holders, Tags } from './part-card.tsx';
 import { useMayChange } from './parts.ts';
 import { PlateQuantity } from './plate-quantity.tsx';
 import type { PartRow } from './selectors.ts';
@@ -32,9 +32,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
     <section className="file-plate" aria-label={name}>
       <Thumbnail file={file} plateIndex={plateIndex} />
       <div>
-        <h3>
-          <Models plates={[plate]} />
-        </h3>
+        <h3>{file.printerModel ?? t('files.anyPrinter')}</h3>
         <p className="muted">
           {joinFacts(
             ...nozzlesOf(file).map((um) => millimetres(um)),
@@ -48,7 +46,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <FilamentLine key={filament.tool} file={file} filament={filament} />
         ))}
         <details>
-          <summary className="muted">{name}</summary>
+          <summary className="muted truncate">{name}</summary>
           <FileDetails file={file} />
         </details>
         {!file.acceptedAsWhole && mayBeCut(file) && <AcceptFile file={file} />}
@@ -124,10 +122,10 @@ function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: Plate
 
 function FileDetails({ file }: FileProps) {
   const { t, fileSize, dateAndTime } = useTranslator();
-  const { printerModel, slicer, slicerVersion, tags } = file;
+  const { slicer, slicerVersion, tags } = file;
   return (
     <dl className="printer-facts">
-      <Fact name={t('files.page.model')}>{printerModel}</Fact>
+      <Fact name={t('files.page.file')}>{file.name}</Fact>
       <Fact name={t('files.page.slicer')}>{slicer && `${slicer} ${slicerVersion ?? ''}`}</Fact>
       <Fact name={t('ejection.file.label')}>{file.ejects ? t('ejection.file.marked') : null}</Fact>
       <Fact name={t('files.page.size')}>{fileSize(file.sizeBytes)}</Fact>

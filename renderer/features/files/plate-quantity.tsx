@@ -36,6 +36,7 @@ export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
     <div className="plate-quantity">
       <label>
         <input
+          type="text"
           inputMode="numeric"
           aria-label={t('files.quantity.label', { name: part.name })}
           value={typed ?? quantity}

@@ -94,11 +94,16 @@ export function findParts(
   return sortRows(found, (row) => sortKeys(row)[order.column], order.descending, collator.compare);
 }
 
-/** One printer of each model in the shop. */
+/** One printer of each model in the shop, with the model's name. A Voron's `2.4` needs its maker. */
 export const modelsOf = weakMemo((printers: Shop['printers']) =>
   distinctBy(
-    [...printers.values()].filter(({ retired, model }) => !retired && model !== ''),
-    ({ model }) => model,
+    [...printers.values()]
+      .filter(({ retired, model }) => !retired && model !== '')
+      .map((printer) => ({
+        printer,
+        name: /^\d/.test(printer.model) ? `${printer.maker} ${printer.model}` : printer.model,
+      })),
+    ({ name }) => name,
   ),
 );
 

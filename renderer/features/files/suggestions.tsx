@@ -38,7 +38,9 @@ export function Suggestions({ part }: Readonly<{ part?: string }>) {
           {file !== '' && <MiddleCut text={file} />}
           <p className="muted">{detail}</p>
         </div>
-        <SuggestionButtons item={item} />
+        <div className="task-action">
+          <SuggestionButtons item={item} />
+        </div>
       </section>
     );
   });

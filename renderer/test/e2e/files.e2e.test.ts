@@ -67,7 +67,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await expectText(partOf(page, name), 'MK4S', 'PETG');
   await page.getByRole('link', { name }).click();
   const plate = page.getByRole('region', { name: file });
-  await plate.getByText(file).click();
+  await plate.locator('summary').click();
   await expectText(plate, '0.4 mm', 'On this computer only');
   const history = page.getByRole('table', { name: 'Print history' });
   await expectText(history, 'Done', 'MK4S-1');

@@ -33,27 +33,26 @@ function keysOf({ files }: Library, part: Part): string[] {
   return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles];
 }
 
-/** Returns the open questions, in the order of their oldest parts. A renamed part is also known by its files' names. */
+/** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */
 export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
     .filter(({ plates }) => plates.length > 0)
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
-  const others = new Map<Part, Part[]>();
+  const newer = new Map<Part, Part[]>();
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
     const older = part.distinct ? undefined : known.get(keys[0] ?? '');
-    if (older) others.set(older, [...(others.get(older) ?? []), part]);
+    if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else for (const key of keys) known.set(key, part);
   }
-  const matches = [...others].map(([part, newer]) => ({
-    part,
-    others: newer,
-    revisions: revisionsOf(
-      platesOf(shop, part),
-      newer.flatMap((other) => platesOf(shop, other)),
-    ),
-  }));
+  const addedAt = (parts: readonly Part[]) => parts.at(-1)?.createdAt ?? 0;
+  const matches = [...newer]
+    .sort(([, a], [, b]) => addedAt(a) - addedAt(b))
+    .map(([older, others]) => {
+      const added = others.flatMap((other) => platesOf(shop, other));
+      return { part: older, others, revisions: revisionsOf(platesOf(shop, older), added) };
+    });
   return [...groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
 }
 

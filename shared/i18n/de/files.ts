@@ -112,7 +112,7 @@ export const files: Translation<typeof english> = {
   page: {
     repeats: 'insgesamt {{objects}} in {{times}} Durchgängen',
     missing: 'Nicht gefunden',
-    model: 'Geslict für',
+    file: 'Datei',
     lacking: 'Noch keine Platte für {{models}}.',
     revisions_one: '1 frühere Version',
     revisions_other: '{{count}} frühere Versionen',

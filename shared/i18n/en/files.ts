@@ -105,7 +105,7 @@ export const files = {
   page: {
     repeats: '{{objects}} in total, over {{times}} rounds',
     missing: 'Not found',
-    model: 'Sliced for',
+    file: 'File',
     lacking: 'No plate yet for {{models}}.',
     revisions_one: '1 earlier revision',
     revisions_other: '{{count}} earlier revisions',
