@@ -1,0 +1,19 @@
+/** A submitter may change only a part that nobody else relies on. */
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import type { Id } from '../text.ts';
+import type { Part } from './schema.ts';
+
+/**
+ * Whether a part is in stock, or a product or someone else's order or open job uses it.
+ * @param submitter null for a watched folder, whose jobs have no submitter and which has no orders
+ */
+export function isShared(draft: Pick<Draft, 'find'>, { id, stock }: Part, submitter: Id | null): boolean {
+  const key = byPart(id);
+  return (
+    stock.length > 0 ||
+    draft.find('products', key).length > 0 ||
+    draft.find('orders', key).some((order) => submitter === null || order.submittedBy !== submitter) ||
+    draft.find('jobs', key).some((job) => job.completedAt === null && job.submittedBy !== submitter)
+  );
+}
