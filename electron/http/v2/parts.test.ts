@@ -4,8 +4,9 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { call, rawRequest, serveSolo, type TestServer, write } from '../../test/support/http.ts';
-import { addToken } from '../auth/testing/sessions.ts';
+import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 
+const OWNER = { authorization: `Bearer ${OWNER_TOKEN}` };
 const BOX = readFileSync(samplePath('parts-box.gcode.3mf'));
 const LID = gcode('lid', 1_000);
 const lid = {
@@ -19,30 +20,32 @@ const lid = {
 
 let served: TestServer;
 beforeEach(async () => {
-  served = await serveSolo();
+  served = await serveSolo(null, undefined, false);
   onTestFinished(() => served.http.close());
   await upload('box.gcode.3mf', BOX);
   await upload('lid.gcode', LID);
 });
 
 const upload = async (name: string, bytes: Buffer): Promise<unknown> =>
-  JSON.parse((await rawRequest(served, 'POST', `/api/v2/files?name=${name}`, {}, bytes)).text);
-const get = async (path: string) => (await call(served, 'GET', `/api/v2${path}`)).body;
+  JSON.parse((await rawRequest(served, 'POST', `/api/v2/files?name=${name}`, OWNER, bytes)).text);
+const post = (path: string, body: object, headers: Record<string, string> = OWNER) =>
+  write(served, 'POST', path, body, headers);
+const get = async (path: string) => (await call(served, 'GET', `/api/v2${path}`, undefined, OWNER)).body;
 
 it("gives each plate's part in a file's record and in the answer to its upload", async () => {
   expect(await upload('again.3mf', BOX)).toMatchObject({
     entity: { plates: [{ part: 'PT-0001' }, { part: 'PT-0002' }] },
   });
-  await write(served, 'POST', '/parts', lid);
+  await post('/parts', lid);
   expect(await get(`/files/${sha256(BOX)}`)).toMatchObject({
     plates: [{ part: 'PT-0001' }, { part: 'lid' }],
   });
 });
 
 it('does not list a merged part, whose id still works', async () => {
-  await write(served, 'POST', '/jobs', { id: 'J', part: 'PT-0002' });
-  await write(served, 'POST', '/jobs', { part: 'PT-0001' });
-  expect(await write(served, 'POST', '/parts', lid)).toMatchObject({ status: 201, body: { id: 'lid' } });
+  await post('/jobs', { id: 'J', part: 'PT-0002' });
+  await post('/jobs', { part: 'PT-0001' });
+  expect(await post('/parts', lid)).toMatchObject({ status: 201, body: { id: 'lid' } });
 
   expect(await get('/parts')).toMatchObject({ items: [{ id: 'PT-0001' }, { id: 'lid' }] });
   expect(await get(`/parts?fileId=${sha256(LID)}`)).toMatchObject({ items: [{ id: 'lid' }] });
@@ -53,9 +56,9 @@ it('does not list a merged part, whose id still works', async () => {
 
 it("answers 403 if a submitter takes a plate from a product's part", async () => {
   const product = { sku: 'LID', name: 'Lid', parts: [{ part: 'PT-0002', quantity: 1, colour: 'Red' }] };
-  expect((await write(served, 'POST', '/products', product)).status).toBe(201);
+  expect((await post('/products', product)).status).toBe(201);
   const { bearer } = await addToken(served.auth, 'submitter');
-  expect(await write(served, 'POST', '/parts', lid, bearer)).toMatchObject({
+  expect(await post('/parts', lid, bearer)).toMatchObject({
     status: 403,
     body: { code: 'partShared' },
   });
