@@ -6,7 +6,16 @@ import { newRecord } from '#shared/domain/fields.ts';
 import { edit } from '#shared/domain/handler.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import { countParts } from '#shared/domain/jobs/parts.ts';
-import type { Entities, Job, Order, Part, Print, Product, TableName } from '#shared/domain/model.ts';
+import type {
+  ArchiveName,
+  Entities,
+  Job,
+  Order,
+  Part,
+  Print,
+  Product,
+  TableName,
+} from '#shared/domain/model.ts';
 import { wantedBy } from '#shared/domain/orders/choices.ts';
 import { addCost } from '#shared/domain/orders/cost.ts';
 import { isActive, type OrderItem, type OrderLine } from '#shared/domain/orders/schema.ts';
@@ -28,13 +37,17 @@ type OldLine = OrderLine & Pick<Design, 'weightMg'>;
 type OldOrder = Omit<Order, 'lines' | 'items'> &
   Readonly<{ lines: readonly OldLine[]; items: readonly OldItem[] }>;
 type OldJob = Job & Readonly<{ alternateFiles: readonly PlateRef[] }>;
-export type OldTables = Omit<Entities, 'parts' | 'orders' | 'jobs'> &
+type OldTables = Omit<Entities, 'parts' | 'orders' | 'jobs'> &
   Readonly<{ parts: OldPart; orders: OldOrder; jobs: OldJob }>;
 export type OldShop = Readonly<{
   rows: <T extends TableName>(table: T) => OldTables[T][];
-  /** The archived jobs, then the others. */
-  jobs: () => Iterable<OldJob>;
+  archived: <A extends ArchiveName>(archive: A) => Iterable<A extends 'jobs' ? OldJob : object>;
 }>;
+
+function* jobsOf(old: OldShop): Generator<OldJob> {
+  yield* old.archived('jobs');
+  yield* old.rows('jobs');
+}
 
 function plateIn(draft: Draft, { fileId, plateIndex }: PlateRef) {
   const file = draft.get('files', fileId ?? '');
@@ -87,7 +100,7 @@ function* groupPlates(draft: Draft, old: OldShop): Generator<undefined, void> {
   }
   for (const { items, createdAt } of old.rows('orders'))
     for (const item of items) if (!partOf(draft, item)) addPart(draft, item, draft.newId('parts'), createdAt);
-  for (const job of old.jobs()) {
+  for (const job of jobsOf(old)) {
     for (const plate of job.alternateFiles) merge(partOf(draft, job)?.id, partOf(draft, plate)?.id);
     yield;
   }
@@ -107,7 +120,7 @@ function* setQuantities(draft: Draft, old: OldShop, designs: readonly Design[]):
     for (const { index: plateIndex, objectCount: quantity } of plates)
       if (quantity !== null) editPlate(draft, { fileId, plateIndex }, { quantity, quantityFrom: 'file' });
   const open: Readonly<{ plate: PlateRef; quantity: number }>[] = [];
-  for (const job of old.jobs()) {
+  for (const job of jobsOf(old)) {
     for (const plate of [job, ...job.alternateFiles]) {
       const quantity = plate === job ? job.partsPerPlate : (objectsOn(plate) ?? job.partsPerPlate);
       const wasTyped = quantity !== (objectsOn(plate) ?? 1);
@@ -158,7 +171,7 @@ export function* convertParts(draft: Draft, old: OldShop) {
   const designs = new Map<Id | null, Design | undefined>(
     items.flatMap((item) => item.jobs.map((job) => [job, item])),
   );
-  for (const { id, order, part } of old.jobs())
+  for (const { id, order, part } of jobsOf(old))
     if (order === null && part !== null) designs.set(id, parts.get(part));
 
   return {
