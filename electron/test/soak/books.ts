@@ -1,14 +1,15 @@
 /** Compares PrintRaft's records with what the machines did. Each function returns what is wrong. */
 import type { Job, Order, Part, Print, Spool } from '#shared/domain/model.ts';
+import type { StockEntry } from '#shared/domain/parts/schema.ts';
 import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { usageBySpool } from '#shared/domain/prints/usage.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
-import { sum } from '#shared/lib/arrays.ts';
+import { sum, sumBy } from '#shared/lib/arrays.ts';
 import type { Run } from '../../printers/simulator/printer.ts';
-import type { Design } from './catalogue.ts';
+import { type Article, ARTICLES, type Design, largestPlateOf } from './catalogue.ts';
 import type { Client } from './client.ts';
-import { designOf, type Farm, reelOf, SPOOL_MG, toMg } from './farm.ts';
+import { articleOf, designOf, type Farm, partsIn, reelOf, SPOOL_MG, toMg } from './farm.ts';
 import { quantityOf, type Sale } from './sales.ts';
 
 /** As shares of the plate's weight. */
@@ -58,9 +59,10 @@ export function checkStarts(farm: Farm, books: Books, fileIds: ReadonlyMap<Desig
     if (print.fileId !== fileIds.get(design)) problems.push(`${label} is not the file of ${print.id}`);
     if (print.outcome === 'running' || (print.outcome === 'done') !== (run.state === 'done'))
       problems.push(`${label} was ${run.state}, but ${print.id} is ${print.outcome}`);
-    for (const use of run.usage)
-      if (reelOf(use).filament !== design.filaments[use.tool])
-        problems.push(`${label} fed tool ${use.tool} from ${reelOf(use).id}, which is another filament`);
+    if (!articleOf(run))
+      problems.push(
+        `${label} fed from ${run.usage.map((use) => reelOf(use).id).join()}, which is another filament`,
+      );
   }
   const claimed = new Set(pairs.flatMap(({ claims }) => claims));
   // A start that was called off stays in the history, without time or filament.
@@ -70,36 +72,49 @@ export function checkStarts(farm: Farm, books: Books, fileIds: ReadonlyMap<Desig
   return problems;
 }
 
-export function checkParts(
-  farm: Farm,
-  books: Books,
-  fileIds: ReadonlyMap<Design, string>,
-  sales: readonly Sale[],
-): string[] {
+/** How many of the entries' parts have exactly the article's colours. */
+const countOf = (entries: readonly StockEntry[], { filaments }: Article) =>
+  sumBy(
+    entries.filter(
+      ({ colours }) =>
+        filaments.every((one) =>
+          colours.some(({ colour, hex }) => colour === one.colour || hex === one.hex),
+        ) &&
+        colours.every(({ colour, hex }) => filaments.some((one) => colour === one.colour || hex === one.hex)),
+    ),
+    'quantity',
+  );
+
+export function checkParts(farm: Farm, books: Books, sales: readonly Sale[]): string[] {
   const problems: string[] = [];
-  const orderOfJob = new Map(books.jobs.map(({ id, order }) => [id, order]));
-  const finished = pair(farm, books)
-    .filter(({ run }) => run.state === 'done')
-    .map(({ run, claims }) => ({ design: designOf(run), order: orderOfJob.get(claims[0]?.job ?? '') }));
+  const pairs = pair(farm, books);
   for (const { id, lines } of sales)
-    for (const { design, quantity } of lines) {
+    for (const [position, { article, quantity }] of lines.entries()) {
       const order = books.orders.find((one) => one.id === id);
-      const item = order?.items.find(({ fileId }) => fileId === fileIds.get(design));
-      const { printed = 0, spare = 0, fromStock = 0 } = item ?? {};
-      const made =
-        design.partsPerPlate * finished.filter((one) => one.order === id && one.design === design).length;
-      const isRight = printed + fromStock === quantity && printed + spare === made;
-      if (!isRight || spare >= design.partsPerPlate || order?.state !== 'delivered')
+      const item = order?.items[position];
+      const { printed = 0, spare = 0, held = [], jobs = [] } = item ?? {};
+      const runs = pairs.filter(({ claims }) => jobs.includes(claims[0]?.job ?? '')).map(({ run }) => run);
+      const made = partsIn(runs, article);
+      const isRight =
+        item?.part === article.part && countOf(held, article) === quantity && printed + spare === made;
+      if (!isRight || spare >= largestPlateOf(article) || order?.state !== 'delivered')
         problems.push(
-          `${id} wanted ${quantity} ${design.name}, ${made} were made, and it has ${JSON.stringify(item)}`,
+          `${id} wanted ${quantity} ${article.part}, ${made} were made, and it has ${JSON.stringify(item)}`,
         );
     }
-  for (const [design, fileId] of fileIds) {
-    const stock = books.parts.find((part) => part.fileId === fileId)?.stock;
-    const left = farm.partsOf(design) - quantityOf(sales, design);
-    if (design.sku !== null && stock !== left)
-      problems.push(`${left} ${design.name} are on the shelf, but the stock is ${stock}`);
+  let shelved = 0;
+  for (const article of ARTICLES) {
+    const stock = books.parts.find(({ id }) => id === article.part)?.stock ?? [];
+    const left = partsIn(farm.runs, article) - quantityOf(sales, article);
+    shelved += left;
+    if (countOf(stock, article) !== left)
+      problems.push(`${left} ${article.part} are on the shelf, but the stock is ${JSON.stringify(stock)}`);
   }
+  const stocked = sumBy(
+    books.parts.flatMap(({ stock }) => stock),
+    'quantity',
+  );
+  if (stocked !== shelved) problems.push(`${shelved} parts are on the shelf, but ${stocked} are in stock`);
   return problems;
 }
 

@@ -1,6 +1,7 @@
-/** The soak test's 20 printers, and the files that they print. */
+/** The soak test's 20 printers, the files that they print, and what the shop sells. */
 import { createHash } from 'node:crypto';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { cycle, type Filament, FILAMENTS, type Slice } from '../../cli/demo/farm/catalogue.ts';
 import { writeSlicedFile } from '../../cli/demo/farm/slicer.ts';
 
@@ -38,38 +39,78 @@ export const SERIES: readonly Series[] = [
   { prefix: 'AD5M', count: 1, kind: 'flashforge', maker: 'FlashForge', model: 'Adventurer 5M Pro', slots: 1, filaments: [WHITE_PLA], bedMm: 220, slicer: 'OrcaSlicer', profile: 'Flashforge Adventurer 5M Pro' },
 ];
 
+/** A sliced file. */
 export type Design = Readonly<{
   series: Series;
+  /** The name of the part that it makes. */
+  part: string;
   name: string;
   content: Uint8Array;
   sha1: string;
   partsPerPlate: number;
   plateMg: number;
-  /** By tool. */
+  /** As sliced, by tool. */
   filaments: readonly Filament[];
-  /** The product that consists of one such part. Null for a customer's own file, whose spares are not kept. */
-  sku: string | null;
 }>;
 
-function designsOf(series: Series): Design[] {
+/** A part in one colour, as a customer orders it. */
+export type Article = Readonly<{
+  part: string;
+  designs: readonly Design[];
+  /** By tool. */
+  filaments: readonly Filament[];
+  /** The product that consists of one such part. Null for a customer's own file. */
+  sku: string | null;
+  /** Null for the file's. */
+  colour: string | null;
+}>;
+
+function slice(
+  series: Series,
+  part: string,
+  count: number,
+  colours: Pick<Slice, 'filament' | 'top'>,
+): Design {
+  const grams = 8 + 4 * count;
+  const layout = { name: part, shape: [[0, 0, 0, 20, 20, 10]] as const, count, grams, minutes: 20 };
+  const { name, content } = writeSlicedFile({ series, part: layout, ...colours });
+  return {
+    series,
+    part,
+    name,
+    content,
+    partsPerPlate: count,
+    plateMg: grams * 1000,
+    sha1: createHash('sha1').update(content).digest('hex'),
+    filaments: colours.top ? [colours.filament, colours.top] : [colours.filament],
+  };
+}
+
+/** The parts that only this series can print. */
+function articlesOf(series: Series, row: number): Article[] {
   const plain = series.filaments.map((filament) => ({ filament }));
-  const colours = [...plain, series.slots > 1 ? { filament: BLACK_PLA, top: WHITE_PLA } : cycle(plain, 0)];
-  return colours.map((colour, n) => {
-    const shape = [[0, 0, 0, 20, 20, 10]] as const;
-    const part = { name: `part${n + 1}`, shape, count: 2 + (n % 3), grams: 16 + 4 * n, minutes: 20 };
-    const slice: Slice = { series, part, ...colour };
-    const { name, content } = writeSlicedFile(slice);
-    return {
-      series,
-      name,
-      content,
-      partsPerPlate: part.count,
-      plateMg: part.grams * 1000,
-      sha1: createHash('sha1').update(content).digest('hex'),
-      filaments: slice.top ? [slice.filament, slice.top] : [slice.filament],
-      sku: n === 1 ? null : `${series.prefix}-${n + 1}`,
-    };
+  const all = [...plain, series.slots > 1 ? { filament: BLACK_PLA, top: WHITE_PLA } : cycle(plain, 0)];
+  return all.map((colours, n) => {
+    const design = slice(series, `part${row}${n}`, 2 + (n % 3), colours);
+    const { part, filaments } = design;
+    return { part, designs: [design], filaments, sku: n === 1 ? null : part, colour: null };
   });
 }
 
-export const DESIGNS: readonly Design[] = SERIES.flatMap(designsOf);
+const CLIP_PLATES = SERIES.filter(({ filaments }) =>
+  filaments.some(({ material }) => material === 'PLA'),
+).map((series, n) => slice(series, 'clip', 2 + (n % 5), { filament: BLACK_PLA }));
+
+/** One product in two colours. Its part has plates of two to six for nine printer models, all sliced in black. */
+export const CLIPS: readonly Article[] = [BLACK_PLA, WHITE_PLA].map((filament) => ({
+  part: 'clip',
+  designs: CLIP_PLATES,
+  filaments: [filament],
+  sku: 'CLIP',
+  colour: filament.colour,
+}));
+
+export const ARTICLES: readonly Article[] = [...SERIES.flatMap(articlesOf), ...CLIPS];
+export const DESIGNS: readonly Design[] = distinct(ARTICLES.flatMap(({ designs }) => designs));
+
+export const largestPlateOf = ({ designs }: Article) => Math.max(...designs.map((one) => one.partsPerPlate));

@@ -1,9 +1,10 @@
 /** The physical side of the soak test: machines, spools and parts. Nothing here reads PrintRaft's records. */
+import { sumBy } from '#shared/lib/arrays.ts';
 import { cycle, type Filament } from '../../cli/demo/farm/catalogue.ts';
 import { MM_PER_GRAM } from '../../cli/demo/farm/slicer.ts';
 import { newSpool, type Run, SimulatedPrinter, type Spool } from '../../printers/simulator/printer.ts';
 import { type RunningPrinter, startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
-import { type Design, DESIGNS, type Series, SERIES } from './catalogue.ts';
+import { type Article, ARTICLES, type Design, DESIGNS, type Series, SERIES } from './catalogue.ts';
 
 /** Long enough for the drivers that poll every two seconds to see a print run. */
 const PRINT_MS = 4_000;
@@ -24,6 +25,20 @@ export type Machine = RunningPrinter &
 export const toMg = (mm: number) => (mm / MM_PER_GRAM) * 1000;
 export const designOf = ({ file }: Run): Design | undefined => DESIGNS.find(({ sha1 }) => sha1 === file.sha1);
 export const reelOf = ({ spool }: Run['usage'][number]) => spool as Reel;
+const ARTICLES_BY_FILE = new Map(
+  DESIGNS.map((design) => [design.sha1, ARTICLES.filter(({ designs }) => designs.includes(design))]),
+);
+/** What a run makes, going by its file and the spools that fed it. Undefined if the shop sells no such thing. */
+export const articleOf = (run: Run): Article | undefined =>
+  ARTICLES_BY_FILE.get(run.file.sha1 ?? '')?.find(({ filaments }) =>
+    run.usage.every((use) => reelOf(use).filament === filaments[use.tool]),
+  );
+/** How many of an article the runs have completed. */
+export const partsIn = (runs: readonly Run[], article: Article) =>
+  sumBy(
+    runs.filter((run) => run.state === 'done' && articleOf(run) === article),
+    (run) => designOf(run)?.partsPerPlate ?? 0,
+  );
 export const runOf = ({ printer }: Machine, fileName: string | undefined) =>
   printer.history.find(({ file }) => file.name === fileName);
 
@@ -61,12 +76,6 @@ export class Farm {
 
   get finished(): number {
     return this.runs.filter(({ state }) => state === 'done').length;
-  }
-
-  /** The parts that the machines have completed. */
-  partsOf(design: Design): number {
-    const plates = this.runs.filter(({ state, file }) => state === 'done' && file.sha1 === design.sha1);
-    return plates.length * design.partsPerPlate;
   }
 
   newReel(filament: Filament): Reel {

@@ -82,7 +82,10 @@ export class Operator {
       case 'stock':
         for (const filament of STOCKED) {
           const isLow = item.filaments.some(({ id }) => id === filament.id);
-          if (isLow || item.shortages.some(({ colour }) => colour === filament.hex))
+          if (
+            isLow ||
+            item.shortages.some(({ colour }) => colour === filament.hex || colour === filament.colour)
+          )
             await this.#buy(filament);
         }
         return;

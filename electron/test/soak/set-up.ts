@@ -1,7 +1,8 @@
 /** Enters the farm into an empty shop. */
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { distinctBy } from '#shared/lib/arrays.ts';
 import { DENSITY } from '../../cli/demo/farm/slicer.ts';
-import { type Design, DESIGNS, STOCKED } from './catalogue.ts';
+import { ARTICLES, type Design, DESIGNS, STOCKED } from './catalogue.ts';
 import type { Client } from './client.ts';
 import { type Farm, type Reel, SPOOL_MG } from './farm.ts';
 
@@ -35,11 +36,16 @@ export async function setUpShop(client: Client, farm: Farm): Promise<Map<Design,
         reel ? [{ type: 'spool.move', id: (reel as Reel).id, printer: id, slot: n + 1 }] : [],
       ),
     ]),
-    ...[...fileIds].flatMap(([{ sku }, fileId]): SingleInput[] =>
-      sku
-        ? [{ type: 'product.create', sku, name: sku, priceCents: 500, parts: [{ fileId, quantity: 1 }] }]
-        : [],
-    ),
+    ...distinctBy(ARTICLES, ({ part }) => part).flatMap(({ part, designs, sku }): SingleInput[] => {
+      // Their quantities are left to the labels in the files.
+      const plates = designs.map((design) => ({ fileId: fileIds.get(design) ?? '' }));
+      const colours = ARTICLES.flatMap((one) => (one.part === part ? (one.colour ?? []) : []));
+      const product = { name: part, priceCents: 500, colours, parts: [{ part, quantity: 1 }] };
+      return [
+        { type: 'part.create', id: part, name: part, plates },
+        ...(sku ? [{ type: 'product.create' as const, sku, ...product }] : []),
+      ];
+    }),
   ];
   await client.require('POST', 'commands', { type: 'batch', commands });
   await Promise.all(

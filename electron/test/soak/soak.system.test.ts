@@ -2,12 +2,14 @@
 import { randomInt } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
 import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { isFullDepth } from '#shared/testing/depth.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { checkGrams, checkParts, checkStarts, leftoverUploads, readBooks } from './books.ts';
+import { CLIPS } from './catalogue.ts';
 import { Client } from './client.ts';
-import { Farm } from './farm.ts';
+import { designOf, Farm, partsIn } from './farm.ts';
 import { PRINTER_FAULTS, saveOutput, WORKSTATION_FAULTS } from './faults.ts';
 import { levelsOf, MIN_PRINTS } from './levels.ts';
 import { PROBE_ENV } from './resources.ts';
@@ -58,10 +60,14 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
     return [kind, machines.flatMap(({ printer }) => printer.history).length] as const;
   });
   const twoColour = farm.runs.filter(({ usage }) => usage.some(({ tool }) => tool > 0)).length;
+  const clips = CLIPS.map((article) => [article.colour ?? '', partsIn(farm.runs, article)] as const);
+  const clipRuns = farm.runs.filter((run) => run.state === 'done' && designOf(run)?.part === 'clip');
+  const clipSizes = distinct(clipRuns.map((run) => designOf(run)?.partsPerPlate));
   say(
     `Soak test, seed ${SEED}: ${farm.finished} of ${farm.runs.length} prints finished, for ${sales.all.size} orders, in ${minutes.toFixed(1)} min`,
   );
   say(`  Prints: ${listed(byKind)}; ${twoColour} in two colours`);
+  say(`  Clips: ${listed(clips)}; on ${clipRuns.length} plates of ${clipSizes.sort().join(', ')}`);
   say(`  Faults: ${listed(faults.counts)}`);
   say(`  Today: ${listed(operator.handled)}`);
   say(
@@ -73,7 +79,7 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
 
   expect.soft(farm.accidents).toEqual([]);
   expect.soft(checkStarts(farm, books, fileIds)).toEqual([]);
-  expect.soft(checkParts(farm, books, fileIds, [...sales.all.values()])).toEqual([]);
+  expect.soft(checkParts(farm, books, [...sales.all.values()])).toEqual([]);
   expect.soft(grams.problems).toEqual([]);
   expect.soft(printedUploads()).toEqual([]);
   // A frozen workstation can finish an upload after its successor has deleted the file (docs/development/printers.md).
@@ -86,12 +92,20 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
     ...books,
     prints: books.prints.filter((print) => print !== books.prints.find(({ outcome }) => outcome === 'done')),
   };
+  const wrongColours = {
+    ...books,
+    parts: books.parts.map((part) => ({
+      ...part,
+      stock: part.stock.map((entry) => ({ ...entry, colours: [{ colour: 'Pink', hex: null }] })),
+    })),
+  };
   const wrongSpools = {
     ...books,
     spools: books.spools.map((one) => ({ ...one, remainingMg: one.remainingMg - 1_000 })),
   };
   expect.soft(checkStarts(farm, lostPrint, fileIds)).not.toEqual([]);
-  expect.soft(checkParts(farm, lostPrint, fileIds, [...sales.all.values()])).not.toEqual([]);
+  expect.soft(checkParts(farm, lostPrint, [...sales.all.values()])).not.toEqual([]);
+  expect.soft(checkParts(farm, wrongColours, [...sales.all.values()])).not.toEqual([]);
   expect.soft(checkGrams(farm, wrongSpools).problems).not.toEqual([]);
 
   // Weighing puts a print right, so it must remain the exception.
@@ -100,5 +114,7 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
   for (const fault of [...WORKSTATION_FAULTS, ...PRINTER_FAULTS])
     expect.soft(faults.counts.get(fault) ?? 0, fault).toBeGreaterThanOrEqual(Math.ceil(PRINTS / 250));
   for (const [kind, count] of byKind) expect.soft(count, kind).toBeGreaterThanOrEqual(PRINTS / 100);
+  for (const [colour, count] of clips) expect.soft(count, colour).toBeGreaterThan(0);
+  expect.soft(clipSizes.length, 'quantities of clips on a plate').toBeGreaterThanOrEqual(3);
   expect.soft(twoColour).toBeGreaterThanOrEqual(PRINTS / 100);
 });

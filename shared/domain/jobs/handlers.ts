@@ -434,6 +434,6 @@ export function jobForTransition(
 
 /** Completes a job that has no running or waiting copies. */
 export function closeJob(draft: Draft, job: Job, status: 'Done' | 'Cancelled', at: number): void {
-  draft.put('jobs', { ...releaseColours(draft, job), status, held: false, completedAt: at });
+  draft.put('jobs', { ...releaseColours(draft, job), status, runningParts: 0, held: false, completedAt: at });
   adjustOpenJobs(draft, job.printer, -1);
 }

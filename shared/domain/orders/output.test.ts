@@ -1,6 +1,6 @@
 /** Orders and stock count only what was really made. */
 import { describe, expect, it } from 'vitest';
-import type { CommandInput } from '../commands.ts';
+import type { CommandInput, InternalCommand } from '../commands.ts';
 import { stockKey } from '../parts/stock.ts';
 import { clearPlate, connect, reportsOf, tray } from '../testing/connected.ts';
 import { dispatch } from '../testing/dispatch.ts';
@@ -220,7 +220,7 @@ describe('a connected printer', () => {
       shop.do(owner(shop).machine({ trays: [tray(1, { material: 'PLA', colourHex })] }));
     return shop;
   }
-  function start(shop: OrderShop, command?: Parameters<OrderShop['do']>[0]): OrderShop {
+  function start(shop: OrderShop, command?: InternalCommand): OrderShop {
     shop.do(command ?? { type: 'job.start', id: J1, printer: 'P1', cleared: true, anyway: true });
     for (const state of ['starting', 'printing'] as const) shop.do(owner(shop).advance(state));
     return shop;

@@ -112,14 +112,23 @@ function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map
     // Gaining first keeps a corrected colour from reopening the order.
     if (now) book(now, now.entry.quantity - kept);
     const gone = old ? book(old, kept - old.entry.quantity) : 0;
-    if (now === undefined) continue;
-    // The order keeps the parts that it had, since they may be packed.
-    const { order, item } = itemOf(draft, now) ?? {};
-    if (order && item) replaceItem(draft, order, item, releaseSurplus(draft, order, item, sameAs(now.entry)));
-    // Parts that have left the shop do not come back under another description.
-    if (gone > 0) loseParts(draft, now, Math.min(gone, now.entry.quantity - kept), sameAs(now.entry), meta);
+    if (now) dropExcess(draft, now, Math.min(gone, now.entry.quantity - kept), meta);
   }
   return counted;
+}
+
+/**
+ * Gives up the new parts that an order does not need, so that it keeps those that may be packed already.
+ * @param gone how many of them had left the shop before their print was corrected or accepted
+ */
+function dropExcess(draft: Draft, output: Output, gone: number, meta: Meta): void {
+  const filter = sameAs(output.entry);
+  const { order, item } = itemOf(draft, output) ?? {};
+  if (order === undefined || item === undefined)
+    return void takeStock(draft, output.part, gone, filter, meta);
+  const { item: rest } = withoutParts(item, gone, 'printed', filter);
+  const next = releaseSurplus(draft, order, { ...rest, spare: rest.spare + gone }, filter);
+  replaceItem(draft, order, item, gone > 0 ? replaceLoss(draft, order, item, next, meta) : next);
 }
 
 /**
