@@ -24,7 +24,7 @@ const Case = z.object({
   zone: z.string().default('UTC'),
   steps: z.array(
     z.union([
-      z.strictObject({ post: z.string(), body: Fields, refused: z.boolean().default(false) }),
+      z.strictObject({ post: z.string(), body: Fields.default({}), refused: z.boolean().default(false) }),
       z.strictObject({ patch: z.string(), body: Fields }),
       z.strictObject({ import: z.string() }),
       z.strictObject({ queue: z.string(), body: Fields }),
