@@ -5,10 +5,10 @@ import { MaterialName } from '../filaments/schema.ts';
 import { edit } from '../handler.ts';
 import { resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
-import { materialsOf } from '../jobs/variants.ts';
+import { isComplete, materialsOf } from '../jobs/variants.ts';
 import { defaultPlate, findPart, type Library, libraryOf, lookUpPart, partOf } from '../parts/plates.ts';
 import type { PartChoice } from '../parts/schema.ts';
-import type { Wanted } from '../parts/stock.ts';
+import { inMainMaterial, type Wanted } from '../parts/stock.ts';
 import { PlateIndex } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -26,8 +26,17 @@ export const ChoiceInput = z.object({
 
 /** The fields of `job.create` that print a choice. */
 export function jobInputsOf(draft: Draft, choice: PartChoice) {
-  const { fileId = null, plateIndex = null } = defaultPlate(libraryOf(draft), choice) ?? {};
-  return { part: choice.part, fileId, plateIndex, material: choice.material, colour: choice.colour };
+  const { part, material, colour } = choice;
+  const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
+  const inputs = { part, fileId, plateIndex, material };
+  const stated = materialsOf(filaments, draft.settings).filter(isComplete);
+  const [own, ...others] = inMainMaterial(stated);
+  if (colour === null || stated.length < 2 || others.length > 0) return { ...inputs, colour };
+  // The supports keep their colour.
+  return {
+    ...inputs,
+    materials: stated.map((one) => (one === own ? { ...one, colour, colourRequired: true } : one)),
+  };
 }
 
 /** Returns the choice with the name of its part, or the refusal that a job for it would get. */
@@ -46,11 +55,11 @@ export function resolveChoice(
 }
 
 /**
- * The filaments that a choice asks for.
+ * The filaments that a choice asks for, without those of its supports.
  * @param anyColour whether the plate's colours are only preferences
  */
 export function wantedBy(library: Library, choice: PartChoice, anyColour: boolean): readonly Wanted[] {
-  const stated = materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour });
+  const stated = inMainMaterial(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
   if (stated.length > 1) return stated;
   const [{ material = null, colour = null, colourRequired = false } = {}] = stated;
   return [
@@ -65,7 +74,7 @@ export function wantedBy(library: Library, choice: PartChoice, anyColour: boolea
 
 /**
  * A product's parts in the colour in which it is sold. That colour goes to the parts without one of their own, or to all
- * if each has one. A part with several filaments keeps its plate's.
+ * if each has one. A part in several colours keeps its plate's.
  */
 export function inColour<T extends PartChoice>(
   library: Library,
@@ -81,11 +90,6 @@ export function inColour<T extends PartChoice>(
 /** The part as it was before the current command, if that has changed it. */
 export const partBefore = (draft: Draft, id: Id | null) =>
   draft.touched().flatMap((one) => (one.table === 'parts' && one.id === id && one.before) || [])[0];
-
-export const withMergedPart = <T extends PartChoice | OrderLine>(draft: Draft, choice: T): T => ({
-  ...choice,
-  part: findPart(libraryOf(draft), choice.part)?.id ?? choice.part,
-});
 
 /** A choice follows the plate that it names. A merge makes it name one, so that it returns with that plate. */
 export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {

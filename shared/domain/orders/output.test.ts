@@ -220,7 +220,7 @@ describe('a connected printer', () => {
       shop.do(owner(shop).machine({ trays: [tray(1, { material: 'PLA', colourHex })] }));
     return shop;
   }
-  function start(shop: OrderShop, command?: InternalCommand): OrderShop {
+  function start(shop: OrderShop, command?: CommandInput | InternalCommand): OrderShop {
     shop.do(command ?? { type: 'job.start', id: J1, printer: 'P1', cleared: true, anyway: true });
     for (const state of ['starting', 'printing'] as const) shop.do(owner(shop).advance(state));
     return shop;
@@ -233,6 +233,21 @@ describe('a connected printer', () => {
     expect(books(shop)).toEqual(pink);
     expect(books(shop.do(correct('S1')))).toEqual(BLACK_ORDER);
     expect(books(shop.undo())).toEqual(pink);
+  });
+
+  it('makes what was asked for from a spool that suits only by the colour of its tray', () => {
+    const filaments = [{ tool: 0, material: 'PLA', colourHex: '#0acc38', weightMg: 50_000, lengthMm: null }];
+    const shop = new OrderShop().do(file('leaf', { plates: [plate({ filaments })] }), connect('P1'));
+    shop.do(
+      spool('olive', {}, { colour: 'Green', hex: '#3f7d32' }),
+      owner(shop).machine({ trays: [tray(1, { material: 'PLA', colourHex: '#0acc38' })] }),
+    );
+    shop.do(
+      { type: 'spool.link', id: 'olive', printer: 'P1' },
+      product({ minimumStock: 1, parts: [{ fileId: fileId('leaf'), quantity: 1 }] }),
+    );
+    finish(start(shop, { type: 'job.start', id: J1, printer: 'P1', cleared: true }));
+    expect([shop.stockByColour('PT-0003'), shop.openJobs()]).toEqual([{ 'PLA/#0acc38': 1 }, []]);
   });
 
   it('follows a spool that is linked during the print', () => {

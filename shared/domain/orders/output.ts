@@ -73,52 +73,49 @@ const isOnlyByTray = (entry: JobMaterial, found: SpoolWithFilament, printer: Pri
 const filamentsIn = (draft: Draft, { materials }: Print) =>
   materials.map((material) => distinct(spoolsOf(material).map((spool) => filamentOf(draft, spool)?.id)));
 
-function withFilaments(draft: Draft, before: Print | undefined, print: Print, job: Job): Print {
-  const known = before?.job === job.id ? before.madeOf : null;
+/** Judges the print's material and colours again if it is new, or has another job or other filaments. */
+function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Print {
+  const known = before.job === job.id ? before.madeOf : null;
   const filaments = filamentsIn(draft, print);
-  const isLoaded = (before ?? print).outcome === 'running';
   // Charging no spool does not change what the parts are.
-  const isForgotten = print.outcome !== 'running' && filaments.flat().length === 0;
-  if (before && known && (isForgotten || isSameValue(filaments, filamentsIn(draft, before)))) return print;
-  const made = madeBy(draft, print, job, isLoaded);
+  const isUncharged = print.outcome !== 'running' && filaments.flat().length === 0;
+  if (known && (isUncharged || isSameValue(filaments, filamentsIn(draft, before)))) return print;
+  const made = madeBy(draft, print, job, before.outcome === 'running');
   if (known && sameAs(known)(made)) return print;
-  // A start has said whether it may be a substitute, so one that preflight passes is never printed again.
-  const mayBe = before ? !isDelivered(draft, before) : print.substitute;
+  // A start that preflight passes is never a substitute, or automatic dispatch would repeat it for ever.
+  const mayBe = before === print ? print.substitute : !isDelivered(draft, before);
   return { ...print, madeOf: made, substitute: mayBe && !isWanted(draft, job, made) };
 }
 
+/** An outside print may learn its plate late, and a plate may move to another part while it prints. */
 function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
-  if (isSamePlate(before, print) && before.outcome !== 'running') return print;
-  const other = otherPartOf(draft, print, job);
-  // Only an outside print learns its plate after its start.
   const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
+  if (!isIdentified && before.outcome !== 'running') return print;
+  const other = otherPartOf(draft, print, job);
   const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part ?? ''), print) : undefined;
-  return {
-    ...print,
-    parts: entry?.quantity ?? print.parts,
-    substitute: print.substitute || other !== undefined,
-  };
+  return { ...print, parts: entry?.quantity ?? print.parts, substitute: print.substitute || Boolean(other) };
 }
 
 /** Call after each command. It sets `madeOf` and `substitute` when a print's job, spools or plate have changed. */
 export function reviewOutput(draft: Draft): void {
-  for (const { table, id, before } of [...draft.touched()]) {
-    const print = table === 'prints' ? draft.getLiveOrArchived(table, id) : undefined;
+  for (const touched of [...draft.touched()]) {
+    const print = touched.table === 'prints' && draft.getLiveOrArchived('prints', touched.id);
+    if (!print) continue;
+    const { before = print } = touched;
     // An undo puts both fields back by itself.
-    if (table !== 'prints' || print === undefined || print.madeOf !== (before ?? print).madeOf) continue;
+    if (print.madeOf !== before.madeOf) continue;
     const job = findOwnedJob(draft, print.job);
-    const made = job && withFilaments(draft, before, print, job);
-    const next = job && made ? withPlate(draft, before ?? print, made, job) : { ...print, ...UNOWNED };
+    const next = job
+      ? withPlate(draft, before, withFilaments(draft, before, print, job), job)
+      : { ...print, madeOf: null, substitute: false };
     if (isSameValue(next, print)) continue;
     recountJobs(draft, print, next);
     // A printer that feeds from another slot than it was told to would do so again and again.
-    const isUnattended = print.decision !== null && before?.outcome === 'running' && print.outcome === 'done';
-    if (job && isUnattended && next.substitute && !print.substitute)
-      edit(draft, 'jobs', job.id, { held: true });
+    const isUnattended = print.decision !== null && before.outcome === 'running' && print.outcome === 'done';
+    if (job && isUnattended && next.substitute) edit(draft, 'jobs', job.id, { held: true });
   }
 }
 
-const UNOWNED = { madeOf: null, substitute: false };
 const PLATE_FIELDS = ['file', 'fileId', 'plateIndex', 'printerModel', 'nozzleUm', 'materials'] as const;
 
 /** Call after `job.edit`. Returns a refusal if the job would now print something that was not asked for, otherwise null. */

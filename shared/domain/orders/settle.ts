@@ -13,7 +13,7 @@ import { otherPartOf } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
-import { partBefore, withMergedPart } from './choices.ts';
+import { partBefore, withCurrentPart } from './choices.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
@@ -26,7 +26,8 @@ import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.
  * @param isUndo whether the command was an undo
  */
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
-  for (const part of changed) if (hasOtherPlates(draft, part)) restock(draft, part, meta);
+  for (const part of changed)
+    if (partBefore(draft, part)?.plates !== draft.get('parts', part)?.plates) restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
   bookCosts(draft, touched);
@@ -50,9 +51,6 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
     shrinkStockJobs(draft, id);
   }
 }
-
-const hasOtherPlates = (draft: Draft, part: Id) =>
-  partBefore(draft, part)?.plates !== draft.get('parts', part)?.plates;
 
 function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
   if (table === 'jobs') return findOwnedJob(draft, id) !== undefined;
@@ -234,8 +232,8 @@ function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
   const order = draft.get('orders', id);
   if (order === undefined) return;
   // Its parts may have been merged while it was closed.
-  const items = order.items.map((item) => balanceItem(draft, order, withMergedPart(draft, item), meta));
-  const lines = order.lines.map((line) => withMergedPart(draft, line));
+  const items = order.items.map((item) => balanceItem(draft, order, withCurrentPart(draft, item), meta));
+  const lines = order.lines.map((line) => withCurrentPart(draft, line));
   edit(draft, 'orders', id, { items, lines, ...progressOf({ ...order, items }, meta.at, isUndo) });
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { file, fileId } from '../testing/files.ts';
+import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 
 const J1 = 'J-0001';
@@ -128,6 +128,25 @@ describe('a product in several colours', () => {
       { fileId: BOX, quantity: 3, colour: 'White' },
     ];
     expect(queued(shop.do(product({ sku: 'KIT', colours, parts })))).toEqual(['2 Red', '6 White']);
+  });
+
+  it('colours a part, but not its supports', () => {
+    const filaments = [
+      { tool: 0, material: 'PVA', colourHex: '#ffffff', weightMg: 5_000, lengthMm: null },
+      { tool: 1, material: 'PLA', colourHex: '#000000', weightMg: 50_000, lengthMm: null },
+    ];
+    const shop = new OrderShop().do(file('vase', { plates: [plate({ filaments })] }));
+    shop.do(
+      product({ colours, parts: [{ fileId: fileId('vase'), quantity: 1 }] }),
+      order('A', [line('Red')]),
+    );
+    expect(shop.job(J1).materials).toMatchObject([
+      { colour: '#ffffff' },
+      { colour: 'Red', colourRequired: true },
+    ]);
+    shop.do({ ...countIn('Black', 1), id: 'PT-0003' });
+    expect(shop.order('A').state).toBe('open');
+    expect(shop.do({ ...countIn('Red', 1), id: 'PT-0003' }).order('A').state).toBe('ready');
   });
 
   it('keeps a colour that is changed while the SKU is unknown', () => {

@@ -11,7 +11,8 @@ export type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>
   Readonly<{ weightMg: number | null }>;
 type Used = Omit<Wanted, 'colourRequired'> & Readonly<{ hex?: string | null }>;
 
-function inMainMaterial<T extends Used>(filaments: readonly T[]): T[] {
+/** Leaves out the filaments of supports and inlays. */
+export function inMainMaterial<T extends Used>(filaments: readonly T[]): T[] {
   const main = mainMaterial(filaments);
   return filaments.filter(({ material }) => canBeSame(material, main));
 }

@@ -63,7 +63,8 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
   skipLaterIntervals(draft, before, print);
   // The handler that ends one of our own prints counts its copy.
   const isCounted = before === undefined || (before.outcome === 'running' && before.outside === null);
-  if (!isCounted && before.outcome !== print.outcome) return recountJobs(draft, before, print);
+  if (!isCounted && (before.outcome !== print.outcome || before.substitute !== print.substitute))
+    return recountJobs(draft, before, print);
   storePrint(draft, print);
   return print;
 }

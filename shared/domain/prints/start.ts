@@ -245,7 +245,7 @@ function createPrint(
   const { variant } = checked.requirements;
   const contentOf = mappedContent(factsIn(draft), printer, checked);
   const substitute = isSubstitute(job, checked.blockers) && !(acceptance.acceptParts && job.order !== null);
-  const kept = isFromV1(meta) || substitute ? job : keepColours(job, variant, id, contentOf);
+  const kept = isFromV1(meta) ? job : keepColours(job, variant, id, contentOf);
   const started: Job = {
     ...countingFor(draft, kept, variant),
     status: 'Running',

@@ -35,15 +35,11 @@ export function undoCorrection(draft: Draft, { id, changes }: Activity, meta: Me
   const jobs = changes.filter(
     (one) => one.table === 'jobs' && isUnchanged(one, draft.getLiveOrArchived('jobs', one.id)),
   );
-  const refusal = isMoved ? checkMove(draft, print, restored) : null;
-  if (refusal !== null) return refusal;
-  const counted = recountJobs(
-    draft,
-    print,
-    isMoved ? restored : { ...print, substitute: restored.substitute },
-  );
-  const unbooked = isRebooked ? rebook(draft, counted, restored, restored.usage, meta) : null;
-  if (unbooked !== null) return unbooked;
+  const refusal = isRebooked
+    ? rebook(draft, print, restored, restored.usage, meta)
+    : isMoved && checkMove(draft, print, restored);
+  if (refusal) return refusal;
+  if (!isRebooked) recountJobs(draft, print, restored);
   for (const job of jobs) restoreUncounted(draft, job, meta);
   return null;
 }
