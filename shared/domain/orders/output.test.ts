@@ -239,7 +239,7 @@ describe('a connected printer', () => {
     const filaments = [{ tool: 0, material: 'PLA', colourHex: '#0acc38', weightMg: 50_000, lengthMm: null }];
     const shop = new OrderShop().do(file('leaf', { plates: [plate({ filaments })] }), connect('P1'));
     shop.do(
-      spool('olive', {}, { colour: 'Green', hex: '#3f7d32' }),
+      spool('olive', {}, { colour: 'Forest Green', hex: '#2f7d46' }),
       owner(shop).machine({ trays: [tray(1, { material: 'PLA', colourHex: '#0acc38' })] }),
     );
     shop.do(
@@ -363,6 +363,30 @@ describe("an edit of an order's job", () => {
     const shop = withPlates();
     expect(shop.refusal(edit(fields))).toMatchObject({ code: 'forbidden' });
     expect(shop.as().refusal(edit(fields))).toBe('accepted');
+  });
+
+  it('cannot fill fourteen orders with one plate', () => {
+    const shop = new OrderShop().do(
+      token('Store', 'submitter'),
+      product({ parts: [{ fileId: BOX, quantity: 1 }] }),
+    );
+    shop.as({ kind: 'token', id: 'T-0001' });
+    for (let n = 0; n < 14; n += 1) shop.do(lids(1, undefined, `O${n}`));
+    shop.try(edit({ fileId: LID, partsPerPlate: 500 }));
+    shop.try({ type: 'part.setPlate', id: 'PT-0002', fileId: BOX, quantity: 500 });
+    shop.try({ type: 'part.setPlate', id: 'PT-0002', fileId: LID });
+    shop.try({ type: 'job.create', fileId: BOX, partsPerPlate: 500 });
+    shop.as().printPlates(J1);
+    const ready = [...shop.orders.values()].filter(({ state }) => state === 'ready');
+    expect([ready.length, shop.stock('PT-0002'), shop.print(P1).fileId]).toEqual([1, 0, BOX]);
+  });
+
+  it('cannot get there by an undo', () => {
+    const shop = ordered(4).do(edit({ anyColour: true }));
+    const id = shop.lastActivity();
+    shop.do(edit({ spool: 'pink' }));
+    expect(shop.refusal({ type: 'activity.undo', id })).toMatchObject({ code: 'changedSince' });
+    expect(shop.refusal(edit({ anyColour: false }))).toMatchObject({ code: 'ownedFilament' });
   });
 
   it('lets its submitter change what does not decide the parts', () => {
