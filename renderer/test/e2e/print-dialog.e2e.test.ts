@@ -19,7 +19,8 @@ import {
   openPanel,
 } from '../support/pages.ts';
 
-const NAME = 'Wall bracket for the dehumidifier in the cellar_0.2mm_PLA_2h14m.gcode';
+const TITLE = 'Wall bracket for the dehumidifier in the cellar';
+const NAME = `${TITLE}_0.2mm_PLA_2h14m.gcode`;
 const fixture = setupE2e([printer('A'), spool('S1'), spool('S2'), job('J', { file: NAME })], {
   workstations: 1,
 });
@@ -43,7 +44,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
     .toMatchObject({ outcome: 'done', plateIndex: 1, usage: [{ spool: null }] });
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S1', printer: 'A', slot: 1 }]);
   await expectText(card, 'Spool unknown');
-  const dialog = await openByButton(card, 'Check', NAME);
+  const dialog = await openByButton(card, 'Check', TITLE);
   await expectText(dialog, 'Done', 'The spool is not known.', 'Proposed');
   expect(await fieldOf(dialog, 'Spool').getAttribute('value')).toBe('S1');
   await button(dialog, 'Add to library').click();
@@ -72,7 +73,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
   expect(await read('spools/S2')).toMatchObject({ remainingMg: 1_000_000 });
   expect(await read('jobs/J')).toMatchObject({ status: 'Queued' });
 
-  await submit(await openByButton(card, 'Check', NAME), 'Accept');
+  await submit(await openByButton(card, 'Check', TITLE), 'Accept');
   expect(await read('prints/P-0001')).toMatchObject({
     reviewed: true,
     usage: [{ spool: 'S1', source: 'measured' }],

@@ -1,7 +1,7 @@
 /** The fields for a part's colour and material, and for what its plates do not state. */
 import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
-import { formatMaterial, formatMadeOf } from '#shared/contract/blocker-messages.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { inColour } from '#shared/domain/orders/choices.ts';
 import { canBeSame, defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
