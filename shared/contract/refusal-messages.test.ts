@@ -43,6 +43,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   },
   fileDeleted: { code: 'fileDeleted', params: { job: 'J-1' } },
   otherPart: { code: 'otherPart', params: { name: 'Lid' } },
+  otherMaterial: { code: 'otherMaterial', params: { name: 'Lid' } },
   partShared: { code: 'partShared', params: { name: 'Lid' } },
   plateQuantity: { code: 'plateQuantity', params: { name: 'Lid', quantity: 4 } },
   partsConflict: { code: 'partsConflict', params: { copies: 5 } },

@@ -123,6 +123,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   duplicateExternalId: ({ t }, params) => t('refusals.duplicateExternalId', params),
   duplicateSku: ({ t }, params) => t('refusals.duplicateSku', params),
   otherPart: ({ t }, params) => t('refusals.otherPart', params),
+  otherMaterial: ({ t }, params) => t('refusals.otherMaterial', params),
   partShared: ({ t }, params) => t('refusals.partShared', params),
   plateQuantity: ({ t }, params) => t('refusals.plateQuantity', params),
   ownedFilament: ({ t }, params) => t('refusals.ownedFilament', params),

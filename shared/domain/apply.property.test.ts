@@ -7,6 +7,7 @@ import type { CommandResult } from './results.ts';
 import { apply } from './apply.ts';
 import { canonical } from './canonical.ts';
 import { type Command, Commands, type InternalCommand } from './commands.ts';
+import { formatPlateRef } from './jobs/files.ts';
 import { withMaterials } from './jobs/materials.ts';
 import { needsAllocation } from './jobs/schema.ts';
 import {
@@ -18,6 +19,7 @@ import {
   type Shop,
   TABLES,
 } from './model.ts';
+import { entryOf, findPart, latestRevision, platesOf } from './parts/plates.ts';
 import { summarise, usageBySpool } from './prints/usage.ts';
 import { reservationsOf } from './prints/schema.ts';
 import { productKey } from './state/keys.ts';
@@ -28,6 +30,7 @@ import { COLOURS, commandLogs, undoHeavyLogs } from './testing/commands.ts';
 import { partsLogs, runOutLogs, singleJobLogs } from './testing/single-job-logs.ts';
 import { overbooked, recount } from './testing/recount.ts';
 import { connectedLogs, outcomeLogs, usageLogs } from './testing/connected.ts';
+import { libraryLogs } from './testing/library-logs.ts';
 import { WALKTHROUGH_LOG } from './testing/walkthrough.ts';
 import { spoolmanLogs } from './testing/spoolman.ts';
 
@@ -69,6 +72,7 @@ const allLogs = fc.oneof(
   spoolmanLogs,
   usageLogs,
   outcomeLogs,
+  { weight: 2, arbitrary: libraryLogs },
 );
 
 const assertInvariant = (check: () => (step: Step) => void, logs = allLogs) =>
@@ -195,16 +199,18 @@ describe('invariants after every command', () => {
         const prints = (outcome: Print['outcome']) =>
           [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
         const done = prints('done');
+        const counted = (some: Print[]) => some.filter(({ substitute }) => !substitute);
         const goodParts =
-          sumBy(done, 'parts') -
+          sumBy(counted(done), 'parts') -
           sumBy(
-            done.flatMap(({ rejects }) => rejects),
+            counted(done).flatMap(({ rejects }) => rejects),
             'parts',
           );
         expect(job).toMatchObject({ goodParts, done: done.length, failed: prints('failed').length });
         if (job.parts === null || job.status === 'Cancelled') continue;
         const waiting = job.copies - job.done - job.running;
-        const spare = goodParts + sumBy(prints('running'), 'parts') + waiting * job.partsPerPlate - job.parts;
+        const spare =
+          goodParts + sumBy(counted(prints('running')), 'parts') + waiting * job.partsPerPlate - job.parts;
         expect(spare).toBeGreaterThanOrEqual(0);
         if (waiting > 0) expect(spare).toBeLessThan(job.partsPerPlate);
       }
@@ -348,8 +354,8 @@ describe('invariants after every command', () => {
           const table = `${command.type.slice(0, -'.create'.length)}s`;
           expect(known.has(`${table}/${answer.id}`)).toBe(false);
         }
-        // The Spoolman API deletes vendors, which no other record refers to by id.
-        for (const table of TABLES.filter((name) => name !== 'vendors')) {
+        // The Spoolman API deletes vendors, which no other record refers to by id. A file takes its parts along.
+        for (const table of TABLES.filter((name) => !['vendors', 'files', 'parts'].includes(name))) {
           for (const entity of shop[table].values()) {
             const createdAt = 'createdAt' in entity ? Number(entity.createdAt) : 0;
             const key = `${table}/${entity.id}`;
@@ -374,6 +380,64 @@ describe('invariants after every command', () => {
   });
 });
 
+describe('parts after every command', () => {
+  it('every library plate is in exactly one part, and no revision or merge leads in a circle', () => {
+    assertInvariant(
+      () =>
+        ({ shop: { files, parts } }) => {
+          const plates = [...files.values()].flatMap(({ id, plates }) =>
+            plates.map(({ index }) => `${id}:${index}`),
+          );
+          const entries = [...parts.values()].flatMap((part) => part.plates.map(formatPlateRef));
+          expect(entries.sort()).toEqual(plates.sort());
+          for (const part of parts.values()) {
+            // A circle overflows the stack.
+            for (const plate of part.plates) latestRevision(part, plate);
+            findPart({ parts }, part.id);
+            if (part.mergedInto !== null) expect([part.plates, part.stock]).toEqual([[], []]);
+          }
+        },
+      libraryLogs,
+    );
+  });
+
+  it('an open job, and a print that is being uploaded, have a current plate of their part', () => {
+    assertInvariant(
+      () =>
+        ({ shop }) => {
+          for (const job of shop.jobs.values()) {
+            const part = shop.parts.get(job.part ?? '');
+            if (job.completedAt !== null) continue;
+            expect(part?.mergedInto ?? null).toBeNull();
+            if (job.fileId === null) expect(platesOf(shop, part)).toEqual([]);
+            else
+              expect({ ...entryOf(part, job), name: part?.name }).toMatchObject({
+                replacedBy: null,
+                quantity: job.partsPerPlate,
+                name: job.name,
+              });
+            for (const print of shop.prints.values())
+              if (print.job === job.id && print.attempt?.state === 'uploading')
+                expect(entryOf(part, print)).toMatchObject({ replacedBy: null, quantity: print.parts });
+          }
+        },
+      libraryLogs,
+    );
+  });
+
+  it('reservations add up', () => {
+    assertInvariant(
+      () =>
+        ({ shop }) => {
+          const { reservedMg } = recount(shop);
+          for (const spool of shop.spools.values())
+            expect(spool.reservedMg).toBe(reservedMg.get(spool.id) ?? 0);
+        },
+      libraryLogs,
+    );
+  });
+});
+
 describe('determinism', () => {
   it('replaying a log gives the same records and results', () => {
     fc.assert(
@@ -389,25 +453,28 @@ describe('determinism', () => {
 
   it('results do not depend on table iteration order', () => {
     fc.assert(
-      fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs, spoolmanLogs, usageLogs), (log) => {
-        const reversed = new Tables();
-        let n = 0;
-        const forward = applyLog(log, ({ command, answer, changes, appends }) => {
-          const again = apply(reversed, command, pacedMeta(n + 1));
-          n += 1;
-          expect(canonical(again)).toBe(canonical({ answer, changes, appends }));
-          reversed.commit(changes, appends);
-          for (const table of TABLES) {
-            for (const entity of [...reversed[table].values()].reverse()) {
-              reversed.commit([
-                { table, id: entity.id, entity: null },
-                { table, id: entity.id, entity } as Change,
-              ]);
+      fc.property(
+        fc.oneof(commandLogs, runOutLogs, partsLogs, spoolmanLogs, usageLogs, libraryLogs),
+        (log) => {
+          const reversed = new Tables();
+          let n = 0;
+          const forward = applyLog(log, ({ command, answer, changes, appends }) => {
+            const again = apply(reversed, command, pacedMeta(n + 1));
+            n += 1;
+            expect(canonical(again)).toBe(canonical({ answer, changes, appends }));
+            reversed.commit(changes, appends);
+            for (const table of TABLES) {
+              for (const entity of [...reversed[table].values()].reverse()) {
+                reversed.commit([
+                  { table, id: entity.id, entity: null },
+                  { table, id: entity.id, entity } as Change,
+                ]);
+              }
             }
-          }
-        });
-        expect(serialise(reversed)).toBe(serialise(forward.shop));
-      }),
+          });
+          expect(serialise(reversed)).toBe(serialise(forward.shop));
+        },
+      ),
       { numRuns: fuzzRuns(100, 20) },
     );
   });
@@ -603,6 +670,7 @@ it('the generated logs cover every command outcome', () => {
     ...sample(runOutLogs, 100),
     ...sample(partsLogs, 100),
     ...sample(connectedLogs, 100),
+    ...sample(libraryLogs, 100),
   ]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;
@@ -651,5 +719,10 @@ const ALL_OUTCOMES = Object.entries({
   'print.advance': 'ok staleReport',
   'print.release': 'ok staleReport',
   'print.end': 'ok staleReport',
+  'part.create': 'ok notFound',
+  'part.edit': 'ok',
+  'part.merge': 'ok notFound',
+  'part.setPlate': 'ok notFound otherMaterial',
+  'file.delete': 'ok fileInUse',
   'activity.undo': 'ok notFound changedSince notUndoable',
 }).flatMap(([type, outcomes]) => outcomes.split(' ').map((outcome) => `${type} ${outcome}`));

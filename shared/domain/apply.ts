@@ -26,6 +26,7 @@ import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { followParts } from './orders/choices.ts';
 import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
+import { guardParts } from './parts/access.ts';
 import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { followPlates } from './prints/follow-plates.ts';
@@ -128,7 +129,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   adoptPlates(draft);
   const parts = changedParts(draft);
   followParts(draft, parts);
-  followPlates(draft, parts, meta);
+  followPlates(draft, parts, meta, isUndo);
   settle(draft, parts, meta, isUndo);
   return answer;
 }
@@ -154,6 +155,6 @@ function dispatch(draft: Draft, command: SingleCommand | InternalCommand, meta: 
   const { handle } = ALL_COMMANDS[type] as unknown as CommandDefinition;
   const answer = checkPrinterToken(draft, command, meta) ?? handle(draft, body, meta);
   if (!answer.ok) return answer;
-  const refusal = type === 'job.edit' ? checkOwnedEdit(draft, meta) : null;
+  const refusal = (type === 'job.edit' ? checkOwnedEdit(draft, meta) : null) ?? guardParts(draft, meta);
   return refusal ?? (isBookkeeping(command, meta) ? guardPrinters(draft, command, meta) : null) ?? answer;
 }

@@ -63,6 +63,7 @@ export type Refusal =
   | RefusalOf<'fileIncomplete', { file: string; missing: readonly ('material' | 'weightMg')[] }>
   | RefusalOf<'fileDeleted', { job: Id }>
   | RefusalOf<'otherPart', { name: string }>
+  | RefusalOf<'otherMaterial', { name: string }>
   | RefusalOf<'partShared', { name: string }>
   | RefusalOf<'plateQuantity', { name: string; quantity: number }>
   | RefusalOf<'partsConflict', { copies: number }>

@@ -1,7 +1,7 @@
 import { Ban, Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { ReviewedJob } from '#shared/domain/jobs/handlers.ts';
+import { reviewOf } from '#shared/domain/jobs/handlers.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { Note } from '#shared/domain/text.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -23,14 +23,15 @@ export function useSubmitter({ submittedBy }: Job): string | undefined {
 /** An edit that appears this shortly before a click has not been read. */
 const READING_MS = 1_500;
 
-/** Returns the latest version of the job that has been on screen long enough to be read. */
-function useReviewed(job: Job): Job {
-  const [reviewed, setReviewed] = useState(job);
+/** Returns the latest version of the job and its plates that has been on screen long enough to be read. */
+function useReviewed(job: Job) {
+  const part = useReplica(({ tables }) => tables.parts.get(job.part ?? ''));
+  const [reviewed, setReviewed] = useState({ job, part });
   useEffect(() => {
-    const timer = setTimeout(() => setReviewed(job), READING_MS);
+    const timer = setTimeout(() => setReviewed({ job, part }), READING_MS);
     return () => clearTimeout(timer);
-  }, [job]);
-  return reviewed.id === job.id ? reviewed : job;
+  }, [job, part]);
+  return reviewed.job.id === job.id ? reviewed : { job, part };
 }
 
 export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boolean }>) {
@@ -44,7 +45,10 @@ export function ApprovalButtons({ job, busy }: JobProps & Readonly<{ busy: boole
         busy={busy}
         icon={<Check size={14} />}
         onClick={() =>
-          runCommand({ type: 'job.approve', id, reviewed: ReviewedJob.parse(reviewed) }, `job:${id}`)
+          runCommand(
+            { type: 'job.approve', id, reviewed: reviewOf(reviewed.job, reviewed.part) },
+            `job:${id}`,
+          )
         }
       >
         {t('account.approval.approve')}

@@ -16,18 +16,6 @@ it('keeps the record and logs nothing when the same contents are added again', (
   expect(shop.archive.activity.length).toBe(1);
 });
 
-it('refuses to delete any file of an open job', () => {
-  const xl = file('xl.gcode', { printerModel: 'XL' });
-  shop.do(xl, { type: 'job.create', id: 'J', fileId: id, alternateFiles: [{ fileId: xl.id }] });
-  for (const name of ['lid.gcode', 'xl.gcode'])
-    expect(shop.refusal({ type: 'file.delete', id: fileId(name) })).toEqual({
-      code: 'fileInUse',
-      params: { name, job: 'J' },
-    });
-  shop.do({ type: 'job.cancel', id: 'J' }, { type: 'file.delete', id }, { type: 'file.delete', id: xl.id });
-  expect(shop.files.size).toBe(0);
-});
-
 it('undoes an edit, but not adding or deleting', () => {
   shop.do(
     { type: 'file.edit', id, name: 'cap.gcode', tags: ['a'] },

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { editSchema, newRecord } from '../fields.ts';
 import { accept, command, edit, notFound, refuse } from '../handler.ts';
-import type { Job } from '../model.ts';
+import type { PlateRef } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, Tags } from '../text.ts';
@@ -14,8 +14,8 @@ export const MIN_COPIES = 2;
 /** Maximum number of files in one `file.addHolder` or `file.removeHolder`. */
 export const MAX_HOLDER_FILES = 200;
 
-/** Removes a job's plate from those that a watched folder left for a person to queue. */
-export function markQueued(draft: Draft, { fileId, plateIndex }: Job): void {
+/** Removes a plate from those that a watched folder left for a person to queue. */
+export function markQueued(draft: Draft, { fileId, plateIndex }: PlateRef): void {
   const file = fileId === null ? undefined : draft.get('files', fileId);
   if (file?.unqueuedPlates.length)
     edit(draft, 'files', file.id, {

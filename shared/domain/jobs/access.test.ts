@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { stockOf } from '../spools/stock.ts';
-import { ReviewedJob } from './handlers.ts';
+import { reviewOf } from './handlers.ts';
 import { waitingJob, waitingJobs } from '../preflight/suggest.ts';
 import { undoHeavyLogs } from '../testing/commands.ts';
 import { file, fileId } from '../testing/files.ts';
@@ -87,7 +87,7 @@ describe('approval', () => {
     'is refused if the submitter set %o after the review',
     (edit) => {
       const fixture = submitted();
-      const review = () => ReviewedJob.parse(fixture.job('J'));
+      const review = () => reviewOf(fixture.job('J'), undefined);
       const reviewed = review();
       fixture
         .as(SUBMITTER)

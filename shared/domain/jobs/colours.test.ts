@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { PlateFilament } from '../files/schema.ts';
 import { connect, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
+import { partOfFiles } from '../testing/parts.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { variantFor } from '../preflight/facts.ts';
 
@@ -65,9 +66,12 @@ describe("a file's colour", () => {
     [{ colour: 'Blue' }, 'Blue'],
     [{ anyColour: true }, 'any'],
   ])("follows a new file, unlike a person's choice: %j", (fields, colour) => {
-    expect(required(stocked().do(create('white', fields), edit({ fileId: fileId('red') })))).toEqual([
-      colour,
-    ]);
+    const shop = () => stocked().do(partOfFiles('sign', 'white'), create('white', fields));
+    const red = { type: 'part.setPlate', id: 'sign', fileId: fileId('red') } as const;
+    expect(required(shop().do(red, edit({ fileId: fileId('red') })))).toEqual([colour]);
+    const revised = shop().do({ ...red, replaces: { fileId: fileId('white') } });
+    expect(required(revised)).toEqual([colour]);
+    expect(required(revised.do(undoLast(revised)))).toEqual(required(shop()));
   });
 });
 
@@ -130,11 +134,12 @@ describe('copies', () => {
       { type: 'spool.move', id: 'Blue', printer: 'XL', slot: 2 },
       sliced('sign', [{ colourHex: WHITE }, { colourHex: RED }]),
       sliced('sign-xl', [{ colourHex: '#f72323' }, { colourHex: '#fdfdfd' }], 'XL'),
-      create('sign', { anyColour: true, alternateFiles: [{ fileId: fileId('sign-xl') }] }),
+      partOfFiles('sign', 'sign', 'sign-xl'),
+      create('sign', { anyColour: true }),
       start('XL'),
     );
     expect(required(shop)).toEqual(['#0a2989', 'Black']);
-    const { materials } = variantFor(shop.job('J'), shop.printer('XL'));
+    const { materials } = variantFor(shop, shop.job('J'), shop.printer('XL'));
     expect(materials.map(({ colour }) => colour)).toEqual(['Black', '#0a2989']);
   });
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PlateFilament } from '../files/schema.ts';
 import { file, fileId, plate } from '../testing/files.ts';
+import { partOfFiles } from '../testing/parts.ts';
 import { printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { waitingJob } from '../preflight/suggest.ts';
 import { variantFor } from '../preflight/facts.ts';
@@ -30,6 +31,7 @@ const stocked = () =>
   );
 const create = (name: string, fields: object = {}) =>
   ({ type: 'job.create', id: 'J', fileId: fileId(name), ...fields }) as const;
+const CLIP = partOfFiles('clip', 'clips', 'mini');
 const start = (on: string) => ({ type: 'job.start', id: 'J', printer: on, spool: 'S' }) as const;
 const finish = { type: 'job.finish', id: 'J' } as const;
 const undoLast = (shop: ShopFixture) =>
@@ -49,7 +51,7 @@ describe('a job from a file', () => {
   });
 
   it('prefers the fields of the command', () => {
-    const fields = { file: 'Order 7', nozzleUm: null, weightMg: 90 * G, colour: 'Black', partsPerPlate: 6 };
+    const fields = { file: 'Order 7', nozzleUm: null, weightMg: 90 * G, colour: 'Black' };
     expect(stocked().do(create('clips', fields)).job('J')).toMatchObject({
       ...fields,
       materials: [{ colourRequired: true }],
@@ -60,8 +62,11 @@ describe('a job from a file', () => {
     const shop = stocked();
     expect(shop.refusal(create('project', { plateIndex: 1 }))).toMatchObject({ params: { plates: [2, 3] } });
     expect(shop.do(create('project')).job('J').plateIndex).toBe(2);
-    shop.do({ type: 'job.edit', id: 'J', plateIndex: 3 });
-    expect(shop.job('J')).toMatchObject({ file: 'project #3', estimateSeconds: 60 });
+    expect(shop.refusal({ type: 'job.edit', id: 'J', plateIndex: 3 })).toMatchObject({ code: 'otherPart' });
+    expect(shop.do(create('project', { id: 'K', plateIndex: 3 })).job('K')).toMatchObject({
+      file: 'project #3',
+      estimateSeconds: 60,
+    });
   });
 
   it.each([
@@ -79,8 +84,8 @@ describe('a job from a file', () => {
     expect(stocked().do(create('cura', fields)).job('J').weightMg).toBe(2_983);
   });
 
-  it('follows a new file but keeps its spool, and undo restores every override', () => {
-    const shop = stocked().do(create('clips', { spool: 'S', parts: 24, estimateSeconds: 900 }));
+  it('follows another plate of its part but keeps its spool, and undo restores every override', () => {
+    const shop = stocked().do(CLIP, create('clips', { spool: 'S', parts: 24, estimateSeconds: 900 }));
     const before = shop.job('J');
     shop.do({ type: 'job.edit', id: 'J', fileId: fileId('mini') });
     expect(shop.job('J')).toMatchObject({ spool: 'S', weightMg: 35 * G, copies: 6, printerModel: 'MINIIS' });
@@ -98,9 +103,7 @@ describe('a job from a file', () => {
   });
 });
 
-describe('one file per printer model', () => {
-  const alternateFiles = [{ fileId: fileId('mini') }];
-
+describe('a part with a plate for each printer model', () => {
   it('explains a wrong model until the printer accepts it', () => {
     const shop = stocked().do(create('clips', { printer: 'Mini' }));
     const reasons = [{ code: 'model', wants: ['MK4S'], has: 'MINI+' }];
@@ -112,23 +115,19 @@ describe('one file per printer model', () => {
   it('explains a wrong nozzle on the right model until there is a file for it', () => {
     const shop = stocked().do(file('coarse', { nozzleUm: 600 }), create('coarse'));
     expect(waitingJob(shop, shop.job('J')).reasons).toMatchObject([{ code: 'nozzle', wantsUm: 600 }]);
-    shop.do({ type: 'job.edit', id: 'J', alternateFiles: [{ fileId: fileId('clips') }] }, start('MK4S'));
+    shop.do(partOfFiles('clip', 'coarse', 'clips'), start('MK4S'));
     expect(shop.print('P-0001').fileId).toBe(fileId('clips'));
   });
 
   it("prints the printer's file, with its weight, time and parts", () => {
-    const shop = stocked().do(
-      create('clips', { alternateFiles, parts: 24, spool: 'S' }),
-      start('Mini'),
-      finish,
-    );
+    const shop = stocked().do(CLIP, create('clips', { parts: 24, spool: 'S' }), start('Mini'), finish);
     expect(shop.print('P-0001')).toMatchObject({ fileId: fileId('mini'), parts: 4, estimateSeconds: 900 });
     expect(shop.job('J')).toMatchObject({ goodParts: 4, copies: 3 });
     expect(shop.spool('S')).toMatchObject({ remainingMg: 965 * G, reservedMg: 200 * G });
   });
 
   it('drops the extra plate when a start on a smaller printer is undone', () => {
-    const shop = stocked().do(create('clips', { alternateFiles, parts: 24 }));
+    const shop = stocked().do(CLIP, create('clips', { parts: 24 }));
     const before = shop.job('J');
     shop.do(start('Mini'));
     expect(shop.do(undoLast(shop)).job('J')).toEqual(before);
@@ -138,15 +137,29 @@ describe('one file per printer model', () => {
     const filaments = [filament({ material: 'PETG', weightMg: 5 }), filament({ tool: 3, weightMg: 7 })];
     const shop = stocked().do(
       file('two', { printerModel: 'MINI', plates: [plate({ filaments })] }),
-      create('clips', { colour: 'Black', alternateFiles: [{ fileId: fileId('two') }] }),
+      partOfFiles('clip', 'clips', 'two'),
+      create('clips', { colour: 'Black' }),
     );
-    expect(variantFor(shop.job('J'), shop.printer('Mini')).materials).toMatchObject([
+    expect(variantFor(shop, shop.job('J'), shop.printer('Mini')).materials).toMatchObject([
       { tool: 0, material: 'PETG', colourRequired: false },
       { tool: 3, material: 'PLA', colour: 'Black', colourRequired: true, weightMg: 7 },
     ]);
   });
 
-  it('refuses two files for the same model and nozzle', () => {
-    expect(stocked().refusal(create('mini', { alternateFiles }))).toMatchObject({ code: 'duplicateModel' });
+  it.each([
+    [[create('clips', { parts: 24, spool: 'S', printer: 'Mini' })]],
+    [[create('clips', { parts: 24, spool: 'S' }), { type: 'job.edit', id: 'J', printer: 'Mini' } as const]],
+    [
+      [
+        create('mini', { parts: 24, spool: 'S', printer: 'Mini' }),
+        { type: 'job.edit', id: 'J', fileId: fileId('clips') } as const,
+      ],
+    ],
+  ])("reserves the grams of its assigned printer's plate (%#)", (commands) => {
+    expect(
+      stocked()
+        .do(CLIP, ...commands)
+        .spool('S').reservedMg,
+    ).toBe(6 * 35 * G);
   });
 });

@@ -9,17 +9,20 @@ import type { LibraryFile } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
+  canBeSame,
   defaultPlate,
   entryOf,
   findPart,
   latestRevision,
+  type Library,
   type LibraryPlate,
   libraryOf,
   lookUpPart,
   mainMaterial,
+  materialOf,
   partOf,
 } from '../parts/plates.ts';
-import { isSamePlate, type Part, type PlateRef } from '../parts/schema.ts';
+import { isSamePlate, type Part, type PlateRef, refOf } from '../parts/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
@@ -118,15 +121,10 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   if (plate === undefined) return { code: 'partFileDeleted', params: { name: part.name } };
   const refusal = checkQuantity(draft, part, plate, body.partsPerPlate);
   if (refusal !== null) return refusal;
-  const named = {
-    ...body,
-    part: part.id,
-    name: part.name,
-    fileId: plate.fileId,
-    plateIndex: plate.plateIndex,
-  };
+  const ref = refOf(plate);
+  const named = { ...body, ...ref, part: part.id, name: part.name };
   if (job !== undefined && isSamePlate(job, plate)) return named;
-  return fillIn(draft, plate, { ...named, followsFile: entry !== undefined && !job?.order }, job);
+  return fillIn(draft, plate, { ...named, namedPlate: entry ? ref : null }, job);
 }
 
 /** A job can answer the guess for a plate that no order or product uses. Any other change is made on the part. */
@@ -234,18 +232,36 @@ export function withPrintersPlate(draft: Draft, job: Job): Job {
  */
 export function withCurrentPlate(draft: Draft, given: Job): Job {
   const library = libraryOf(draft);
-  const part = (given.followsFile ? partOf(draft, given) : undefined) ?? findPart(library, given.part);
+  // An order's job goes where its item goes.
+  const named = given.order === null ? given.namedPlate : null;
+  const part = (named && partOf(draft, named)) ?? findPart(library, given.part);
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
-  // After a merge it follows its plate, and so returns if the parts are separated again.
-  const followsFile = given.order === null && (given.followsFile || part.id !== given.part);
-  const job = { ...given, part: part.id, name: part.name, followsFile };
-  const plate = defaultPlate(library, { ...job, material: mainMaterial(job.materials) });
+  // A merge makes the job name its plate, so that it returns if the parts are separated again.
+  const isMerged = named === null && part.id !== given.part;
+  const entry = entryOf(part, given);
+  const namedPlate = isMerged && entry ? refOf(entry) : named;
+  const job = { ...given, part: part.id, name: part.name, namedPlate };
+  const preferred = entry ?? namedPlate ?? job;
+  const plate = defaultPlate(library, { ...preferred, part: part.id, material: mainMaterial(job.materials) });
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
-  if (isSamePlate(plate, latestRevision(part, job)))
-    return withVariant(draft, job, variantOf(job, plate, hasOwnColour(draft, job)));
-  const variant = variantOf(job, plate);
-  return withPrintersPlate(draft, withVariant(draft, countingFor(draft, job, variant), variant));
+  const isRevision = isSamePlate(plate, latestRevision(part, preferred));
+  const variant = variantOf(
+    job,
+    inOwnMaterial(library, job, plate),
+    isRevision ? hasOwnColour(draft, job) : undefined,
+  );
+  return withPrintersPlate(
+    draft,
+    withVariant(draft, isRevision ? job : countingFor(draft, job, variant), variant),
+  );
+}
+
+/** A material that a person chose instead of the plate's outlives a change of plate. */
+function inOwnMaterial(library: Library, job: Job, plate: LibraryPlate): LibraryPlate {
+  if (plate.filaments.length > 1 || canBeSame(materialOf(library, job), mainMaterial(job.materials)))
+    return plate;
+  return { ...plate, filaments: plate.filaments.map((one) => ({ ...one, material: job.material })) };
 }
 
 /** Returns a refusal if the job is open and its file has been deleted, which an undo could bring about. */

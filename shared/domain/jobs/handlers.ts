@@ -6,7 +6,7 @@
 import { z } from 'zod';
 import { fullMaterial } from '../filaments/materials.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { canonical, isSameValue } from '../canonical.ts';
+import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import {
   createSchema,
@@ -43,6 +43,7 @@ import { canUseJob, checkJobAccess } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
 import { OWNER } from '../access/permissions.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
+import { FilePlate, isSamePlate, type Part } from '../parts/schema.ts';
 import { markQueued } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
@@ -194,7 +195,7 @@ export const repeatJob = command(
         ...inputsOf(jobFields, inputs),
         ...materials,
         name: job.name,
-        followsFile: job.followsFile,
+        namedPlate: job.namedPlate,
         anyColour: job.anyColour,
         ownColourRule: job.ownColourRule,
         recordOnly: job.recordOnly,
@@ -304,12 +305,8 @@ function updateJob(draft: Draft, job: Job, given: Partial<Job>, meta: Meta): Com
   const copies = resolveCopies(fields, job, [...draft.printsOf(id)]);
   if (typeof copies !== 'number') return refuse(copies);
   const edited = { ...job, ...omitUndefined(withQueueDate(job, fields)), copies };
-  return replaceJob(
-    draft,
-    job,
-    edited.printer === job.printer ? edited : withPrintersPlate(draft, edited),
-    meta,
-  );
+  const hasSamePlate = edited.printer === job.printer && isSamePlate(edited, job);
+  return replaceJob(draft, job, hasSamePlate ? edited : withPrintersPlate(draft, edited), meta);
 }
 
 /** A new due date also resets the date that the queue sorts by, unless `fields` sets that too. */
@@ -355,15 +352,24 @@ export const holdJob = command(
   },
 );
 
-/** The fields that decide what is printed, where and how often. Parsing a job picks them. */
-export const ReviewedJob = z.object({
+/** The fields that decide what is printed, where and how often. */
+const ReviewedJob = z.object({
   file: z.string(),
   fileId: z.string().nullable(),
   plateIndex: Count.nullable(),
   materials: z.array(JobMaterial).max(MAX_TOOLS),
   copies: Count,
   printer: z.string().nullable(),
+  otherPlates: z.array(z.object(FilePlate.shape)).default([]).meta({
+    description: "The other plates of the job's part that no revision has replaced, in the part's order.",
+  }),
 });
+
+/** What an approver sends as `reviewed`. */
+export function reviewOf(job: Job, part: Part | undefined) {
+  const otherPlates = part?.plates.filter((plate) => !plate.replacedBy && !isSamePlate(plate, job));
+  return ReviewedJob.safeParse({ ...job, otherPlates }).data;
+}
 
 const Approval = ById.extend({
   reviewed: ReviewedJob.optional().meta({
@@ -382,7 +388,7 @@ export const approveJob = command(
   (draft, { id, reviewed }) => {
     const job = pendingJob(draft, id);
     if (isResult(job)) return job;
-    if (reviewed !== undefined && canonical(reviewed) !== canonical(ReviewedJob.safeParse(job).data ?? null))
+    if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part ?? ''))))
       return refuse({ code: 'changedSince', params: { kind: 'job', id } });
     return setApproval(draft, job, 'approved');
   },
@@ -416,6 +422,12 @@ function pendingJob(draft: Draft, id: Id): Job | CommandResult {
 export function setApproval(draft: Draft, job: Job, approval: Job['approval']): CommandResult {
   releaseWaiting(draft, job);
   return tryReserve(draft, { ...job, approval }) ?? edit(draft, 'jobs', job.id, { approval });
+}
+
+/** Call when a submitter has changed a job's plates. That includes a finished job, since rejecting a part would reopen it. */
+export function askForApproval(draft: Draft, id: Id): void {
+  const job = draft.get('jobs', id);
+  if (job !== undefined && job.approval !== 'declined') setApproval(draft, job, 'pending');
 }
 
 /** Returns the job if the actor may change it and its status is in `from`, otherwise a refusal. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
+import { FilePlate } from '../parts/schema.ts';
 import { AttemptReason } from '../printers/connection-schema.ts';
 import {
   Copies,
@@ -155,8 +156,9 @@ export const jobFields = {
     lockedWhen: 'finished',
     csv: ['Sliced for', 'printer model'],
   }),
-  followsFile: managed(z.boolean().default(false), {
-    description: 'The part was named by its plate, so the job follows if that moves to another part.',
+  namedPlate: managed(FilePlate.readonly().nullable().default(null), {
+    description:
+      'The plate by which the part was named, if any. The job follows if that moves to another part.',
     derived: true,
   }),
 

@@ -12,6 +12,7 @@ import {
   type Library,
   type LibraryPlate,
   mainMaterial,
+  materialOf,
   platesOf,
   withFile,
 } from '../parts/plates.ts';
@@ -35,7 +36,7 @@ export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightM
 
 /** The job, and each other plate of its part in its material. */
 export function variantsOf(library: Library, job: Job): Variant[] {
-  const material = mainMaterial(job.materials) ?? mainMaterial(plateIn(library, job, job)?.filaments ?? []);
+  const material = mainMaterial(job.materials) ?? materialOf(library, job);
   const others = platesOf(library, findPart(library, job.part)).filter(
     (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material),
   );

@@ -166,7 +166,7 @@ function adoptJobs(draft: Draft, order: Id, { jobs, part }: Pick<OrderItem, 'job
     const job = draft.get('jobs', id);
     const isFree = job?.status === 'Queued' && !isOwned(job) && job.print === null;
     const fits = isFree && (job.part ?? part) === part;
-    return fits && edit(draft, 'jobs', id, { order, part, name, followsFile: false }).ok;
+    return fits && edit(draft, 'jobs', id, { order, part, name }).ok;
   });
 }
 

@@ -62,7 +62,7 @@ export function growJobs(
   const body = createJob.schema.safeParse({ ...jobInputsOf(draft, choice), ...inputs, parts: lacking }).data;
   if (body === undefined) return refuse({ code: 'tooManyPlates', params: { copies: lacking } });
   const created = createJob.handle(draft, body, meta);
-  return created.ok ? edit(draft, 'jobs', created.id, { ...owner, followsFile: false }) : created;
+  return created.ok ? edit(draft, 'jobs', created.id, owner) : created;
 }
 
 /** Drops the waiting plates that `needed` more parts do not call for. Running prints go on. */

@@ -3,6 +3,8 @@ import { newRecord } from '../fields.ts';
 import type { LibraryFile, Plate } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { fitsModel } from '../machines/sliced-for.ts';
+import type { Entities } from '../model.ts';
+import { isActive } from '../orders/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -13,14 +15,16 @@ import { partName } from './name.ts';
 import {
   defaultPlate,
   entryOf,
+  findPart,
   isInMaterial,
-  type LibraryPlate,
+  latestRevision,
+  type Library,
   libraryOf,
   mainMaterial,
   partOf,
   platesOf,
 } from './plates.ts';
-import { type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
+import { isSamePlate, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
 const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
@@ -63,8 +67,16 @@ export const deleteFile = command(
     const file = draft.get('files', id);
     if (file === undefined) return notFound('files', id);
     const parts = draft.find('parts', byFile(id));
-    const [refusal] = parts.flatMap((part) => needsOf(draft, file, part));
-    if (refusal !== undefined) return refuse(refusal);
+    const keys = parts.map((part) => byPart(part.id));
+    const jobs = keys.flatMap((key) => draft.find('jobs', key));
+    const refusal = checkDeletable(libraryOf(draft), file, {
+      jobs,
+      prints: jobs.flatMap((job) => [...draft.printsOf(job.id)]),
+      orders: keys.flatMap((key) => draft.find('orders', key)),
+      products: keys.flatMap((key) => draft.find('products', key)),
+      printers: [...draft.all('printers')],
+    });
+    if (refusal !== null) return refuse(refusal);
     draft.remove('files', id);
     for (const part of parts) removePlates(draft, part, id);
     return accept(id);
@@ -72,53 +84,63 @@ export const deleteFile = command(
 );
 
 function removePlates(draft: Draft, part: Part, fileId: Id): void {
-  const successor = ({ replacedBy }: PartPlate) =>
-    (replacedBy?.fileId === fileId && entryOf(part, replacedBy)?.replacedBy) || replacedBy;
   const plates = part.plates
     .filter((entry) => entry.fileId !== fileId)
-    .map((entry) => ({ ...entry, replacedBy: successor(entry) }));
+    .map((entry) => ({ ...entry, replacedBy: entry.replacedBy && latestRevision(part, entry.replacedBy) }));
+  const last = plates.at(-1);
   const isSold = [...draft.all('products')].some(({ parts }) => parts.some((one) => one.part === part.id));
-  if (plates.length > 0 || part.stock.length > 0 || part.printed > 0 || isSold)
-    edit(draft, 'parts', part.id, { plates });
+  if (last || part.stock.length > 0 || part.printed > 0 || isSold) edit(draft, 'parts', part.id, { plates });
   else draft.remove('parts', part.id);
+  // Otherwise the part would have files, but none that can be printed.
+  if (last && plates.every(({ replacedBy }) => replacedBy))
+    putPlate(draft, part.id, { ...last, replacedBy: null });
 }
 
-/** The work that cannot be done without the part's plates in this file. */
-function needsOf(draft: Draft, { id: fileId, name }: LibraryFile, part: Part): Refusal[] {
-  const library = libraryOf(draft);
-  const printers = [...draft.all('printers')].filter(({ retired }) => !retired);
-  const needsFile = (choice: PartChoice, printer: Id | null = null) => {
-    const material = mainMaterial(defaultPlate(library, choice)?.filaments ?? []);
-    const plates = platesOf(library, part).filter((plate) => isInMaterial(plate, material));
-    const fits = ({ file }: LibraryPlate) =>
-      printers.some((one) => one.id === (printer ?? one.id) && fitsModel(file.printerModel, one));
-    const usable = plates.some(fits) ? plates.filter(fits) : plates;
-    return usable.length > 0 && usable.every((plate) => plate.fileId === fileId);
+/** The records that may need a file. A `Shop` qualifies. */
+type Work = {
+  readonly [T in 'jobs' | 'prints' | 'orders' | 'products' | 'printers']: {
+    values: () => Iterable<Entities[T]>;
   };
-  const isNeededBy = (choices: readonly PartChoice[]) =>
-    choices.some((choice) => choice.part === part.id && needsFile(choice));
-  const isSent = (job: Id) =>
-    [...draft.printsOf(job)].some((print) => hasLiveAttempt(print) && print.fileId === fileId);
-  const key = byPart(part.id);
-  return [
-    ...draft
-      .find('jobs', key)
-      .filter((job) => job.completedAt === null)
-      .filter((job) => isSent(job.id) || needsFile({ ...job, part: part.id }, job.printer))
-      .map((job): Refusal => ({ code: 'fileInUse', params: { name, job: job.id } })),
-    ...draft
-      .find('orders', key)
-      .filter(({ items }) => isNeededBy(items.filter(({ wanted }) => wanted > 0)))
-      .map(({ customer }): Refusal => ({
-        code: 'fileNeeded',
-        params: { name, by: 'order', user: customer },
-      })),
-    ...draft
-      .find('products', key)
-      .filter(({ parts }) => isNeededBy(parts))
-      .map((product): Refusal => ({
-        code: 'fileNeeded',
-        params: { name, by: 'product', user: product.name },
-      })),
-  ];
+};
+
+/**
+ * Returns a refusal if open work needs a plate of the file and no other plate can do it, otherwise null.
+ * @param others the files that are to be deleted along with it
+ */
+export function checkDeletable(
+  library: Library,
+  { id, name }: LibraryFile,
+  { jobs, prints, orders, products, printers }: Work,
+  others: readonly Id[] = [],
+): Refusal | null {
+  const active = [...printers.values()].filter(({ retired }) => !retired);
+  const needsFile = (choice: Omit<PartChoice, 'colour'>, printer: Id | null = null) => {
+    const own = defaultPlate(library, choice);
+    if (own === undefined) return false;
+    const plates = platesOf(library, findPart(library, choice.part)).filter(
+      (plate) =>
+        isSamePlate(plate, own) || isInMaterial(plate, choice.material ?? mainMaterial(own.filaments)),
+    );
+    const fitting = plates.filter(({ file }) =>
+      active.some((one) => one.id === (printer ?? one.id) && fitsModel(file.printerModel, one)),
+    );
+    const files = (fitting.length > 0 ? fitting : plates).map(({ fileId }) => fileId);
+    return files.includes(id) && files.every((one) => one === id || others.includes(one));
+  };
+  const sent = [...prints.values()].filter((print) => hasLiveAttempt(print) && print.fileId === id);
+  for (const job of jobs.values()) {
+    const choice = { ...job, part: job.part ?? '', material: mainMaterial(job.materials) };
+    if (
+      job.completedAt === null &&
+      (sent.some((print) => print.job === job.id) || needsFile(choice, job.printer))
+    )
+      return { code: 'fileInUse', params: { name, job: job.id } };
+  }
+  for (const order of orders.values())
+    if (isActive(order) && order.items.some((item) => item.wanted > 0 && needsFile(item)))
+      return { code: 'fileNeeded', params: { name, by: 'order', user: order.customer } };
+  for (const product of products.values())
+    if (!product.retired && product.parts.some((choice) => needsFile(choice)))
+      return { code: 'fileNeeded', params: { name, by: 'product', user: product.name } };
+  return null;
 }

@@ -1,15 +1,31 @@
 /** Command handlers that say which plates make which part. Jobs, orders and products follow after the command. */
 import { z } from 'zod';
-import { actorCan } from '../access/actor.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
-import type { CommandResult, Meta } from '../results.ts';
+import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
-import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
-import { entryOf, findPart, latestRevision, libraryOf, lookUpPart, partOf } from './plates.ts';
-import { isSamePlate, MAX_PART_PLATES, Name, type Part, partFields, type PartPlate } from './schema.ts';
+import {
+  canBeSame,
+  entryOf,
+  findPart,
+  latestRevision,
+  libraryOf,
+  lookUpPart,
+  materialOf,
+  partOf,
+} from './plates.ts';
+import {
+  isSamePlate,
+  MAX_PART_PLATES,
+  Name,
+  type Part,
+  partFields,
+  type PartPlate,
+  type PlateRef,
+  refOf,
+} from './schema.ts';
 import { withEntries } from './stock.ts';
 
 const PlateInput = z.object({
@@ -21,25 +37,8 @@ const DescribedPlate = PlateInput.extend({
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-/** Returns a refusal if the actor is a submitter and the part is not theirs alone, otherwise null. */
-export function checkPartAccess(draft: Draft, part: Part, meta: Meta): CommandResult | null {
-  if (actorCan(draft, meta, 'jobs.manage')) return null;
-  const { principal } = meta.actor;
-  const actor = principal && 'id' in principal ? principal.id : undefined;
-  const key = byPart(part.id);
-  const jobs = draft.find('jobs', key).filter(({ completedAt }) => completedAt === null);
-  const isShared =
-    part.stock.length > 0 ||
-    draft.find('products', key).length > 0 ||
-    [...draft.find('orders', key), ...jobs].some(({ submittedBy }) => submittedBy !== actor);
-  return isShared ? refuse({ code: 'partShared', params: { name: part.name } }) : null;
-}
-
-/** Returns the part if the actor may change it, otherwise a refusal. */
-function partToChange(draft: Draft, id: Id, meta: Meta): Part | CommandResult {
-  const part = findPart(libraryOf(draft), id);
-  return part === undefined ? notFound('parts', id) : (checkPartAccess(draft, part, meta) ?? part);
-}
+const partIn = (draft: Draft, id: Id): Part | CommandResult =>
+  findPart(libraryOf(draft), id) ?? notFound('parts', id);
 
 /** Gives `target` all plates and the stock of `source`, whose id then means `target`. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
@@ -65,36 +64,35 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
  */
 export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   const source = partOf(draft, plate);
-  const isRevised = (entry: PartPlate) => isSamePlate(latestRevision(source, entry), plate);
-  const moved = source?.id === id ? [] : (source?.plates.filter(isRevised) ?? []);
-  const part = draft.get('parts', id);
-  if (part === undefined) return;
-  const plates = [...part.plates, ...moved];
+  const leadsToPlate = (entry?: PartPlate | null): boolean =>
+    entry
+      ? isSamePlate(entry, plate) || leadsToPlate(entry.replacedBy && entryOf(source, entry.replacedBy))
+      : false;
+  const moved = source?.id === id ? [] : (source?.plates.filter(leadsToPlate) ?? []);
+  const plates = [...(draft.get('parts', id)?.plates ?? []), ...moved];
   const position = plates.findIndex((entry) => isSamePlate(entry, plate));
   edit(draft, 'parts', id, { plates: position < 0 ? [...plates, plate] : plates.with(position, plate) });
   if (source === undefined || source.id === id) return;
-  const left = source.plates.filter((entry) => !moved.includes(entry) && !isSamePlate(entry, plate));
+  const left = source.plates.filter((entry) => !moved.includes(entry));
   edit(draft, 'parts', source.id, { plates: left });
   if (left.every(({ replacedBy }) => replacedBy !== null)) mergeInto(draft, source.id, id);
 }
 
-/** Makes a plate one of a part's current ones, and returns it. */
+/** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
 function takePlate(
   draft: Draft,
   id: Id,
   { fileId, plate, quantity, weightMg }: z.output<typeof DescribedPlate>,
-  meta: Meta,
 ): PartPlate | CommandResult {
   const found = lookUpPart(draft, { fileId, plateIndex: plate });
   if ('code' in found) return refuse(found);
   if (found.entry === undefined) return notFound('files', fileId);
-  const refusal = checkPartAccess(draft, found.part, meta);
-  if (refusal !== null) return refusal;
+  const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const entry: PartPlate = {
     ...found.entry,
     ...omitUndefined({ weightMg }),
     ...(quantity !== undefined && { quantity, quantityFrom: 'person' }),
-    replacedBy: null,
+    replacedBy: isCorrection ? found.entry.replacedBy : null,
   };
   putPlate(draft, id, entry);
   return entry;
@@ -120,7 +118,7 @@ export const createPart = command(
     const id = requestedId ?? draft.newId('parts');
     draft.put('parts', newRecord(partFields, { id, name, distinct: true, plates: [], createdAt: meta.at }));
     for (const plate of plates) {
-      const taken = takePlate(draft, id, plate, meta);
+      const taken = takePlate(draft, id, plate);
       if (isResult(taken)) return taken;
     }
     return accept(id);
@@ -130,8 +128,8 @@ export const createPart = command(
 export const editPart = command(
   { permission: 'jobs.submit', summary: 'Rename a part, or say that it is not one with a similar name.' },
   editSchema(partFields),
-  (draft, { id, ...fields }, meta) => {
-    const part = partToChange(draft, id, meta);
+  (draft, { id, ...fields }) => {
+    const part = partIn(draft, id);
     return isResult(part) ? part : edit(draft, 'parts', part.id, fields);
   },
 );
@@ -148,28 +146,35 @@ export const setPlate = command(
       description: 'A plate of the part. Waiting copies use the new one.',
     }),
   }),
-  (draft, { id, replaces, ...given }, meta) => {
-    const part = partToChange(draft, id, meta);
+  (draft, { id, replaces, ...given }) => {
+    const part = partIn(draft, id);
     if (isResult(part)) return part;
     const old =
       replaces && lookUpPart(draft, { part: id, fileId: replaces.fileId, plateIndex: replaces.plate });
     if (old && 'code' in old) return refuse(old);
-    const taken = takePlate(draft, part.id, given, meta);
+    const taken = takePlate(draft, part.id, given);
     if (isResult(taken)) return taken;
-    if (old?.entry) revise(draft, part.id, old.entry, taken);
+    if (old?.entry === undefined) return accept(part.id);
+    if (!canBeSame(materialOf(libraryOf(draft), old.entry), materialOf(libraryOf(draft), taken)))
+      return refuse({ code: 'otherMaterial', params: { name: part.name } });
+    revise(draft, part.id, old.entry, taken);
     return accept(part.id);
   },
 );
 
-/** A revision usually has the layout of the plate that it replaces, so a person's quantity for that beats a guess. */
-export function revise(draft: Draft, id: Id, replaced: PartPlate, revision: PartPlate): void {
-  if (isSamePlate(replaced, revision)) return;
-  const { quantity, quantityFrom } = replaced;
-  const isInherited = revision.quantityFrom === 'guess' && quantityFrom === 'person';
-  putPlate(draft, id, { ...revision, ...(isInherited && { quantity, quantityFrom }), replacedBy: null });
-  const { fileId, plateIndex } = revision;
-  const current = entryOf(draft.get('parts', id), replaced) ?? replaced;
-  putPlate(draft, id, { ...current, replacedBy: { fileId, plateIndex } });
+/**
+ * Replaces a plate of a part, or its latest revision. The new one usually has the same layout, so it inherits the figures
+ * that a person gave and that its file lacks.
+ */
+export function revise(draft: Draft, id: Id, old: PlateRef, revision: PartPlate): void {
+  const part = draft.get('parts', id);
+  const replaced = entryOf(part, latestRevision(part, old));
+  if (replaced === undefined || isSamePlate(replaced, revision)) return;
+  const { quantity, quantityFrom } =
+    revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person' ? replaced : revision;
+  const weightMg = revision.weightMg ?? replaced.weightMg;
+  putPlate(draft, id, { ...revision, quantity, quantityFrom, weightMg, replacedBy: null });
+  putPlate(draft, id, { ...replaced, replacedBy: refOf(revision) });
 }
 
 export const mergeParts = command(
@@ -181,11 +186,11 @@ export const mergeParts = command(
     parts: z.array(Id).min(1, 'must not be empty').max(MAX_PART_PLATES, `must be at most ${MAX_PART_PLATES}`),
     name: Name.optional(),
   }),
-  (draft, { id, parts, name }, meta) => {
-    const target = partToChange(draft, id, meta);
+  (draft, { id, parts, name }) => {
+    const target = partIn(draft, id);
     if (isResult(target)) return target;
     for (const other of parts) {
-      const source = partToChange(draft, other, meta);
+      const source = partIn(draft, other);
       if (isResult(source)) return source;
       mergeInto(draft, source.id, target.id);
     }

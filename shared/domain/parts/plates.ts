@@ -6,7 +6,14 @@ import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { isSamePlate, type Part, type PartChoice, type PartPlate, type PlateRef } from './schema.ts';
+import {
+  isSamePlate,
+  type Part,
+  type PartChoice,
+  type PartPlate,
+  type PlateRef,
+  type FilePlate,
+} from './schema.ts';
 
 type Table<T> = Readonly<{ get: (id: Id) => T | undefined }>;
 /** A `Shop` qualifies; for a draft, use `libraryOf`. */
@@ -66,7 +73,7 @@ export const platesOf = (library: Library, part: Part | undefined): LibraryPlate
   part?.plates.flatMap((entry) => (entry.replacedBy ? [] : (withFile(library, entry) ?? []))) ?? [];
 
 /** The plate itself, unless a revision has replaced it. */
-export function latestRevision(part: Part | undefined, plate: PlateRef): PlateRef {
+export function latestRevision<T extends PlateRef>(part: Part | undefined, plate: T): T | FilePlate {
   const revision = entryOf(part, plate)?.replacedBy;
   return revision ? latestRevision(part, revision) : plate;
 }
@@ -78,6 +85,12 @@ export function mainMaterial(filaments: readonly Amount[]): string | null {
   const weight = (filament: Amount) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0;
   const sorted = filaments.length > 1 ? filaments.toSorted((a, b) => weight(b) - weight(a)) : filaments;
   return sorted[0]?.material ?? null;
+}
+
+/** The main material of a library plate, or null if that is not known. */
+export function materialOf({ files }: Library, { fileId, plateIndex }: PlateRef): string | null {
+  const file = files.get(fileId ?? '');
+  return mainMaterial((file && findPlate(file, plateIndex))?.filaments ?? []);
 }
 
 /** Whether two materials are of one family, as far as they are known. */
@@ -122,12 +135,14 @@ export function lookUpPart(
   return { part, entry: entryOf(part, plate) };
 }
 
+export const isChanged = (before: Part | undefined, part: Part | undefined): boolean =>
+  part?.name !== before?.name || part?.plates !== before?.plates;
+
 /** The parts whose name or plates the current command has changed, or whose files it has added. */
 export function changedParts(draft: Draft): Set<Id> {
   const ids = new Set<Id>();
   for (const { table, id, before } of draft.touched()) {
-    const part = table === 'parts' ? draft.get(table, id) : undefined;
-    if (table === 'parts' && (part?.name !== before?.name || part?.plates !== before?.plates)) ids.add(id);
+    if (table === 'parts' && isChanged(before, draft.get(table, id))) ids.add(id);
     if (table === 'files' && before === undefined)
       for (const owner of draft.find('parts', byFile(id))) ids.add(owner.id);
   }

@@ -9,18 +9,22 @@ export const MAX_PART_PLATES = 100;
 /** A name, long enough for a file's name with its plate number. */
 export const Name = requiredLine(300);
 
-const PlateRef = z.strictObject({ fileId: z.string(), plateIndex: Count });
-/** One plate of a library file. Both fields are null in a job or a print without one. */
+export const FilePlate = z.strictObject({ fileId: z.string(), plateIndex: Count });
+/** One plate of a library file. */
+export type FilePlate = Readonly<z.output<typeof FilePlate>>;
+/** The same, but both fields are null in a job or a print without one. */
 export type PlateRef = Readonly<{ fileId: string | null; plateIndex: number | null }>;
 
 export const isSamePlate = (a: PlateRef, b: PlateRef) =>
   a.fileId === b.fileId && a.plateIndex === b.plateIndex;
 
-export const PartPlate = PlateRef.extend({
+export const refOf = ({ fileId, plateIndex }: FilePlate): FilePlate => ({ fileId, plateIndex });
+
+export const PartPlate = FilePlate.extend({
   quantity: Count.meta({ description: 'How many of the part one print makes.' }),
   quantityFrom: z.enum(['guess', 'file', 'person']),
   weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
-  replacedBy: PlateRef.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
+  replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
 }).readonly();
 export type PartPlate = z.output<typeof PartPlate>;
 

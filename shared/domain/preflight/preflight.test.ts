@@ -440,11 +440,8 @@ describe('the check before `starting`', () => {
   });
 
   it('checks the file that was uploaded, although another would now suit the nozzle', () => {
-    const shop = shopWith({ machine: { nozzles: [nozzle(400)] } }).do(file('wide.gcode', { nozzleUm: 600 }), {
-      type: 'job.edit',
-      id: 'J',
-      alternateFiles: [{ fileId: fileId('wide.gcode') }],
-    });
+    const shop = shopWith({ machine: { nozzles: [nozzle(400)] } }).do(file('wide.gcode', { nozzleUm: 600 }));
+    shop.do({ type: 'part.setPlate', id: shop.job('J').part!, fileId: fileId('wide.gcode') });
     expect(dispatch(shop)).toBe(true);
     shop.do(reportsOf(shop, 'P').machine({ nozzles: [nozzle(600)] }));
     expect(commit(shop)).toMatchObject(refusedFor('nozzle'));

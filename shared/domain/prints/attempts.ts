@@ -9,7 +9,7 @@ import { unconfirmedReason } from '../machines/confirmation.ts';
 import { confirmByEjection } from '../ejection/handlers.ts';
 import { accept, command, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
-import type { Job, Printer } from '../model.ts';
+import type { Job, Print, Printer } from '../model.ts';
 import {
   type ConnectedPrinter,
   CONTROL_OFF,
@@ -131,8 +131,11 @@ function returnConfirmation(draft: Draft, print: AttemptedPrint): void {
     editConfirmation(draft, print.printer, { usedBy: null });
 }
 
+export const isUploading = (print: Print): print is AttemptedPrint =>
+  hasLiveAttempt(print) && print.attempt.state === 'uploading';
+
 /** Calls off a print whose start cannot have been sent. As after a failed preflight, the plate is as clear as it was. */
-function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
+export function withdrawUpload(draft: Draft, print: AttemptedPrint): void {
   const job = draft.get('jobs', print.job);
   if (job === undefined) return;
   returnConfirmation(draft, print);
@@ -145,7 +148,7 @@ export function withdrawUploads(draft: Draft, jobs: readonly Job[], needed: numb
   const running = jobs.flatMap((job) => runningPrints(draft, job)).filter(({ substitute }) => !substitute);
   let surplus = sumBy(running, 'parts') - needed;
   for (const print of running.reverse())
-    if (hasLiveAttempt(print) && print.attempt.state === 'uploading' && print.parts <= surplus) {
+    if (isUploading(print) && print.parts <= surplus) {
       withdrawUpload(draft, print);
       surplus -= print.parts;
     }

@@ -1,37 +1,51 @@
 /** Brings jobs and running prints up to date with their parts. It is not logged, so an undo is followed in the same way. */
 import { needsApproval } from '../access/actor.ts';
-import { isSameValue } from '../canonical.ts';
 import { edit } from '../handler.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
-import { setApproval } from '../jobs/handlers.ts';
+import { askForApproval } from '../jobs/handlers.ts';
 import { releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
 import { entryOf, partOf } from '../parts/plates.ts';
+import { isSamePlate } from '../parts/schema.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
+import { isUploading, withdrawUpload } from './attempts.ts';
 import { runningPrints } from './lookup.ts';
 import { replan } from './rejects.ts';
 
-/** @param parts those that the command has changed */
-export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta): void {
-  const jobs = [...parts].flatMap((part) => draft.find('jobs', byPart(part)));
-  for (const job of jobs) {
-    const { part, name, followsFile } = withCurrentPlate(draft, job);
-    if (job.completedAt !== null) {
-      edit(draft, 'jobs', job.id, { part, name, followsFile });
-      continue;
-    }
-    const platesBefore = draft.original('parts', job.part ?? '')?.plates;
-    const hasOtherPlates = platesBefore && !isSameValue(platesBefore, draft.get('parts', part ?? '')?.plates);
-    for (const print of runningPrints(draft, job))
-      edit(draft, 'prints', print.id, { parts: entryOf(partOf(draft, print), print)?.quantity });
-    changePlate(draft, job, withCurrentPlate(draft, job));
-    const changed = draft.get('jobs', job.id);
-    if (hasOtherPlates && changed?.completedAt === null && needsApproval(draft, meta))
-      setApproval(draft, changed, 'pending');
+/**
+ * @param parts those that the command has changed
+ * @param isUndo whether the command was an undo, which may give a job a plate that has been replaced or moved since
+ */
+export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
+  const ids = new Set([...parts].flatMap((part) => draft.find('jobs', byPart(part))).map(({ id }) => id));
+  if (isUndo) for (const { table, id } of draft.touched()) if (table === 'jobs') ids.add(id);
+  for (const id of ids) {
+    const job = draft.get('jobs', id);
+    if (!job?.part && !job?.fileId) continue;
+    const next = withCurrentPlate(draft, job);
+    const { part, name, namedPlate } = next;
+    if (job.completedAt === null) followOpenJob(draft, job, next);
+    else edit(draft, 'jobs', id, { part, name, namedPlate });
+    const hasOtherPlates =
+      draft.original('parts', job.part ?? '')?.plates !== draft.get('parts', part ?? '')?.plates;
+    if (hasOtherPlates && needsApproval(draft, meta)) askForApproval(draft, id);
   }
+}
+
+function followOpenJob(draft: Draft, job: Job, next: Job): void {
+  for (const print of runningPrints(draft, job))
+    edit(draft, 'prints', print.id, {
+      parts: entryOf(partOf(draft, print), print)?.quantity,
+      // A print without an estimate has its job's, which is about to be another plate's.
+      estimateSeconds: print.estimateSeconds ?? (isSamePlate(job, next) ? null : job.estimateSeconds),
+    });
+  changePlate(draft, job, next);
+  const part = draft.get('parts', next.part ?? '');
+  for (const print of runningPrints(draft, job))
+    if (isUploading(print) && entryOf(part, print)?.replacedBy !== null) withdrawUpload(draft, print);
 }
 
 /** Stores an open job whose plate has other figures now, and recounts its copies and reservations. */

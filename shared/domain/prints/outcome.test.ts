@@ -3,6 +3,8 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { needsTrialPrint } from '../machines/confirmation.ts';
 import { RECENT_JOBS } from '../state/archive-append.ts';
 import { clearPlate, connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { fileId } from '../testing/files.ts';
+import { plateFile } from '../testing/parts.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { isUnresolved } from './resolution.ts';
 
@@ -37,7 +39,7 @@ describe('a corrected outcome', () => {
   it.each(['failed', 'cancelled'] as const)(
     'counts the parts of a %s print, but leaves its plate',
     (outcome) => {
-      shop.do(fileJob('J', { partsPerPlate: 2 }));
+      shop.do(plateFile('pair', { quantity: 2 }), fileJob('J', { fileId: fileId('pair') }));
       const id = print('P1', outcome);
       const before = [shop.job('J'), shop.print(id), shop.spool('S1'), failures('P1')];
       correct(id, 'done');

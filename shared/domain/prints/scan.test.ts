@@ -4,17 +4,19 @@ import { OFFLINE_REPORT } from '../../contract/printer-status.ts';
 import { planDispatch } from '../../dispatch/planner.ts';
 import { ENGLISH } from '../../i18n/translator.ts';
 import type { Plate } from '../files/schema.ts';
+import { variantFor } from '../jobs/variants.ts';
 import { ShopFacts } from '../preflight/facts.ts';
 import { drain } from '../steps.ts';
 import { fileJob } from '../testing/connected.ts';
 import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { file, fileId, plate } from '../testing/files.ts';
-import type { ShopFixture } from '../testing/shop-fixture.ts';
+import { partOfFiles } from '../testing/parts.ts';
+import { printer, type ShopFixture } from '../testing/shop-fixture.ts';
 
 const ID = fileId('loop');
 const pla = (weightMg: number) => [{ tool: 0, material: 'PLA', colourHex: null, weightMg, lengthMm: null }];
 const requiredVolume = { widthMm: null, depthMm: null, heightMm: 9.8 };
-const { scan: _scan, ...SUMMARY } = plate({ filaments: pla(2_000), requiredVolume });
+const { scan: _scan, partCount: _partCount, ...SUMMARY } = plate({ filaments: pla(2_000), requiredVolume });
 const LOOPED = plate({
   filaments: pla(10_000),
   estimateSeconds: 18_000,
@@ -66,10 +68,21 @@ describe('a scan', () => {
     });
   });
 
-  it('updates an alternate file', () => {
-    shop.do(file('other', { printerModel: 'XL' }));
-    queue({ fileId: fileId('other'), alternateFiles: [{ fileId: ID }] }).do(scan());
-    expect(shop.job('J')).toMatchObject({ partsPerPlate: 1, alternateFiles: [{ objectCount: 5 }] });
+  it("updates the quantity of another plate of a job's part, but not the job", () => {
+    shop.do(file('other', { printerModel: 'XL' }), partOfFiles('loop', 'other', 'loop'));
+    queue({ fileId: fileId('other') }).do(scan());
+    expect(shop.job('J').partsPerPlate).toBe(1);
+    expect(variantFor(shop, shop.job('J'), shop.printer('P1'))).toMatchObject({
+      partsPerPlate: 5,
+      estimateSeconds: 18_000,
+    });
+  });
+
+  it('leaves a finished print as it was', () => {
+    shop.do(printer('Manual'));
+    queue({ parts: 6 }).do({ type: 'job.start', id: 'J', printer: 'Manual', spool: 'S2', anyway: true });
+    shop.do({ type: 'job.finish', id: 'J' }, scan());
+    expect(shop.job('J')).toMatchObject({ goodParts: 1, copies: 2 });
   });
 
   it("updates a print that was started by hand, which gets no ejection from the summary's height", () => {

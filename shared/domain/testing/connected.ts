@@ -8,6 +8,7 @@ import { type Machine, type Nozzle, type TrayFacts, UNKNOWN_MACHINE } from '../m
 import type { Attempt } from '../prints/schema.ts';
 import { type } from './commands.ts';
 import { file, fileId } from './files.ts';
+import { plateFile } from './parts.ts';
 import { printer, ShopFixture, spool } from './shop-fixture.ts';
 import type { Reading } from '../prints/usage-schema.ts';
 import type { Print } from '../prints/schema.ts';
@@ -334,7 +335,8 @@ const logsOf = (anyStep: fc.Arbitrary<Step>) =>
       { type: 'spool.move', id: 'S3', printer: 'P1', slot: 2 },
       fileJob('A'),
       fileJob('B', { copies: 3, spool: 'S1' }),
-      fileJob('C', { parts: 5, partsPerPlate: 2 }),
+      plateFile('pair', { quantity: 2 }),
+      fileJob('C', { parts: 5, fileId: fileId('pair') }),
     ];
     const shop = new ShopFixture().do(...log);
     for (const [build, id] of steps) {

@@ -20,12 +20,19 @@ export function plateFile(name: string, spec: PlateSpec = {}) {
   return file(name, { printerModel: model, plates });
 }
 
+/** The command that makes one part, called `id`, of the first plates of these files. */
+export const partOfFiles = (id: string, ...names: readonly string[]): CommandInput => ({
+  type: 'part.create',
+  id,
+  name: id,
+  plates: names.map((name) => ({ fileId: fileId(name) })),
+});
+
 /**
  * The commands that add a file for each plate, and a part called `id` that has them all:
  * `shop.do(...part('clip', { quantity: 4 }, { model: 'K1C', quantity: 6 }))`. The second file is `fileId('clip-K1C')`.
  */
 export function part(id: string, ...plates: readonly PlateSpec[]): (CommandInput | InternalCommand)[] {
   const files = plates.map((spec) => plateFile(spec.name ?? `${id}-${spec.model ?? 'MK4S'}`, spec));
-  const taken = files.map(({ name }) => ({ fileId: fileId(name) }));
-  return [...files, { type: 'part.create', id, name: id, plates: taken }];
+  return [...files, partOfFiles(id, ...files.map(({ name }) => name))];
 }

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { Command, CommandInput, InternalCommand } from '../commands.ts';
 import { withSetup, maybe, mg, nullable, type, used } from './commands.ts';
 import { file, plate } from './files.ts';
+import { partOfFiles } from './parts.ts';
 
 const jobId = fc.constant('J-0001');
 const spoolId = fc.constantFrom('S-0001', '🧵e\u0301');
@@ -171,35 +172,30 @@ const partsHistory = fc.array(
   { maxLength: 40, size: 'max' },
 );
 
-/** Two parts on a plate, for the second printer. */
-const voronFile = file('voron.gcode', {
-  printerModel: 'Voron 2.4',
-  plates: [
-    plate({
-      objectCount: 2,
-      filaments: [{ tool: 0, material: 'PLA', colourHex: null, weightMg: 25, lengthMm: null }],
-    }),
-  ],
-});
+const plateFor = (printerModel: string, objectCount: number, weightMg: number) =>
+  file(printerModel, {
+    printerModel,
+    plates: [
+      plate({
+        objectCount,
+        filaments: [{ tool: 0, material: 'PLA', colourHex: null, weightMg, lengthMm: null }],
+      }),
+    ],
+  });
 
-/** One job's history with rejected parts, on printers whose plates hold different numbers of them. */
+/** One job's history with rejected parts. Unless it has no file, its printers' plates hold different numbers of them. */
 export const partsLogs: fc.Arbitrary<readonly (Command | InternalCommand)[]> = fc
   .tuple(
     fc.record({ spool: nullable(spoolId), parts: fc.option(parts, { freq: 2 }), partsPerPlate: copies }),
+    fc.constantFrom({ part: 'clip' }, { file: 'a.gcode', weightMg: 30, material: 'PLA' }),
     partsHistory,
   )
-  .map(([order, inputs]) => [
-    voronFile,
+  .map(([order, source, inputs]) => [
+    plateFor('MK4S', order.partsPerPlate, 30),
+    plateFor('Voron 2.4', 2, 25),
     ...withSetup([
-      {
-        type: 'job.create',
-        id: 'J-0001',
-        file: 'a.gcode',
-        weightMg: 30,
-        material: 'PLA',
-        alternateFiles: [{ fileId: voronFile.id }],
-        ...order,
-      },
+      partOfFiles('clip', 'MK4S', 'Voron 2.4'),
+      { type: 'job.create', id: 'J-0001', ...source, ...order },
       ...inputs,
     ]),
   ]);

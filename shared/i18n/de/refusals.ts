@@ -117,6 +117,8 @@ export const refusals: Translation<typeof english> = {
   duplicateSku: 'Die SKU {{sku}} gehört bereits zu {{name}}.',
   otherPart:
     'Hier passt nur eine Platte von {{name}}. Diese Platte zu {{name}} hinzufügen oder als eigenen Auftrag einreihen.',
+  otherMaterial:
+    'Eine Revision muss aus demselben Material sein. Stattdessen als weitere Platte zu {{name}} hinzufügen.',
   partShared:
     '{{name}} ist auf Lager oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
   plateQuantity:

@@ -106,6 +106,7 @@ export const refusals = {
   duplicateSku: 'The SKU {{sku}} already belongs to {{name}}.',
   otherPart:
     'Only a plate of {{name}} can be used here. Add this plate to {{name}}, or queue it as a job of its own.',
+  otherMaterial: 'A revision must be in the same material. Add this to {{name}} as another plate instead.',
   partShared: '{{name}} is in stock, or a product or someone else uses it. Ask an operator to change it.',
   plateQuantity:
     'This plate makes {{quantity}} of {{name}}. If that is wrong, correct it on the page of the part.',
