@@ -241,7 +241,10 @@ describe('invariants after every command', () => {
         for (const append of done) {
           const activity = append.entity as Activity;
           expect(activity).toMatchObject({ operator: 'Ada', workstation: 'Office', action: command.type });
-          for (const { table, id, before, after } of activity.changes) {
+          // A plate gets its part without an entry.
+          for (const { table, id, before, after } of activity.changes.filter(
+            (one) => one.table !== 'parts',
+          )) {
             const known = mirror.get(`${table}/${id}`);
             expect(known === undefined).toBe(before === null);
             for (const [name, value] of Object.entries(before ?? {}))

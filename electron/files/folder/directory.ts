@@ -78,22 +78,6 @@ export async function hashEntry(entry: Entry, signal: AbortSignal): Promise<stri
   }
 }
 
-/** Whether the file's first `sizeBytes` bytes have the SHA-256 hash `id`. Rejects like `readEntry`. */
-export async function beginsWith(
-  entry: Entry,
-  { id, sizeBytes }: Readonly<{ id: string; sizeBytes: number }>,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const hash = createHash('sha256');
-  let left = sizeBytes;
-  for await (const chunk of readEntry(entry, signal)) {
-    hash.update(chunk.subarray(0, left));
-    left -= chunk.length;
-    if (left <= 0) break;
-  }
-  return hash.digest('hex') === id;
-}
-
 /** Stands in for the hash of a file that cannot be read. */
 export const fallbackId = ({ name, sizeBytes, modifiedAt }: Entry): string =>
   createHash('sha256').update(`${name}/${sizeBytes}/${modifiedAt}`).digest('hex');

@@ -2,6 +2,7 @@
 import type { LibraryErrorCode } from '#shared/contract/library.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { mayBeCut } from '#shared/domain/files/schema.ts';
+import { exportKey } from '#shared/domain/folder/handlers.ts';
 import type { RejectedFile } from '#shared/domain/folder/schema.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { LibraryFile, State } from '#shared/domain/model.ts';
@@ -12,13 +13,13 @@ import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts'
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { FileLibrary, UploadCheck } from '../library/library.ts';
 import { judgeCompleteness } from '../slicer/completeness.ts';
-import { beginsWith, type Entry, readEntry } from './directory.ts';
+import { type Entry, readEntry } from './directory.ts';
 
 export type ImportPorts = Readonly<{
   /** This workstation's id. */
   self: string;
   shop: () => State;
-  library: Pick<FileLibrary, 'add'>;
+  library: Pick<FileLibrary, 'add' | 'scan'>;
   /** Like `Workstation.execute`. */
   submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
   /** See `Workstation.barrier`. */
@@ -69,15 +70,19 @@ export async function importEntry(
   if (seenFiles.has(hash)) {
     const known = files.get(hash);
     // A new name may supply the material that was missing.
-    return known?.unqueuedPlates.length ? queuePlates(ports, known, entry.name) : 'done';
+    const isNews = known && (known.unqueuedPlates.length > 0 || !isLatestExport(ports, known, entry.name));
+    return isNews ? queuePlates(ports, known, entry.name) : 'done';
   }
   try {
     const { file } = await ports.library.add(entry.name, readEntry(entry, signal), {
       sizeBytes: entry.sizeBytes,
       check: (copy) => checkCopy(candidate, copy),
     });
-    const isQueued = await continuesImport(ports, entry, signal);
-    return await queuePlates(ports, isQueued ? { ...file, plates: [] } : file, entry.name);
+    // Plates are compared by their scans, and `add` does not wait for that of a large file.
+    await ports.library.scan(file.id).catch((error: unknown) => {
+      if (isShopBusy(error)) throw error;
+    });
+    return await queuePlates(ports, file, entry.name);
   } catch (error) {
     if (error instanceof NotReady) return error.outcome;
     if (error instanceof LibraryError) return REASONS[error.code] ?? 'unreadable';
@@ -88,16 +93,9 @@ export async function importEntry(
   }
 }
 
-/** Whether the file was queued before it had grown to this size, because its writer stalled after the end of the program. */
-async function continuesImport({ shop }: ImportPorts, entry: Entry, signal: AbortSignal): Promise<boolean> {
-  const { files, seenFiles } = shop();
-  const shorter = [...files.values()].filter(
-    ({ id, name, sizeBytes, unqueuedPlates }) =>
-      name === entry.name && sizeBytes < entry.sizeBytes && seenFiles.has(id) && unqueuedPlates.length === 0,
-  );
-  // A file that showed no end has not started, so the finished one needs a job of its own.
-  for (const file of shorter) if (!mayBeCut(file) && (await beginsWith(entry, file, signal))) return true;
-  return false;
+function isLatestExport({ self, shop }: ImportPorts, { id }: LibraryFile, name: string): boolean {
+  const folder = shop().watchedFolders.get(self);
+  return folder !== undefined && shop().seenFiles.get(exportKey(folder, name))?.plates[0]?.fileId === id;
 }
 
 /** Checks the library's own copy of the file, which its writer can no longer change. */
@@ -113,6 +111,6 @@ async function queuePlates({ self, submit }: ImportPorts, file: LibraryFile, nam
     plateIndex: index,
     ...jobFieldsFromName(file, name, index),
   }));
-  const { ok } = await submit({ type: 'folder.import', workstation: self, fileId: file.id, plates });
+  const { ok } = await submit({ type: 'folder.import', workstation: self, fileId: file.id, name, plates });
   return ok ? 'done' : 'changed';
 }

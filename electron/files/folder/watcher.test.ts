@@ -15,7 +15,8 @@ import { listFolder, readEntry } from './directory.ts';
 import { createWatchedShop } from './testing/watched-shop.ts';
 
 const SIGN = readFileSync(samplePath('first-aid-sign.gcode'));
-const OTHER = Buffer.concat([Buffer.from('; second try\n'), SIGN]);
+const SIGN_AGAIN = Buffer.concat([Buffer.from('; second try\n'), SIGN]);
+const OTHER = Buffer.concat([Buffer.from('M140 S65\n'), SIGN]);
 const TWO_PLATES = readFileSync(samplePath('parts-box.gcode.3mf'));
 const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
 const NO_MATERIAL = Buffer.from(
@@ -85,10 +86,25 @@ describe('importing', () => {
     ]);
   });
 
-  it('queues changed contents under the same name again', async () => {
-    const { save, pass, jobs } = await watching();
-    for (const contents of [SIGN, OTHER]) await save('sign.gcode', contents).then(() => pass());
-    expect(jobs()).toEqual(['sign.gcode', 'sign.gcode']);
+  it('replaces the job of a file that is overwritten, across restarts and with two workstations', async () => {
+    const { shop, save, pass, start, watch, world } = await watching();
+    await watch('b');
+    for (const contents of [SIGN, OTHER, SIGN]) {
+      await save('sign.gcode', contents).then(() => pass());
+      expect([...shop.jobs.values()]).toMatchObject([{ status: 'Queued', fileId: sha256(contents) }]);
+      const { entries } = world;
+      for (const self of ['a', 'b']) start(self);
+      await pass();
+      expect(world.entries).toBe(entries);
+    }
+  });
+
+  it('does not queue a plate again whose export differs only in its comments', async () => {
+    const { shop, save, pass, jobs } = await watching();
+    await save('sign.gcode', SIGN).then(() => pass());
+    shop.do({ type: 'job.cancel', id: 'J-0001' });
+    await save('sign.gcode', SIGN_AGAIN).then(() => pass());
+    expect([jobs(), shop.files.size]).toEqual([['sign.gcode'], 2]);
   });
 
   it('queues a file once if its writer stalls in the comments at its end', async () => {
@@ -158,7 +174,7 @@ describe('a file that is being written', () => {
     expect([jobs().length, today()]).toEqual([plates, []]);
   });
 
-  it('takes a file that shows no end once it is quiet, and gives the rest of it a new job', async () => {
+  it('takes a file that shows no end once it is quiet, and gives its job the rest of it', async () => {
     const { save, pass, path, jobs, shop } = await watching();
     await save(
       'part_PLA.gcode',
@@ -170,7 +186,7 @@ describe('a file that is being written', () => {
     expect([jobs().length, [...shop.files.values()][0]?.plates[0]?.mayBeCut]).toEqual([1, true]);
     await appendFile(path('part_PLA.gcode'), 'G1 X3 Z0.6 E100\nM84\n');
     await pass(3, MINUTE_MS);
-    expect(jobs()).toHaveLength(2);
+    expect([...shop.jobs.values()]).toMatchObject([{ fileId: [...shop.files.keys()][1] }]);
   });
 
   it('waits for a preallocated file whose size and times never change', async () => {
@@ -321,7 +337,9 @@ describe('what needs a person', () => {
   it('shows a file that cannot be read or stored, and takes it once it can be', async () => {
     const { save, pass, start, today, jobs, path } = await watching();
     await save('sign.gcode', SIGN);
-    start('a', { library: { add: () => Promise.reject(new LibraryError('diskFull')) } });
+    start('a', {
+      library: { add: () => Promise.reject(new LibraryError('diskFull')), scan: () => Promise.resolve() },
+    });
     await pass();
     expect(today()).toEqual(['sign.gcode: The workstation’s disk is full.']);
     // Permissions would not stop a test that runs as root.

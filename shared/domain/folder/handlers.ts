@@ -6,13 +6,14 @@ import { MAX_PLATES, Sha256 } from '../files/schema.ts';
 import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
 import { Count, PlateIndex } from '../quantities.ts';
-import { settingsOf } from '../settings/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
+import { takeExport } from './exports.ts';
 import {
   FolderPath,
   FolderProblem,
   MAX_REJECTED_FILES,
   RejectedFile,
+  type WatchedFolder,
   watchedFolderFields,
 } from './schema.ts';
 
@@ -58,7 +59,7 @@ export const skipFiles = command(
   { permission: null },
   OfWorkstation.extend({ ids: z.array(Sha256).max(MAX_SKIPPED_FILES) }),
   (draft, { workstation, ids }) => {
-    for (const id of ids) draft.put('seenFiles', { id: skipKey(workstation, id) });
+    for (const id of ids) draft.put('seenFiles', { id: skipKey(workstation, id), plates: [] });
     return accept(workstation);
   },
 );
@@ -88,25 +89,30 @@ const PlateJob = z.object({
 });
 
 /**
- * Queues a job for each plate of a library file, unless that has been done. A plate that makes no job, usually for lack of
+ * Queues a job for each plate of a library file that is new work. A plate that makes no job, usually for lack of
  * a material or weight, is left for a person. Anyone who can write to the folder counts as a submitter.
  */
 export const importFile = command(
   { permission: null },
-  OfWorkstation.extend({ fileId: Sha256, plates: z.array(PlateJob).max(MAX_PLATES) }),
-  (draft, { workstation, fileId, plates }, meta) => {
-    if (!draft.get('watchedFolders', workstation)) return NOT_WATCHED;
+  OfWorkstation.extend({
+    fileId: Sha256,
+    /** The file's name in the folder. */
+    name: z.string().max(1_024),
+    plates: z.array(PlateJob).max(MAX_PLATES),
+  }),
+  (draft, { workstation, fileId, name, plates }, meta) => {
+    const folder = draft.get('watchedFolders', workstation);
+    if (folder === undefined) return NOT_WATCHED;
     const file = draft.get('files', fileId);
     if (file === undefined) return notFound('files', fileId);
-    const isSeen = draft.get('seenFiles', fileId) !== undefined;
-    const approval = settingsOf(draft.access).approvalRequired ? 'pending' : null;
+    const work = [...takeExport(draft, exportKey(folder, name), file), ...file.unqueuedPlates];
+    const approval = draft.settings.approvalRequired ? 'pending' : null;
     const unqueuedPlates: number[] = [];
-    for (const plate of plates) {
-      if (isSeen && !file.unqueuedPlates.includes(plate.plateIndex)) continue;
+    for (const plate of plates.filter(({ plateIndex }) => work.includes(plateIndex))) {
       const { ok } = createJob.handle(draft, createJob.schema.parse({ ...plate, fileId, approval }), meta);
       if (!ok) unqueuedPlates.push(plate.plateIndex);
     }
-    if (!isSeen) draft.put('seenFiles', { id: fileId });
+    draft.put('seenFiles', { id: fileId, plates: [] });
     return edit(draft, 'files', fileId, { unqueuedPlates });
   },
 );
@@ -124,12 +130,15 @@ export const dismissFile = command(
       const rejected = folder.rejected.filter(({ id }) => id !== file);
       if (rejected.length === folder.rejected.length) continue;
       draft.put('watchedFolders', { ...folder, rejected });
-      draft.put('seenFiles', { id: file });
+      draft.put('seenFiles', { id: file, plates: [] });
     }
     if (draft.get('files', file)) edit(draft, 'files', file, { unqueuedPlates: [] });
     return accept(file);
   },
 );
+
+/** Identifies a name in a folder. Workstations know a share by different paths, so each has its own record. */
+export const exportKey = ({ id, path }: WatchedFolder, name: string) => `${id}/${path}/${name}`;
 
 /** Marks contents that were in a workstation's folder when it was chosen. Another workstation may still import them. */
 export const skipKey = (workstation: string, hash: string) => `${hash}/${workstation}`;

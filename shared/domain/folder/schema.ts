@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { Sha256 } from '../files/schema.ts';
+import { FilePlate } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
 
@@ -39,7 +40,8 @@ export const watchedFolderFields = {
 export type WatchedFolder = RecordOf<typeof watchedFolderFields>;
 
 /**
- * Contents that are not imported again. The id is their hash if that holds for the whole shop, or else a `skipKey`.
+ * What watched folders have held. Contents that are not imported again have their hash as the id if that holds for the
+ * whole shop, or else a `skipKey`. A name in a folder has an `exportKey`, and the plates last exported under it.
  * Rows are never deleted, because a file can stay in the folder long after its job and its library file are gone.
  */
-export const seenFileFields = { id: managed(z.string()) };
+export const seenFileFields = { id: managed(z.string()), plates: managed(z.array(FilePlate).default([])) };

@@ -124,7 +124,7 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   const ref = refOf(plate);
   const named = { ...body, ...ref, part: part.id, name: part.name };
   if (job !== undefined && isSamePlate(job, plate)) return named;
-  return fillIn(draft, plate, { ...named, namedPlate: entry ? ref : null }, job);
+  return fillIn(draft, plate, job ? named : { ...named, namedPlate: entry && ref }, job);
 }
 
 /** A job can answer the guess for a plate that no order or product uses. Any other change is made on the part. */

@@ -4,7 +4,7 @@ import { edit } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
 import type { Job, Part, Print } from '../model.ts';
 import { measure, printingSpan } from '../prints/cost.ts';
-import { type BookedCost, NO_COST } from '../prints/usage-schema.ts';
+import { addCost, type BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -12,11 +12,6 @@ import type { Id } from '../text.ts';
 import { findPart, libraryOf } from '../parts/plates.ts';
 
 export const MILLICENTS_PER_CENT = 1_000;
-
-export const addCost = (a: BookedCost, b: BookedCost, sign: 1 | -1 = 1): BookedCost => ({
-  millicents: a.millicents + sign * b.millicents,
-  gaps: a.gaps + sign * b.gaps,
-});
 
 /** The share of `count` parts in what `of` parts cost. */
 export function shareOf({ millicents, gaps }: BookedCost, count: number, of: number): BookedCost {

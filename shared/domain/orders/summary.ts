@@ -2,8 +2,8 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
-import type { BookedCost } from '../prints/usage-schema.ts';
-import { addCost, MILLICENTS_PER_CENT, shareOf } from './cost.ts';
+import { addCost, type BookedCost } from '../prints/usage-schema.ts';
+import { MILLICENTS_PER_CENT, shareOf } from './cost.ts';
 import {
   goodPartsOf,
   hasUnknownSku,

@@ -6,7 +6,7 @@ import { ENTITIES } from '../entities.ts';
 import { accept, edit, refuse } from '../handler.ts';
 import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { mergeInto } from '../parts/handlers.ts';
+import { mergeInto, unmerge } from '../parts/handlers.ts';
 import type { Part } from '../parts/schema.ts';
 import { negated, sameAs, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
@@ -81,12 +81,15 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
       if (withdrawStock(draft, change.id, added.quantity, sameAs(added), meta) > 0)
         return changedSince(change);
   }
+  for (const { id, before } of changes) if (before?.mergedInto === null) unmerge(draft, id);
   for (const { id, before, after } of changes) {
     const { stock: left = [] }: Partial<Part> = after ?? {};
-    const { stock: found = [], ...fields }: Partial<Part> = before ?? { plates: [] };
-    edit(draft, 'parts', id, fields);
+    const { stock: found = [], name, plates }: Partial<Part> = before ?? { plates: [] };
+    edit(draft, 'parts', id, { name, plates });
     addStock(draft, id, withEntries(found, negated(left)));
   }
+  for (const { id, before } of changes)
+    if (typeof before?.mergedInto === 'string') mergeInto(draft, id, before.mergedInto);
   // What has come to a new part since goes to the one that its plates return to.
   const [first, source] = changes;
   if (first?.before === null && source !== undefined) mergeInto(draft, first.id, source.id);

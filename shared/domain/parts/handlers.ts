@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
+import { addCost } from '../prints/usage-schema.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -40,22 +41,33 @@ const DescribedPlate = PlateInput.extend({
 const partIn = (draft: Draft, id: Id): Part | CommandResult =>
   findPart(libraryOf(draft), id) ?? notFound('parts', id);
 
+/** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
+function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sign: 1 | -1): void {
+  edit(draft, 'parts', target.id, {
+    printed: Math.max(0, target.printed + sign * printed),
+    printCost: addCost(target.printCost, printCost, sign),
+  });
+}
+
 /** Gives `target` all plates and the stock of `source`, whose id then means `target`. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
-  const source = draft.get('parts', sourceId);
-  const target = draft.get('parts', targetId);
+  const source = findPart(libraryOf(draft), sourceId);
+  const target = findPart(libraryOf(draft), targetId);
   if (source === undefined || target === undefined || source === target) return;
-  draft.put('parts', {
-    ...target,
+  edit(draft, 'parts', target.id, {
     plates: [...target.plates, ...source.plates],
     stock: withEntries(target.stock, source.stock),
-    printed: target.printed + source.printed,
-    printCost: {
-      millicents: target.printCost.millicents + source.printCost.millicents,
-      gaps: target.printCost.gaps + source.printCost.gaps,
-    },
   });
-  draft.put('parts', { ...source, plates: [], stock: [], mergedInto: target.id });
+  addTotals(draft, source, target, 1);
+  edit(draft, 'parts', source.id, { plates: [], stock: [], mergedInto: target.id });
+}
+
+/** Makes a merged part one of its own again. The caller returns its plates and stock. */
+export function unmerge(draft: Draft, id: Id): void {
+  const source = draft.get('parts', id);
+  const target = findPart(libraryOf(draft), source?.mergedInto ?? null);
+  if (source && target) addTotals(draft, source, target, -1);
+  edit(draft, 'parts', id, { mergedInto: null });
 }
 
 /**

@@ -205,6 +205,11 @@ export const BookedCost = z.strictObject({
 export type BookedCost = Readonly<z.output<typeof BookedCost>>;
 export const NO_COST: BookedCost = { millicents: 0, gaps: 0 };
 
+export const addCost = (a: BookedCost, b: BookedCost, sign: 1 | -1 = 1): BookedCost => ({
+  millicents: a.millicents + sign * b.millicents,
+  gaps: a.gaps + sign * b.gaps,
+});
+
 /**
  * `amount` was guessed or estimated. `spool` means that some filament was charged to none, and `reportedSpool` that a
  * Spoolman client named another spool than the records.

@@ -50,7 +50,7 @@ export async function createWatchedShop() {
     };
     const watcher = new FolderWatcher({
       ...ports,
-      library: { add },
+      library: { add, scan: (id) => library.scan(id) },
       now: () => world.now,
       isSuperseded: () => false,
       log: testLogger(errors),

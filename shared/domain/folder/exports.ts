@@ -1,0 +1,122 @@
+/** Decides, plate by plate, whether a file in a watched folder is new work, a correction or the same again. */
+import { hasPeople } from '../access/permissions.ts';
+import { markQueued } from '../files/handlers.ts';
+import type { LibraryFile } from '../files/schema.ts';
+import { edit } from '../handler.ts';
+import { askForApproval } from '../jobs/handlers.ts';
+import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts';
+import { variantsOf } from '../jobs/variants.ts';
+import { isShared } from '../parts/access.ts';
+import { putPlate, revise } from '../parts/handlers.ts';
+import {
+  entryOf,
+  isInMaterial,
+  latestRevision,
+  type LibraryPlate,
+  libraryOf,
+  mainMaterial,
+  partOf,
+  withFile,
+} from '../parts/plates.ts';
+import { isSamePlate, type Part, type PartPlate, type PlateRef, refOf } from '../parts/schema.ts';
+import { isUploading } from '../prints/attempts.ts';
+import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
+import { type Id, inIdOrder } from '../text.ts';
+
+type Found = LibraryPlate & Readonly<{ part: Part; entry: PartPlate }>;
+
+function find(draft: Draft, ref: PlateRef): Found | undefined {
+  const part = partOf(draft, ref);
+  const entry = entryOf(part, ref);
+  const plate = entry && withFile(libraryOf(draft), entry);
+  return part && plate && { ...plate, part, entry };
+}
+
+/** A file whose writer stalled may not have got as far as naming its model. */
+const isForSameModel = ({ file: a }: Found, { file: b }: Found) =>
+  a.printerModel === null || a.printerModel === b.printerModel;
+
+function isUnchanged(old: Found, plate: Found): boolean {
+  const digest = old.plate.scan?.digest;
+  return (
+    isSamePlate(old, plate) ||
+    (digest !== undefined && digest === plate.plate.scan?.digest && isForSameModel(old, plate))
+  );
+}
+
+/** Whether a plate is alone in a part that nobody relies on, so that it can move without a person being asked. */
+const isUnused = (draft: Draft, { part }: Found) => part.plates.length === 1 && !isShared(draft, part, null);
+
+/**
+ * Compares a file with what its name held before, and records it as the latest export. Returns the numbers of the plates
+ * that need a job.
+ * @param key an `exportKey`
+ */
+export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
+  const findAll = (refs: readonly PlateRef[]) => refs.flatMap((ref) => find(draft, ref) ?? []);
+  const isSeen = draft.get('seenFiles', file.id) !== undefined;
+  const plates = findAll(file.plates.map(({ index }) => ({ fileId: file.id, plateIndex: index })));
+  const earlier = findAll(draft.get('seenFiles', key)?.plates ?? []);
+  const known = [...earlier, ...findAll([...draft.openJobs()].sort(inIdOrder))];
+  // A plate that has only been renumbered is not corrected by the one that has its number now.
+  const missing = earlier.filter((old) => !plates.some((plate) => isUnchanged(old, plate)));
+  const work: number[] = [];
+  for (const plate of plates) {
+    const same = known.find((old) => isUnchanged(old, plate));
+    const old = missing.find((one) => one.plateIndex === plate.plateIndex && isForSameModel(one, plate));
+    if (same) fileUnder(draft, same, plate);
+    else if (old ? correct(draft, old, plate, isSeen) : !isSeen) work.push(plate.plateIndex);
+  }
+  // A slicer may export one plate of a project at a time, so the others are remembered.
+  const kept = missing.filter((old) => !plates.some(({ plateIndex }) => plateIndex === old.plateIndex));
+  draft.put('seenFiles', { id: key, plates: [...plates, ...kept].map(refOf) });
+  return work;
+}
+
+/** Keeps another export of a plate in that plate's part. The first is still the one to print, so its approval stands. */
+function fileUnder(draft: Draft, original: Found, copy: Found): void {
+  if (copy.part.id !== original.part.id && isUnused(draft, copy))
+    putPlate(draft, original.part.id, { ...copy.entry, replacedBy: refOf(original) });
+}
+
+/** Makes a plate the revision of the one that it has overwritten, if no person need confirm that. Returns whether it needs a job. */
+function correct(draft: Draft, overwritten: Found, plate: Found, isSeen: boolean): boolean {
+  const old = find(draft, latestRevision(overwritten.part, overwritten));
+  if (old === undefined) return !isSeen;
+  // Known contents only bring back an earlier revision, and only once if two workstations report them.
+  const isBack = isUnchanged(old, overwritten) && isSamePlate(latestRevision(old.part, plate), old);
+  if (isSeen && !isBack) return false;
+  const jobs = draft.find('jobs', byPart(old.part.id));
+  const waiting = jobs.filter((job) => waitsFor(draft, job, old));
+  if (!mayRevise(draft, old, plate)) {
+    for (const { id } of waiting.filter((job) => job.submittedBy === null && !isOwned(job)))
+      edit(draft, 'jobs', id, holdFields(true));
+    return !isSeen;
+  }
+  revise(draft, old.part.id, old, plate.entry);
+  markQueued(draft, old);
+  if (draft.settings.approvalRequired) for (const { id } of jobs) askForApproval(draft, id);
+  return waiting.length === 0;
+}
+
+const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
+  job.completedAt === null &&
+  (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading)) &&
+  variantsOf(libraryOf(draft), job).some((variant) => isSamePlate(variant, plate));
+
+/**
+ * The folder's own jobs take any correction. Orders, products and stock do so only in a shop that trusts everyone, and only
+ * if nothing suggests that the plate is another thing.
+ */
+function mayRevise(draft: Draft, old: Found, plate: Found): boolean {
+  const isTrusted = !hasPeople(draft.access) && !draft.settings.approvalRequired;
+  const isAlike =
+    old.file.nozzleUm === plate.file.nozzleUm &&
+    old.file.plates.length === plate.file.plates.length &&
+    isInMaterial(old, mainMaterial(plate.filaments));
+  return (
+    (plate.part.id === old.part.id || isUnused(draft, plate)) &&
+    ((isTrusted && isAlike) || !isShared(draft, old.part, null))
+  );
+}
