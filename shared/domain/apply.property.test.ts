@@ -604,6 +604,8 @@ describe('undo', () => {
           shop.commit(changes, appends);
           const activity = shop.archive.activity.at(archived);
           if (!answer.ok || activity === undefined) return;
+          // A merge leaves jobs naming their plates. See parts/handlers.test.ts.
+          if (activity.changes.some(({ table }) => table === 'parts')) return;
           const trial = copyOf(shop);
           const tryUndo = (id: string) => {
             const result = apply(trial, { type: 'activity.undo', id }, pacedMeta(n + 2));

@@ -55,7 +55,7 @@ const CASES: Cases = {
   'folder.dismiss': ['operator', { file: fileId(id) }],
   'folder.skip': ['nobody', { workstation: id, ids: [] }],
   'folder.report': ['nobody', { workstation: id, path: '/plates', problem: null, skipped: 0, rejected: [] }],
-  'folder.import': ['nobody', { workstation: id, fileId: fileId(id), plates: [] }],
+  'folder.import': ['nobody', { workstation: id, fileId: fileId(id), name: id, plates: [] }],
   'printer.connect': ['operator', { id, kind: 'moonraker', traits, url: 'http://voron.local' }],
   'printer.setPlug': ['operator', { id, plug: null }],
   'printer.power': ['nobody', { ...aboutPrinter, revision: 0, after: null, event: 'idle' }],

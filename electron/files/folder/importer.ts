@@ -1,7 +1,7 @@
 /** Takes one file from a watched folder into the library and the queue. Every step can be repeated. */
 import type { LibraryErrorCode } from '#shared/contract/library.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import { mayBeCut } from '#shared/domain/files/schema.ts';
+import { FileName, mayBeCut } from '#shared/domain/files/schema.ts';
 import { exportKey } from '#shared/domain/folder/handlers.ts';
 import type { RejectedFile } from '#shared/domain/folder/schema.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
@@ -107,6 +107,7 @@ async function checkCopy({ hash, isQuiet }: Candidate, copy: Parameters<UploadCh
 }
 
 async function queuePlates({ self, submit }: ImportPorts, file: LibraryFile, name: string): Promise<Outcome> {
+  if (!FileName.safeParse(name).success) return 'badName';
   const plates = file.plates.map(({ index }) => ({
     plateIndex: index,
     ...jobFieldsFromName(file, name, index),

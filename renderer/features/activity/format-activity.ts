@@ -200,12 +200,12 @@ const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) =
     : t('activity.phrases.added.spools', { id: first });
 };
 
-const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { changes }) =>
-  t('folder.imported', {
-    jobs: andList(
-      changes.flatMap(({ table, id, before }) => (table === 'jobs' && before === null ? jobName(id) : [])),
-    ),
-  });
+const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { changes }) => {
+  const jobs = changes.flatMap(({ table, id, before }) =>
+    table === 'jobs' && before === null ? jobName(id) : [],
+  );
+  return jobs.length > 0 ? t('folder.imported', { jobs: andList(jobs) }) : t('folder.exportedAgain');
+};
 
 const weighed: ActionFormatter = ({ translator }, activity) => {
   const change = find(activity, 'spools');

@@ -56,8 +56,9 @@ function orderNameIn(
   return (table === 'orders' ? draft.get(table, id)?.customer : draft.get(table, id)?.name) ?? '';
 }
 
-/** What the operator wrote, for the commands that ask. */
+/** What the operator wrote, for the commands that ask, or called a file in a watched folder. */
 function noteOf(command: SingleCommand | InternalCommand): string | null {
   if (command.type === 'spool.weigh') return command.note;
+  if (command.type === 'folder.import') return command.name;
   return 'reason' in command && typeof command.reason === 'string' ? command.reason : null;
 }

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { newRecord } from '../fields.ts';
 import { MATERIALS } from '../filaments/schema.ts';
-import { MAX_PLATES, Sha256 } from '../files/schema.ts';
+import { FileName, MAX_PLATES, Sha256 } from '../files/schema.ts';
 import { accept, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
 import { createJob } from '../jobs/handlers.ts';
 import { Count, PlateIndex } from '../quantities.ts';
@@ -97,7 +97,7 @@ export const importFile = command(
   OfWorkstation.extend({
     fileId: Sha256,
     /** The file's name in the folder. */
-    name: z.string().max(1_024),
+    name: FileName,
     plates: z.array(PlateJob).max(MAX_PLATES),
   }),
   (draft, { workstation, fileId, name, plates }, meta) => {

@@ -237,9 +237,9 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const part = (named && partOf(draft, named)) ?? findPart(library, given.part);
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
   // A merge makes the job name its plate, so that it returns if the parts are separated again.
-  const isMerged = named === null && part.id !== given.part;
+  const isMerged = given.namedPlate === null && part.id !== given.part;
   const entry = entryOf(part, given);
-  const namedPlate = isMerged && entry ? refOf(entry) : named;
+  const namedPlate = isMerged && entry ? refOf(entry) : given.namedPlate;
   const job = { ...given, part: part.id, name: part.name, namedPlate };
   const preferred = entry ?? namedPlate ?? job;
   const plate = defaultPlate(library, { ...preferred, part: part.id, material: mainMaterial(job.materials) });

@@ -52,5 +52,6 @@ export const folder: Translation<typeof english> = {
   createJob: 'Auftrag anlegen',
   ignore: 'Ignorieren',
   imported: '{{jobs}} aus einem überwachten Ordner eingereiht',
+  exportedAgain: 'einen neuen Export aus einem überwachten Ordner übernommen',
   refusal: 'Dieser Ordner wird nicht mehr überwacht.',
 };

@@ -49,5 +49,6 @@ export const folder = {
   createJob: 'Create job',
   ignore: 'Ignore',
   imported: 'queued {{jobs}} from a watched folder',
+  exportedAgain: 'took a new export from a watched folder',
   refusal: 'This folder is no longer watched.',
 } as const;
