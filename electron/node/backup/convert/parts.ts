@@ -17,13 +17,13 @@ import type {
   TableName,
 } from '#shared/domain/model.ts';
 import { wantedBy } from '#shared/domain/orders/choices.ts';
-import { addCost } from '#shared/domain/orders/cost.ts';
 import { isActive, type OrderItem, type OrderLine } from '#shared/domain/orders/schema.ts';
 import { adoptPlates } from '#shared/domain/parts/files.ts';
 import { mergeInto, putPlate } from '#shared/domain/parts/handlers.ts';
 import { entryOf, findPlate, libraryOf, partOf } from '#shared/domain/parts/plates.ts';
-import { choiceOf, partFields, type PartPlate, type PlateRef } from '#shared/domain/parts/schema.ts';
+import { choiceOf, partFields, type PartPlate, type PlateRef, refOf } from '#shared/domain/parts/schema.ts';
 import { madeOf, stockKey, withEntries } from '#shared/domain/parts/stock.ts';
+import { addCost } from '#shared/domain/prints/usage-schema.ts';
 import type { Draft } from '#shared/domain/state/draft.ts';
 import type { Id } from '#shared/domain/text.ts';
 
@@ -208,12 +208,13 @@ function convertOrder(draft: Draft, order: OldOrder): Order {
 /** The job keeps its figures, so that its copies and reservations stay as they are. */
 function convertJob(draft: Draft, job: OldJob, design: Design | undefined): Job {
   const part = partOf(draft, design ?? job);
+  const entry = entryOf(part, design ?? job);
   const prints = job.running > 0 ? [...draft.printsOf(job.id)] : [];
   return {
     ...job,
     part: part?.id ?? null,
     name: part?.name ?? job.file,
-    followsFile: part !== undefined && design === undefined,
+    namedPlate: entry ? refOf(entry) : null,
     stockKey: design && job.order === null ? stockKey(madeIn(draft, design)) : null,
     runningParts: countParts(job, prints, 0).runningParts,
   };

@@ -5,6 +5,7 @@ import { zipSync } from 'fflate';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { file, fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';
+import { groupBy } from '#shared/lib/maps.ts';
 import { LibraryError, type PrintableFiles } from '../../../api/library-interface.ts';
 import { withInsertions } from '../../../files/slicer/add-text.ts';
 import { placeEjection } from '../../../files/slicer/end-code.ts';
@@ -160,10 +161,26 @@ export const OUTSIDE_DESIGNS = Object.keys(OBJECT_MARKS).flatMap((model) => [
   design(`${model}-pair`, model, 400, [[BLACK, BLUE]], 0.7 * FILE_MM),
 ]);
 
-/** One job for each plate, in queue order. */
+/** One job for each plate, in queue order. Plates with the same `part` make the same thing on different models. */
 export const ORDERS = DESIGNS.flatMap((design) =>
-  design.plates.map(({ tools }, n) => ({ id: `${design.name}-${n + 1}`, design, plateIndex: n + 1, tools })),
+  design.plates.map(({ tools }, n) => {
+    const filaments = tools.map(({ material, colour }) => `${material}-${colour}`);
+    const part = design.name === TALL ? TALL : [design.nozzleUm, ...filaments].join('-');
+    return { id: `${design.name}-${n + 1}`, part, design, plateIndex: n + 1, tools };
+  }),
 );
+
+/** Merges the plates of each part, so that its jobs can run on every model. */
+export const createParts = (): CommandInput[] =>
+  Array.from(
+    groupBy(ORDERS, ({ part }) => part),
+    ([id, orders]) => ({
+      type: 'part.create',
+      id,
+      name: id,
+      plates: orders.map(({ design, plateIndex }) => ({ fileId: fileId(design.name), plate: plateIndex })),
+    }),
+  );
 
 export const createJobs = (): (CommandInput | InternalCommand)[] => [
   ...DESIGNS.map(({ name, metadata }) => file(name, metadata)),

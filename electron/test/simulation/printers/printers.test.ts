@@ -53,6 +53,13 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
   expect(missing()).toEqual([]);
 }, 5_400_000);
 
+it("starts each model's own plate of a part, under faults", async () => {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + (isFullDepth ? 10 : 1); seed++) {
+    const counts = await runPrinters(seed, { steps: DEFAULT_STEPS, parts: true });
+    expect(counts['prints of another plate']).toBeGreaterThan(10);
+  }
+}, 1_800_000);
+
 it('asks about at most 2% of prints, and logs at most 30 entries for each, when nothing fails', async () => {
   let runs = 0;
   let asked = 0;

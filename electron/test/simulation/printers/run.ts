@@ -22,7 +22,7 @@ import { bootstrapShop } from '../bootstrap.ts';
 import { SimNetwork } from '../network.ts';
 import { Timeline } from '../timeline.ts';
 import type { SimEnvironment, SimWorkstation } from '../workstation.ts';
-import { createJobs, createSpool, newStock } from './catalogue.ts';
+import { createJobs, createParts, createSpool, newStock } from './catalogue.ts';
 import { disturb, type Floor, usePanel } from './disturbances.ts';
 import { MAX_ENTRIES, printerOf } from './entry-counts.ts';
 import { FaultInjector } from './fault-injector.ts';
@@ -47,8 +47,11 @@ const RECOVERY_TIMEOUT_MS = 120_000;
 /** Long enough for a failed reading of a history or a file to be tried again. */
 const REST_MS = 4_000;
 
-/** In a `calm` run, nothing fails. People still use the printers without saying so. */
-type Options = RunOptions & Readonly<{ calm?: boolean; night?: boolean }>;
+/**
+ * In a `calm` run, nothing fails. People still use the printers without saying so. With `parts`, a job has a plate for
+ * each model.
+ */
+type Options = RunOptions & Readonly<{ calm?: boolean; night?: boolean; parts?: boolean }>;
 
 /**
  * Even seeds have one workstation, and every third has smart plugs unless it is calm. Returns event counts by kind. `prints` counts those that PrintRaft really started.
@@ -239,7 +242,15 @@ class Run {
     const tokens = this.#machines.flatMap(({ id, build }) =>
       build.spoolman ? { ...token(id, 'spoolman'), ...(build.spoolman === 'named' && { printer: id }) } : [],
     );
-    let inputs = [...spools, ...createJobs(), ...printers, ...tokens, ...this.#machines.flatMap(setUpPlug)];
+    const parts = this.#options.parts === true ? createParts() : [];
+    let inputs = [
+      ...spools,
+      ...createJobs(),
+      ...parts,
+      ...printers,
+      ...tokens,
+      ...this.#machines.flatMap(setUpPlug),
+    ];
     // The network may reorder commands that a follower forwards at once, so those that came too early are sent again.
     for (let round = 0; inputs.length > 0; round++) {
       ensure(round < SET_UP_ROUNDS, () => `${inputs[0]?.type} was refused`);

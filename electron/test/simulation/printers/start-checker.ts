@@ -5,7 +5,7 @@
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { hasRunIds } from '../../../printers/testing/memory-driver.ts';
-import { orderIn, type Reel } from './catalogue.ts';
+import { orderIn, ORDERS, type Reel } from './catalogue.ts';
 import type { Machine } from './machine.ts';
 
 /** What was meant to be printed. */
@@ -130,7 +130,8 @@ export class StartChecker {
     }
     if (address !== id) wrong('wrong machine', true, `in place of ${address}`);
     const order = orderIn(run.file.content, plateIndex);
-    if (order?.id !== job || order.design.model !== build.model)
+    const part = ORDERS.find((one) => one.id === job)?.part;
+    if (order === undefined || order.part !== part || order.design.model !== build.model)
       wrong('wrong file', true, `which runs ${order?.id ?? 'a damaged file'} for ${job}`);
     if (fault !== null) wrong('unreleased fault', known?.fault === fault, 'after a thermal runaway');
     if (parts.length > 1) wrong('part on the plate', known?.parts === parts, `onto ${parts[0]?.file.name}`);
