@@ -647,7 +647,8 @@ describe('undo', () => {
       (type) =>
         !/^(?:file|folder|order|product|part)\./.test(type) &&
         type !== 'printer.addSpool' &&
-        type !== 'print.assign',
+        type !== 'print.assign' &&
+        type !== 'print.accept',
     );
     const permanent = [
       'settings.edit',

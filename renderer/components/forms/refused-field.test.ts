@@ -97,6 +97,7 @@ const CASES: {
   otherPart: [[job, { code: 'otherPart', params: { name: 'Clip' } }, null]],
   plateQuantity: [[job, { code: 'plateQuantity', params: { name: 'Clip', quantity: 4 } }, null]],
   partShared: [[job, { code: 'partShared', params: { name: 'Clip' } }, null]],
+  otherMaterial: [[job, { code: 'otherMaterial', params: { name: 'Clip' } }, null]],
   notForOrder: [[job, { code: 'notForOrder', params: { print: 'P-0001' } }, null]],
   ownedFilament: [[job, { code: 'ownedFilament', params: { job: 'J-1' } }, null]],
   partsConflict: [[job, { code: 'partsConflict', params: { copies: 5 } }, null]],

@@ -112,7 +112,11 @@ it('merges the other files of jobs, even of an archived one, each with its own q
     job('old', 'a', { ...DONE, partsPerPlate: 2, alternateFiles: [on('b'), on('deleted')] }),
   );
   const archived = shop.archive.jobs.get('old');
-  expect(archived).toMatchObject({ part: shop.jobs.get('open')?.part, name: 'a', followsFile: true });
+  expect(archived).toMatchObject({
+    part: shop.jobs.get('open')?.part,
+    name: 'a',
+    namedPlate: { plateIndex: 1 },
+  });
   expect(archived).not.toHaveProperty('alternateFiles');
   expect(shop.parts.get(archived?.part ?? '')?.plates.map(({ quantity }) => quantity)).toEqual([2, 6, 6]);
 });

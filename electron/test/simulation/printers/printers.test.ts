@@ -56,7 +56,7 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
 it("starts each model's own plate of a part, under faults", async () => {
   for (let seed = FIRST_SEED; seed < FIRST_SEED + (isFullDepth ? 10 : 1); seed++) {
     const counts = await runPrinters(seed, { steps: DEFAULT_STEPS, parts: true });
-    expect(counts['prints of another plate']).toBeGreaterThan(10);
+    expect(counts['starts of another plate']).toBeGreaterThan(10);
   }
 }, 1_800_000);
 
