@@ -27,7 +27,7 @@ const EDITS: readonly Pick<Mutant, 'file' | 'find' | 'replace'>[] = [
     replace: `import { since } from '../additions.ts';
       export const Plate = z.strictObject({ layers: since(${NEXT}, z.int().default(0), { managed: true }),`,
   },
-  { file: 'electron/files/slicer/raw.ts', find: 'objectCount: ', replace: 'layers: 7, objectCount: ' },
+  { file: 'electron/files/slicer/raw.ts', find: '    objectCount,', replace: 'layers: 7, objectCount,' },
   {
     file: 'shared/domain/entities.ts',
     find: 'counters: {',

@@ -8,17 +8,9 @@ import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts'
 import { variantsOf } from '../jobs/variants.ts';
 import { isShared } from '../parts/access.ts';
 import { putPlate, revise } from '../parts/handlers.ts';
-import {
-  entryOf,
-  isInMaterial,
-  latestRevision,
-  type LibraryPlate,
-  libraryOf,
-  mainMaterial,
-  partOf,
-  withFile,
-} from '../parts/plates.ts';
+import { entryOf, latestRevision, type LibraryPlate, libraryOf, partOf, withFile } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PartPlate, type PlateRef, refOf } from '../parts/schema.ts';
+import { isSameSetup } from '../parts/suggestions.ts';
 import { isUploading } from '../prints/attempts.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
@@ -111,10 +103,7 @@ const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
  */
 function mayRevise(draft: Draft, old: Found, plate: Found): boolean {
   const isTrusted = !hasPeople(draft.access) && !draft.settings.approvalRequired;
-  const isAlike =
-    old.file.nozzleUm === plate.file.nozzleUm &&
-    old.file.plates.length === plate.file.plates.length &&
-    isInMaterial(old, mainMaterial(plate.filaments));
+  const isAlike = isSameSetup(old, plate) && old.file.plates.length === plate.file.plates.length;
   return (
     (plate.part.id === old.part.id || isUnused(draft, plate)) &&
     ((isTrusted && isAlike) || !isShared(draft, old.part, null))

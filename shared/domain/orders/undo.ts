@@ -84,8 +84,8 @@ function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResul
   for (const { id, before } of changes) if (before?.mergedInto === null) unmerge(draft, id);
   for (const { id, before, after } of changes) {
     const { stock: left = [] }: Partial<Part> = after ?? {};
-    const { stock: found = [], name, plates }: Partial<Part> = before ?? { plates: [] };
-    edit(draft, 'parts', id, { name, plates });
+    const { stock: found = [], mergedInto: _, ...fields }: Partial<Part> = before ?? { plates: [] };
+    edit(draft, 'parts', id, fields);
     addStock(draft, id, withEntries(found, negated(left)));
   }
   for (const { id, before } of changes)

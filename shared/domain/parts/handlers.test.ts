@@ -106,6 +106,12 @@ describe('undo and redo', () => {
     }
   });
 
+  it('take back the answer that two parts are different things', () => {
+    shop.do({ type: 'part.edit', id: 'Clip', distinct: true });
+    undo();
+    expect(part('Clip').distinct).toBe(false);
+  });
+
   it('take back what a merged part had printed, and what that cost', () => {
     shop.do(order('O', [{ part: 'Hook', quantity: 2 }]), start('J-0001'), finish('J-0001'));
     const before = records();
