@@ -1,15 +1,14 @@
 import { ArrowLeft, Pencil, SearchX } from 'lucide-react';
 import { useMemo } from 'react';
+import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
-import { Swatch } from '../../components/swatch.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
@@ -21,6 +20,7 @@ import { JobList } from '../jobs/job-table.tsx';
 import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
 import { Opens } from '../today/buttons.tsx';
+import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { useLibrary, useMayChange, useShownPart } from './parts.ts';
 import { PlateDetails } from './plate-details.tsx';
@@ -118,26 +118,23 @@ function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
 }
 
 function Stock({ part: { id, stock } }: PartProps) {
-  const { t, number } = useTranslator();
+  const translator = useTranslator();
+  const { t, number } = translator;
   const title = t('files.columns.stock');
   return (
     <section className="card page-part part-stock" aria-label={title}>
       <PartThumbnail part={id} />
       <h2>{title}</h2>
       {stock.length === 0 && <p className="muted">{t('files.page.noStock')}</p>}
-      {stock.map((entry) => {
-        const [hex = null, ...more] = entry.colours.flatMap((one) => one.hex ?? []);
-        return (
-          <p key={stockKey(entry)} className="product">
-            <Swatch hex={hex} more={more} />
-            {joinFacts(
-              entry.material ?? t('files.unknownMaterial'),
-              ...entry.colours.map(({ colour }) => colour),
-            )}
-            <strong>{number(entry.quantity)}</strong>
-          </p>
-        );
-      })}
+      {stock.map((entry) => (
+        <p key={stockKey(entry)} className="product">
+          {entry.colours.map(({ colour }) => (
+            <NamedSwatch key={colour} colour={colour} />
+          ))}
+          {formatMadeOf(translator, entry) || t('files.unknownMaterial')}
+          <strong>{number(entry.quantity)}</strong>
+        </p>
+      ))}
       <Opens needs="part.count" dialog={{ form: 'part.count', id }}>
         {t('files.page.count')}
       </Opens>
