@@ -93,9 +93,8 @@ export const importPart = command(
   options(
     'Add a part from a full export, with its stock. Parts that have one of its plates are merged into it.',
   ),
-  z.object({
+  createSchema(partFields).extend({
     ...origin,
-    name: Name,
     plates: Plates,
     stock: z.array(Entry).max(MAX_ITEMS),
     printed: Amount,
