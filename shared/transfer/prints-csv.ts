@@ -2,7 +2,7 @@
 import type { Print, State } from '../domain/model.ts';
 import { worstSource } from '../domain/prints/usage.ts';
 import { isUndoneStart } from '../domain/prints/lookup.ts';
-import { printName } from '../domain/prints/names.ts';
+import { nameOfPrint } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { jobOf } from '../reports/report.ts';
@@ -29,7 +29,7 @@ const grams = (mg: number, source: string) => (mg === 0 && source === 'unknown' 
 export function* writePrints(shop: State): Generator<string, undefined> {
   const columns: Record<string, (row: Row) => string | number | null | undefined> = {
     ID: ({ print }) => print.id,
-    Name: ({ print, job }) => printName(print, job),
+    Name: ({ print, job }) => nameOfPrint(shop, print, job),
     Printer: ({ print }) => shop.printers.get(print.printer)?.name,
     Job: ({ print }) => print.job,
     Customer: ({ job }) => job?.customer,

@@ -28,7 +28,7 @@ const PARAMS = {
   plateIndex: ['--plate <number>', 'plate in the file, counted from 1 (default: the first)'],
   copies: 'number of plates to print (default: 1)',
   parts: countOption('--parts <count>', 'number of good parts needed').conflicts('copies'),
-  partsPerPlate: 'number of parts on one plate',
+  partsPerPlate: 'number of parts on one plate, if the file does not say',
   material: textOption('--material <name>', 'material, such as PLA'),
   grams: gramsListOption('--grams <grams>', 'filament for one plate'),
   weight: aliasOf('grams', gramsListOption('--weight <grams>', '')),

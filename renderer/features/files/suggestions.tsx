@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { formatItem } from '#shared/attention/messages.ts';
 import { suggestionItems } from '#shared/attention/parts.ts';
-import { MiddleCut } from '../../components/middle-cut.tsx';
+import { OneLine } from '../../components/one-line.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -35,7 +35,7 @@ export function Suggestions({ part }: Readonly<{ part?: string }>) {
         <PartThumbnail part={item.subject.id} />
         <div>
           <strong>{headline}</strong>
-          {file !== '' && <MiddleCut text={file} />}
+          {file !== '' && <OneLine text={file} />}
           <p className="muted">{detail}</p>
         </div>
         <div className="task-action">

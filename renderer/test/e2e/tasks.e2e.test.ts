@@ -47,15 +47,8 @@ async function printing(id: string, autoDispatch = false) {
     spool(`${id}-blue`, 'Blue'),
     spool(`${id}-new`, 'Orange'),
     { type: 'spool.move', id: `${id}-old`, printer: id },
-    {
-      type: 'job.create',
-      id: `J-${id}`,
-      printer: id,
-      fileId,
-      copies: 2,
-      partsPerPlate: 4,
-      customer: 'Zed Ltd',
-    },
+    { type: 'part.setPlate', id: 'PT-0001', fileId, quantity: 4 },
+    { type: 'job.create', id: `J-${id}`, printer: id, fileId, copies: 2, customer: 'Zed Ltd' },
   ]);
   await connectPrinter(url, id, 'moonraker', server);
   await seedAsOwner(url, [{ type: 'job.start', id: `J-${id}`, cleared: true }]);
