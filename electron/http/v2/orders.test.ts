@@ -45,6 +45,18 @@ it('estimates an order without saving it, and reads the same figures right after
   });
 });
 
+it('names the idle models that lack a plate, in an estimate and in a late order', async () => {
+  for (const command of [printer('P2', { model: 'MINI' }), spool('S2')])
+    await served.solo.execute(command as never);
+  const order = { customer: 'Ada', lines: hooks(4), dueAt: Date.now() + 3 * HOUR_MS };
+  const missingPlates = { models: ['MINI'], parts: [{ name: 'hook' }] };
+  expect((await estimate('/orders', order)).body).toMatchObject({ missingPlates });
+  await write(served, 'POST', '/orders', order);
+  const saved = Order.strict().parse(await get('/orders/O-0001'));
+  expect(saved).toMatchObject({ late: true, missingPlates });
+  expect(saved.missingPlates?.expectedAt).toBeLessThan(order.dueAt);
+});
+
 it('says why an order has no expected finish', async () => {
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: [{ sku: 'MUG', quantity: 1 }] });
   expect(await get('/orders/O-0001')).toMatchObject({
