@@ -49,7 +49,7 @@ it('names the idle models, and the finish that their plates really give', () => 
     parts: [{ id: 'clip' }],
   });
   expect(formatMissingPlates(ENGLISH, missingPlates!, '11:10')).toBe(
-    'Slice clip for the idle MINI and XL printers, and the order would finish by 11:10.',
+    'Slice clip for the idle Prusa MINI and Prusa XL printers, and the order would finish by 11:10.',
   );
   for (const model of ['MINI', 'XL'])
     shop.do(plateFile(model, { model }), { type: 'part.setPlate', id: 'clip', fileId: fileId(model) });
@@ -63,7 +63,7 @@ it('gives a finish to an order that no printer has a plate for', () => {
   addPrinter('MINI');
   expect(estimate(1)).toMatchObject({
     outlook: { finishAt: null },
-    missingPlates: { models: ['MINI'], expectedAt: now + HOUR_MS },
+    missingPlates: { models: ['Prusa MINI'], expectedAt: now + HOUR_MS },
   });
 });
 
@@ -82,5 +82,5 @@ it('leaves out the models that are too small, in maintenance, not for the materi
     { type: 'printer.maintain', id: 'MK3S', on: true },
     job('other', { printer: 'K1C', estimateSeconds: 20 * 3_600 }),
   );
-  expect(estimate(6, { fileId: fileId('vase') }).missingPlates?.models).toEqual(['XL']);
+  expect(estimate(6, { fileId: fileId('vase') }).missingPlates?.models).toEqual(['Prusa XL']);
 });

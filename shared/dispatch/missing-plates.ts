@@ -51,7 +51,7 @@ export function* missingPlates(
   );
   if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
   const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
-  const models = distinct(used.map(({ printer }) => printer.model));
+  const models = distinct(used.map(({ printer }) => modelOf(printer)));
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }
 

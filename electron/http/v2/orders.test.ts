@@ -49,7 +49,7 @@ it('names the idle models that lack a plate, in an estimate and in a late order'
   for (const command of [printer('P2', { model: 'MINI' }), spool('S2')])
     await served.solo.execute(command as never);
   const order = { customer: 'Ada', lines: hooks(4), dueAt: Date.now() + 3 * HOUR_MS };
-  const missingPlates = { models: ['MINI'], parts: [{ name: 'hook' }] };
+  const missingPlates = { models: ['Prusa MINI'], parts: [{ name: 'hook' }] };
   expect((await estimate('/orders', order)).body).toMatchObject({ missingPlates });
   await write(served, 'POST', '/orders', order);
   const saved = Order.strict().parse(await get('/orders/O-0001'));
