@@ -244,8 +244,10 @@ describe('parts', () => {
     expect(await ok('jobs list')).toMatch(/ Bracket\n$/);
     expect(await cli('jobs add --part Hinge')).toEqual(failure(1, /no part Hinge/));
 
-    await ok('parts set-plate Bracket --replaces corner-bracket.gcode', samplePath('cable-clips.gcode'));
-    expect(await ok('parts show Bracket')).toMatch(/replaced +corner-bracket\.gcode\nXL5 +6 .*cable-clips/s);
+    const revision = join(await createTempDir(), 'v2.gcode');
+    await writeFile(revision, `${await readFile(samplePath('corner-bracket.gcode'), 'utf8')}; v2\n`);
+    await ok('parts set-plate Bracket --replaces corner-bracket.gcode', revision);
+    expect(await ok('parts show Bracket')).toMatch(/replaced +corner-bracket\.gcode\nXL5 +6 .*v2\.gcode/s);
   });
 
   it('sells a part in several colours, each with its own stock', async () => {

@@ -166,8 +166,6 @@ export const forms: Translation<typeof english> = {
     spool: 'Spule',
     file: 'Datei',
     needed: 'Filamentbedarf (g)',
-    fileId: 'Datei aus der Bibliothek',
-    plateIndex: 'Platte der Datei',
     printerModel: 'Geslict für',
     parts: 'Benötigte Teile',
     partsPerPlate: 'Teile je Platte',

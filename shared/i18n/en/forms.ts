@@ -168,8 +168,6 @@ export const forms = {
     spool: 'Spool',
     file: 'File',
     needed: 'Filament needed (g)',
-    fileId: 'Library file',
-    plateIndex: 'Plate in file',
     printerModel: 'Sliced for',
     parts: 'Parts wanted',
     partsPerPlate: 'Parts per plate',

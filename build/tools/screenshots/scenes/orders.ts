@@ -29,7 +29,7 @@ export function sampleOrders({ bracket, clips, box, sign }: SampleFiles): Comman
       priceCents: 1_490,
       parts: [1, 2].map((plateIndex) => ({ fileId: box, plateIndex, quantity: 1 })),
     },
-    ...['PT-0001', 'PT-0002'].map((id): CommandInput => ({ type: 'part.count', id, stock: 5 })),
+    ...['PT-0007', 'PT-0008'].map((id): CommandInput => ({ type: 'part.count', id, stock: 5 })),
     kit('O-0001', 'City Museum'),
     { type: 'order.deliver', id: 'O-0001' },
     kit('O-0002', 'Lindner Cycles'),

@@ -39,6 +39,6 @@ export const PRODUCTS: readonly Scene[] = [
 export const PRODUCT_FORMS = {
   'product.create': { name: 'products-new', ...onList, act: press('New product') },
   'product.edit': { name: 'products-edit', ...onList, act: menu(BOX, 'Edit') },
-  'part.count': { name: 'parts-count', stage: 'orders', screen: 'files/PT-0001', act: press('Count…') },
+  'part.count': { name: 'parts-count', stage: 'orders', screen: 'files/PT-0007', act: press('Count…') },
   'product.count': { name: 'products-count', ...onList, act: press(`Count stock of ${BOX}`) },
 } as const satisfies Readonly<Record<string, Scene>>;
