@@ -3,6 +3,7 @@
  * records that changed, so no handler for jobs or prints, and no undo, needs to know about orders.
  */
 import { addTo } from '../../lib/maps.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Job, Print } from '../model.ts';
@@ -18,7 +19,14 @@ import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
 import { byAwaitedPart, byPart } from '../state/keys.ts';
-import { hasUnknownSku, missingParts, neededParts, type Order, type OrderItem } from './schema.ts';
+import {
+  goodPartsOf,
+  hasUnknownSku,
+  missingParts,
+  neededParts,
+  type Order,
+  type OrderItem,
+} from './schema.ts';
 import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
 
 /**
@@ -173,7 +181,10 @@ function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, m
   const spares = countOf(takeStock(draft, item.part, Math.min(lost, item.spare), filter, meta));
   const { taken, item: rest } = withoutParts(item, Math.min(lost - spares, item.printed), 'printed', filter);
   const own = countOf(taken);
-  const next = { ...rest, spare: Math.max(0, item.spare - (lost - own)) };
+  // Parts in another colour that counted as printed must have come from stock.
+  const printed = clamp(item.printed + item.spare - lost, 0, rest.printed);
+  const spare = Math.max(0, item.spare - (lost - own));
+  const next = { ...rest, printed, spare, fromStock: goodPartsOf(rest) - printed };
   // The customer is owed a replacement.
   const isOwed = order.state === 'delivered' && neededParts(order, next) > 0;
   const reopened: Order = isOwed ? { ...order, state: 'open' } : order;

@@ -48,6 +48,7 @@ describe('stock', () => {
     expect([shop.order('A').state, shop.stock()]).toEqual(['ready', 94]);
     expect(shop.undo().order('A')).toMatchObject({ state: 'open', good: 0, missing: 0 });
     const redo = shop.undo().lastActivity();
+    expect(shop.stock()).toBe(94);
     shop.do({ type: 'order.deliver', id: 'A' });
     expect(shop.refusal({ type: 'activity.undo', id: redo })).toMatchObject({ code: 'changedSince' });
   });

@@ -8,8 +8,9 @@ import type { Activity, ActivityChange } from '../model.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { mergeInto, unmerge } from '../parts/handlers.ts';
 import type { Part } from '../parts/schema.ts';
-import { negated, sameAs, withEntries } from '../parts/stock.ts';
+import { negated, sameAs, type Stock, withEntries } from '../parts/stock.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
 import { isStillAsLeft, subjectOf } from '../activity/orders.ts';
 import { cancelOrder, resolveSkusOf, supplyOrder, updateOrder } from './handlers.ts';
 import { bySku } from '../state/keys.ts';
@@ -70,23 +71,33 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
   return result;
 }
 
+/**
+ * What an activity did to a part's stock, as entries to add up. An undo is the opposite of what it undid: its own record
+ * lacks the parts that it took back from orders.
+ */
+function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Stock {
+  const undone = draft.getArchived('activity', undoes ?? '');
+  const original = undone ? stockChange(draft, undone, part) : [];
+  if (original.length > 0) return negated(original);
+  const change = changes.find(({ table, id }) => table === 'parts' && id === part);
+  const stockIn = (fields?: Partial<Part> | null) => fields?.stock ?? [];
+  return [...stockIn(change?.after), ...negated(stockIn(change?.before))];
+}
+
 /** Puts back names and plates. Stock is undone by its difference, which is refused if those parts have been delivered. */
 function revertParts(draft: Draft, activity: Activity, meta: Meta): CommandResult | null {
   const changes = activity.changes.filter(({ table }) => table === 'parts');
   for (const change of changes) {
-    const { stock: left = [] }: Partial<Part> = change.after ?? {};
-    const { stock: found = [] }: Partial<Part> = change.before ?? {};
     if (!isStillAsLeft(change, draft.get('parts', change.id))) return changedSince(change);
-    for (const added of withEntries(left, negated(found)))
+    for (const added of withEntries([], stockChange(draft, activity, change.id)))
       if (withdrawStock(draft, change.id, added.quantity, sameAs(added), meta) > 0)
         return changedSince(change);
   }
   for (const { id, before } of changes) if (before?.mergedInto === null) unmerge(draft, id);
-  for (const { id, before, after } of changes) {
-    const { stock: left = [] }: Partial<Part> = after ?? {};
-    const { stock: found = [], mergedInto: _, ...fields }: Partial<Part> = before ?? { plates: [] };
+  for (const { id, before } of changes) {
+    const { stock: _stock, mergedInto: _mergedInto, ...fields }: Partial<Part> = before ?? { plates: [] };
     edit(draft, 'parts', id, fields);
-    addStock(draft, id, withEntries(found, negated(left)));
+    addStock(draft, id, withEntries([], negated(stockChange(draft, activity, id))));
   }
   for (const { id, before } of changes)
     if (typeof before?.mergedInto === 'string') mergeInto(draft, id, before.mergedInto);
