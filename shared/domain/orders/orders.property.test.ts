@@ -10,7 +10,7 @@ import { SHAPES } from '../entities.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Job, Print } from '../model.ts';
 import { findPart } from '../parts/plates.ts';
-import type { StockEntry } from '../parts/schema.ts';
+import type { MadeOf, StockEntry } from '../parts/schema.ts';
 import { countOf } from '../parts/stock.ts';
 import { orderLogs, orderLogShop } from '../testing/order-logs.ts';
 import { BOX, type OrderShop } from '../testing/orders.ts';
@@ -71,7 +71,9 @@ function checkStock(shop: OrderShop): void {
 }
 
 /** A print's colour according to the spools that it was charged to, and not to what it says of itself. */
-function realColourOf({ materials }: Print): string {
+function realColourOf({ materials, madeOf }: Print): string {
+  // A correction can leave a print without a spool.
+  if (madeOf && materials.every(({ spool }) => spool === '')) return colourOf(madeOf);
   const spools = materials.flatMap(({ earlier, spool }) => [
     ...earlier.filter(({ usedMg }) => usedMg > 0),
     { spool },
@@ -80,7 +82,7 @@ function realColourOf({ materials }: Print): string {
     .sort()
     .join();
 }
-const colourOf = ({ colours }: StockEntry) => colours.map(({ colour }) => colour).join();
+const colourOf = ({ colours }: MadeOf) => colours.map(({ colour }) => colour).join();
 const thingOf = (isBox: boolean, colour: string) => `${colour} ${isBox ? 'box' : 'lid'}`;
 const entriesOf = (part: string, entries: readonly StockEntry[]) =>
   entries.map((entry) => [thingOf(part === 'PT-0002', colourOf(entry)), entry.quantity] as const);
