@@ -42,9 +42,10 @@ export function betterForRest({ staffed }: Model, fit: Fit, at: number, isAvaila
  */
 export function leavesRest(model: Model, fit: Fit, at: number): boolean {
   const { work, variant } = fit;
+  if (variant.partsPerPlate <= work.waiting || work.fits.length === 1) return false;
   const isOnJob = ({ lastJob, freeAt }: PrinterState) =>
     lastJob === work.job.id && freeAt >= at && freeAt < Infinity;
-  if (variant.partsPerPlate <= work.waiting || !model.printers.some(isOnJob)) return false;
+  if (!model.printers.some(isOnJob)) return false;
   const goesOn: IsAvailable = (printer, other) =>
     isOnJob(printer) && other.variant.partsPerPlate < variant.partsPerPlate && hasFilament(printer, other);
   return betterForRest(model, fit, at, goesOn).length > 0;

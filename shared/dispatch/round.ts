@@ -171,7 +171,7 @@ export class Round {
       score += POINTS.manual;
     }
     score += this.#scorer.timing(fit, printer);
-    if (score + POINTS.usesUpSpool <= toBeat || leavesRest(this.#model, fit, this.#at)) return null;
+    if (score + POINTS.usesUpSpool <= toBeat) return null;
     const match = this.#supply(printer, fit, score, toBeat, hasHelp ? 'any' : 'loaded');
     // The loaded spool may be enough for this print, but not for the night.
     const mayRefill = hasHelp && match?.supplies[0]?.isLoaded !== false && fit.needs.length === 1;
@@ -214,7 +214,7 @@ export class Round {
     if (score > toBeat) score -= this.#nightLoss({ printer, fit, supplies });
     const match: Match = { printer, fit, supplies, unknown, score };
     if (score <= toBeat || (fit.work.isStock && this.#delaysWork(match, from === 'loaded'))) return null;
-    return this.#isPermitted(match, isReady) ? match : null;
+    return !leavesRest(this.#model, fit, this.#at) && this.#isPermitted(match, isReady) ? match : null;
   }
 
   /** The points that a self-clearing printer loses by stopping before people return. */
