@@ -6,6 +6,7 @@ import { expect, inject, it } from 'vitest';
 import { sha256 } from '#electron/files/library/testing/gcode.ts';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
+import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
@@ -213,7 +214,7 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
   await page.getByRole('menuitem', { name: 'Split off as its own part' }).click();
   await poll(() => plates.count()).toBe(5);
   const merge = await openByMenu(page.getByRole('main'), 'hook', 'Merge with…', 'Merge into hook');
-  await merge.getByRole('option', { name: /^hook \(MK3S\)/ }).click();
+  await merge.getByRole('combobox').fill('hook (MK3S)');
   await submit(merge, 'Merge');
   await poll(() => plates.count()).toBe(6);
   await dropFiles(page, await sliced('untitled', 'K1C'));
@@ -241,6 +242,27 @@ it('offers a corrected file on Today, and can go back to the earlier one', async
   await button(page, 'Use this again').click();
   await expectText(page.getByRole('region', { name: 'Plates' }).getByRole('region').first(), 'knob_0.4n');
   await button(page.getByRole('region', { name: /^knob_v2/ }), 'Use this again').waitFor();
+});
+
+it('asks on Today how many a plate makes once an order relies on a guess', async () => {
+  const { ui, shop } = fixture();
+  const page = await ui.open(1);
+  const path = await sliced('nut', 'MK4S');
+  const unlabelled = (await readFile(path, 'utf8')).replace(/^.*printing object.*\n/gm, '');
+  await writeFile(path, unlabelled);
+  await goTo(page, 'Library');
+  await dropFiles(page, path);
+  await partOf(page, 'nut').waitFor();
+  const lines = [{ fileId: sha256(Buffer.from(unlabelled)), quantity: 8 }];
+  await seedAsOwner(shop.url(1), [{ type: 'order.create', customer: 'Ada', lines }]);
+  await goTo(page, 'Today');
+  const question = page.getByRole('listitem', { name: 'nut How many per plate?' });
+  await question.getByRole('textbox').fill('4');
+  await question.getByRole('textbox').press('Enter');
+  await waitForDetached(question);
+  await page.getByRole('link', { name: 'Library' }).click();
+  await page.getByRole('link', { name: 'nut', exact: true }).click();
+  await expectText(page.getByRole('table', { name: 'Print history' }), '0 of 8', '9.8 g');
 });
 
 it('opens the import dialog for a dropped table', async () => {

@@ -59,6 +59,19 @@ it("declines a submitter's upload and shows them the reason", async () => {
   await expectText(jobOf(sam, 'J-0001'), 'Declined', 'Needs supports');
 });
 
+it('lets a submitter change a part only until somebody else queues it', async () => {
+  const { ada, sam } = await openBoth();
+  await goTo(ada, 'Library');
+  await dropFiles(ada, samplePath('cable-clips.gcode'));
+  await goTo(sam, 'Library');
+  await sam.getByRole('link', { name: 'cable-clips' }).click();
+  await button(sam, 'Add a plate').waitFor();
+  await button(ada.getByRole('row', { name: 'cable-clips' }), 'Add to queue').click();
+  await waitForDetached(button(sam, 'Rename'));
+  const controls = sam.getByRole('main').getByRole('button', { name: /Add a plate|Count/ });
+  expect(await controls.or(sam.getByRole('textbox')).count()).toBe(0);
+});
+
 it('renames, demotes and removes a person who is signed in', async () => {
   const { ada, sam } = await openBoth();
   const people = ada.getByRole('list', { name: 'People' });

@@ -41,7 +41,7 @@ export async function prepareFarmData(target: Target): Promise<readonly Event[]>
   const ids = new Map<object, string>();
   for (const slice of [REVISION.earlier, ...SLICES]) {
     const { name, content } = writeSlicedFile(slice);
-    ids.set(slice, await uploadFile(target, name, slice.series.prefix, content));
+    ids.set(slice, await uploadFile(target, name, slice.filament.material, content));
   }
   return farmEvents((slice) => ids.get(slice) ?? '', Date.now());
 }
