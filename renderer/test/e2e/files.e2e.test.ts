@@ -219,7 +219,7 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
   await poll(() => plates.count()).toBe(6);
   await dropFiles(page, await sliced('untitled', 'K1C'));
   await poll(() => plates.count()).toBe(7);
-  await button(toastsOf(page), 'Undo').last().click();
+  await button(toastsOf(page).locator('.toast', { hasText: 'changed the plates' }), 'Undo').click();
   await poll(() => plates.count()).toBe(6);
 });
 
@@ -262,7 +262,7 @@ it('asks on Today how many a plate makes once an order relies on a guess', async
   await waitForDetached(question);
   await page.getByRole('link', { name: 'Library' }).click();
   await page.getByRole('link', { name: 'nut', exact: true }).click();
-  await expectText(page.getByRole('table', { name: 'Print history' }), '0 of 8', '9.8 g');
+  await expectText(page.getByRole('table', { name: 'Print history' }), '0 of 8', '24 min');
 });
 
 it('opens the import dialog for a dropped table', async () => {
