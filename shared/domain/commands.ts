@@ -2,7 +2,8 @@
 import { z } from 'zod';
 import { sumBy } from '../lib/arrays.ts';
 import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
-import { approveJob, createJob, declineJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
+import { approveJob, declineJob } from './jobs/approval.ts';
+import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
   clearPrinter,
   createPrinter,

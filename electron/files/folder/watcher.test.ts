@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rename, rm, stat, symlink, utimes } from 'node:fs/promises';
+import { unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { folderItems } from '#shared/attention/folder.ts';
 import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
@@ -105,6 +106,21 @@ describe('importing', () => {
     shop.do({ type: 'job.cancel', id: 'J-0001' });
     await save('sign.gcode', SIGN_AGAIN).then(() => pass());
     expect([jobs(), shop.files.size]).toEqual([['sign.gcode'], 2]);
+  });
+
+  it('queues only the changed plate of a project that is exported again', async () => {
+    const { shop, save, pass } = await watching();
+    const entries = unzipSync(TWO_PLATES);
+    const second = 'Metadata/plate_2.gcode';
+    const changed = { ...entries, [second]: Buffer.concat([Buffer.from('M140 S65\n'), entries[second]!]) };
+    const exports = [entries, entries, changed].map((one, n) => zipSync(one, { mtime: `2027-01-0${n + 1}` }));
+    for (const contents of exports) await save('box.gcode.3mf', contents).then(() => pass());
+    const [first, , third] = exports.map((contents) => sha256(Buffer.from(contents)));
+    expect([shop.files.size, ...[...shop.jobs.values()].map(({ fileId }) => fileId)]).toEqual([
+      3,
+      first,
+      third,
+    ]);
   });
 
   it('queues a file once if its writer stalls in the comments at its end', async () => {

@@ -1,7 +1,7 @@
 /** Dialogs that change several files with one command. */
 import { useState } from 'react';
 import { z } from 'zod';
-import { fileIdsOf } from '#shared/domain/jobs/variants.ts';
+import { checkDeletable } from '#shared/domain/parts/files.ts';
 import { fileFields } from '#shared/domain/files/schema.ts';
 import { sameText, Tags } from '#shared/domain/text.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -12,7 +12,6 @@ import { list } from '../../components/forms/parse-input.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { setFilter } from '../filters-store.ts';
-import { isOpen } from '../jobs/selectors.ts';
 import { FolderField, useAffectedParts } from './file-forms.tsx';
 import { asOneCommand } from './queue-plates.ts';
 
@@ -69,16 +68,15 @@ export function TagFiles({ ids }: BulkProps) {
   );
 }
 
-/** Leaves out the files that open jobs need, since one refusal would keep them all. */
+/** Leaves out the files that open work needs, since one refusal would keep them all. */
 export function DeleteFiles({ ids }: BulkProps) {
   const { t } = useTranslator();
   const [unused] = useState(() => {
-    const needed = new Set(
-      [...useReplica.getState().tables.jobs.values()]
-        .filter(({ status }) => isOpen(status))
-        .flatMap((job) => fileIdsOf(useReplica.getState().tables, job)),
-    );
-    return ids.filter((id) => !needed.has(id));
+    const { tables } = useReplica.getState();
+    const deletable: string[] = [];
+    for (const file of ids.flatMap((id) => tables.files.get(id) ?? []))
+      if (checkDeletable(tables, file, tables, deletable) === null) deletable.push(file.id);
+    return deletable;
   });
   const kept = ids.length - unused.length;
   const description = [

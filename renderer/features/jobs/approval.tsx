@@ -1,7 +1,7 @@
 import { Ban, Check } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { z } from 'zod';
-import { reviewOf } from '#shared/domain/jobs/handlers.ts';
+import { reviewOf } from '#shared/domain/jobs/approval.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { Note } from '#shared/domain/text.ts';
 import { BusyButton } from '../../components/busy-button.tsx';

@@ -3,7 +3,7 @@ import { hasPeople } from '../access/permissions.ts';
 import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
-import { askForApproval } from '../jobs/handlers.ts';
+import { askForApproval } from '../jobs/approval.ts';
 import { holdFields, isOwned, type Job, waitingCopies } from '../jobs/schema.ts';
 import { variantsOf } from '../jobs/variants.ts';
 import { isShared } from '../parts/access.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
 import { stockOf } from '../spools/stock.ts';
-import { reviewOf } from './handlers.ts';
+import { reviewOf } from './approval.ts';
 import { waitingJob, waitingJobs } from '../preflight/suggest.ts';
 import { undoHeavyLogs } from '../testing/commands.ts';
 import { file, fileId } from '../testing/files.ts';

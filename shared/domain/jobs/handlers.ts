@@ -17,11 +17,11 @@ import {
   newRecord,
   omitUndefined,
 } from '../fields.ts';
-import { awaitsApproval, holdFields, isOwned, jobFields, JobMaterial, waitingCopies } from './schema.ts';
+import { holdFields, isOwned, jobFields, waitingCopies } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
 import { assignedMg, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
-import { Copies, Count, Parts, Timestamp } from '../quantities.ts';
+import { Copies, Parts, Timestamp } from '../quantities.ts';
 import {
   accept,
   ById,
@@ -29,12 +29,11 @@ import {
   duplicateId,
   edit,
   forbidden,
-  isResult,
   notFound,
   refuse,
   retired,
 } from '../handler.ts';
-import { Id, Note } from '../text.ts';
+import { Id } from '../text.ts';
 import { checkFilesExist, resolveFiles, withCurrentPlate, withPrintersPlate } from './files.ts';
 import { differOnlyInColour, followShop, releaseColours, resolveColours } from './colours.ts';
 import { askedMaterials } from './variants.ts';
@@ -42,8 +41,7 @@ import { resolveCopies } from './parts.ts';
 import { canUseJob, checkJobAccess } from './access.ts';
 import { actorCan, isFromV1, needsApproval } from '../access/actor.ts';
 import { OWNER } from '../access/permissions.ts';
-import { MAX_TOOLS } from '../files/schema.ts';
-import { FilePlate, isSamePlate, type Part } from '../parts/schema.ts';
+import { isSamePlate } from '../parts/schema.ts';
 import { markQueued } from '../files/handlers.ts';
 
 /** Base of the ranks given to new jobs, which follow the order of the log. */
@@ -352,82 +350,10 @@ export const holdJob = command(
   },
 );
 
-/** The fields that decide what is printed, where and how often. */
-const ReviewedJob = z.object({
-  file: z.string(),
-  fileId: z.string().nullable(),
-  plateIndex: Count.nullable(),
-  materials: z.array(JobMaterial).max(MAX_TOOLS),
-  copies: Count,
-  printer: z.string().nullable(),
-  otherPlates: z.array(z.object(FilePlate.shape)).default([]).meta({
-    description: "The other plates of the job's part that no revision has replaced, in the part's order.",
-  }),
-});
-
-/** What an approver sends as `reviewed`. */
-export function reviewOf(job: Job, part: Part | undefined) {
-  const otherPlates = part?.plates.filter((plate) => !plate.replacedBy && !isSamePlate(plate, job));
-  return ReviewedJob.safeParse({ ...job, otherPlates }).data;
-}
-
-const Approval = ById.extend({
-  reviewed: ReviewedJob.optional().meta({
-    description: 'The job as the approver saw it. The approval is refused if these fields have changed.',
-  }),
-});
-
-/** Approving reserves the job's assigned spools, and is refused if they have too little left. */
-export const approveJob = command(
-  {
-    permission: 'jobs.approve',
-    summary: 'Approve a pending job and reserve its filament.',
-    sets: ['jobs.approval'],
-  },
-  Approval,
-  (draft, { id, reviewed }) => {
-    const job = pendingJob(draft, id);
-    if (isResult(job)) return job;
-    if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part ?? ''))))
-      return refuse({ code: 'changedSince', params: { kind: 'job', id } });
-    return setApproval(draft, job, 'approved');
-  },
-);
-
-/** Cancels the job. Its submitter can repeat it to ask again. */
-export const declineJob = command(
-  {
-    permission: 'jobs.approve',
-    summary: 'Decline a pending job, which cancels it.',
-    sets: ['jobs.approval'],
-  },
-  ById.extend({ reason: Note.default('') }),
-  (draft, { id, reason }, { at }) => {
-    const job = pendingJob(draft, id);
-    if (isResult(job)) return job;
-    // An undo can resume a print from before the job was edited.
-    if (job.running > 0) return refuse({ code: 'running', params: { job: id, field: 'approval' } });
-    closeJob(draft, { ...job, approval: 'declined', declineReason: reason }, 'Cancelled', at);
-    return accept(id);
-  },
-);
-
-function pendingJob(draft: Draft, id: Id): Job | CommandResult {
-  const job = draft.getLiveOrArchived('jobs', id);
-  if (job === undefined) return notFound('jobs', id);
-  return awaitsApproval(job) ? job : refuse({ code: 'notPending', params: { job: id } });
-}
-
 /** Changes a job's approval, and reserves or releases its filament to match. */
 export function setApproval(draft: Draft, job: Job, approval: Job['approval']): CommandResult {
   releaseWaiting(draft, job);
   return tryReserve(draft, { ...job, approval }) ?? edit(draft, 'jobs', job.id, { approval });
-}
-
-/** Call when a submitter has changed a job's plates. That includes a finished job, since rejecting a part would reopen it. */
-export function askForApproval(draft: Draft, id: Id): void {
-  const job = draft.get('jobs', id);
-  if (job !== undefined && job.approval !== 'declined') setApproval(draft, job, 'pending');
 }
 
 /** Returns the job if the actor may change it and its status is in `from`, otherwise a refusal. */

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
-import { reviewOf } from '../jobs/handlers.ts';
+import { reviewOf } from '../jobs/approval.ts';
 import { CONNECTED_SETUP, reportsOf } from '../testing/connected.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';

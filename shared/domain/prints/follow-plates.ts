@@ -2,7 +2,7 @@
 import { needsApproval } from '../access/actor.ts';
 import { edit } from '../handler.ts';
 import { withCurrentPlate } from '../jobs/files.ts';
-import { askForApproval } from '../jobs/handlers.ts';
+import { askForApproval } from '../jobs/approval.ts';
 import { releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
 import { entryOf, partOf } from '../parts/plates.ts';

@@ -44,8 +44,9 @@ export const files: Translation<typeof english> = {
     deleteTitle_other: '{{count}} Dateien löschen?',
     deleteText: 'Gelöscht wird endgültig und auf allen Arbeitsplätzen. Beendete Aufträge bleiben erhalten.',
     allKept: 'Nichts zu löschen',
-    kept_one: '1 ausgewählte Datei bleibt, weil ein offener Auftrag sie braucht.',
-    kept_other: '{{count}} ausgewählte Dateien bleiben, weil offene Aufträge sie brauchen.',
+    kept_one: '1 ausgewählte Datei bleibt, weil ein Auftrag, eine Bestellung oder ein Produkt sie braucht.',
+    kept_other:
+      '{{count}} ausgewählte Dateien bleiben, weil Aufträge, Bestellungen oder Produkte sie brauchen.',
   },
   empty: {
     title: 'Geslicte Dateien hier ablegen',

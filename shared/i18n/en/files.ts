@@ -41,8 +41,8 @@ export const files = {
     deleteTitle_other: 'Delete {{count}} files?',
     deleteText: 'This deletes from every workstation and cannot be undone. Finished jobs are kept.',
     allKept: 'Nothing to delete',
-    kept_one: '1 selected file stays, because an open job needs it.',
-    kept_other: '{{count}} selected files stay, because open jobs need them.',
+    kept_one: '1 selected file stays, because a job, an order or a product needs it.',
+    kept_other: '{{count}} selected files stay, because jobs, orders or products need them.',
   },
   empty: {
     title: 'Drop your sliced files here',
