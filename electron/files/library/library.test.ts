@@ -107,6 +107,21 @@ describe('fetching', () => {
     expect(await b.served(id)).toBe(id);
   });
 
+  it("fetches every plate of an open job's part, whatever the quota", async () => {
+    const files = [await a.add(BYTES), await a.add(gcode('lid for an XL')), await a.add(gcode('other'))];
+    const wanted = files.slice(0, 2).map(({ id }) => id);
+    shop.do(
+      { type: 'part.create', name: 'Lid', plates: wanted.map((fileId) => ({ fileId })) },
+      { type: 'job.create', fileId: ID, material: 'PLA', weightMg: 1_000 },
+    );
+    const b = await shop.start('b');
+    await b.replicator.reconcile();
+    const c = await shop.start('c');
+    c.ports.quotaBytes = 0;
+    await c.replicator.reconcile();
+    expect(files.map(({ id }) => id).filter((id) => shop.holdersOf(id).includes('c'))).toEqual(wanted);
+  });
+
   it('resumes an interrupted transfer after a restart', async () => {
     await a.add(BYTES);
     const b = await shop.start('b');
