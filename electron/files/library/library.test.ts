@@ -3,6 +3,7 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InternalCommand } from '#shared/domain/commands.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { samplePath } from '../slicer/testing/files.ts';
 import { CHUNK_BYTES } from './peers.ts';
@@ -107,7 +108,7 @@ describe('fetching', () => {
     expect(await b.served(id)).toBe(id);
   });
 
-  it("fetches every plate of an open job's part, whatever the quota", async () => {
+  it("fetches every plate of an open job's part before newer files", async () => {
     const files = [await a.add(BYTES), await a.add(gcode('lid for an XL')), await a.add(gcode('other'))];
     const wanted = files.slice(0, 2).map(({ id }) => id);
     shop.do(
@@ -117,7 +118,7 @@ describe('fetching', () => {
     const b = await shop.start('b');
     await b.replicator.reconcile();
     const c = await shop.start('c');
-    c.ports.quotaBytes = 0;
+    c.ports.quotaBytes = sumBy(files.slice(0, 2), 'sizeBytes');
     await c.replicator.reconcile();
     expect(files.map(({ id }) => id).filter((id) => shop.holdersOf(id).includes('c'))).toEqual(wanted);
   });

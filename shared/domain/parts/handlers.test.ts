@@ -106,10 +106,10 @@ describe('undo and redo', () => {
     }
   });
 
-  it('take back the answer that two parts are different things', () => {
-    shop.do({ type: 'part.edit', id: 'Clip', distinct: true });
+  it('take back any edited field', () => {
+    shop.do({ type: 'part.edit', id: 'Clip', distinct: false });
     undo();
-    expect(part('Clip').distinct).toBe(false);
+    expect(part('Clip').distinct).toBe(true);
   });
 
   it('take back what a merged part had printed, and what that cost', () => {
