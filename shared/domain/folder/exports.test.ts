@@ -24,7 +24,7 @@ function save(
   things: string,
   { name = 'bracket', on = 'a', plate: fields, ...metadata }: Options = {},
 ) {
-  const plates = [...things].flatMap((thing, n) => {
+  const plates = things.split('').flatMap((thing, n) => {
     const scan = { heightMm: null, repeats: 1, ...(thing !== '?' && { digest: fileId(thing) }) };
     return thing === '-' ? [] : plate({ index: n + 1, scan, ...fields });
   });
@@ -56,7 +56,7 @@ describe('an unchanged plate', () => {
   it.each([
     ['waits', () => shop],
     ['runs', () => start()],
-    ['is done', () => start() && finish()],
+    ['is done', () => start().do({ type: 'job.finish', id: 'J-0001' })],
   ])('makes no job and no part while its job %s', (_, proceed) => {
     save('v1', 'AB');
     proceed();
