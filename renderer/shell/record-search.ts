@@ -3,6 +3,7 @@ import type { Filament, Job, Printer, Shop, Spool } from '#shared/domain/model.t
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { platesOf } from '#shared/domain/parts/plates.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
+import { isListed } from '#shared/domain/parts/schema.ts';
 import { keywordsOf, sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 
@@ -69,12 +70,10 @@ const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(order
 /** A part is also found by its files. Its id is neither searched nor shown. */
 const partsOf = weakMemo((files: Shop['files']) =>
   weakMemo((parts: Shop['parts']) =>
-    [...parts.values()]
-      .filter(({ plates, stock }) => plates.length + stock.length > 0)
-      .map((part) => {
-        const keywords = platesOf({ files, parts }, part).flatMap(({ file }) => [file.name, ...file.tags]);
-        return { ...toSearchEntry('part', '', part.name, keywords), id: part.id };
-      }),
+    [...parts.values()].filter(isListed).map((part) => {
+      const keywords = platesOf({ files, parts }, part).flatMap(({ file }) => [file.name, ...file.tags]);
+      return { ...toSearchEntry('part', '', part.name, keywords), id: part.id };
+    }),
   ),
 );
 const spoolsOf = weakMemo((products: Shop['filaments']) =>

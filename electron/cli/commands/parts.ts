@@ -4,6 +4,7 @@ import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { LibraryFile, RECORDS } from '#shared/contract/v2.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import { platesOf, withFile } from '#shared/domain/parts/plates.ts';
+import { isListed } from '#shared/domain/parts/schema.ts';
 import type { Stock } from '#shared/domain/parts/stock.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -34,9 +35,7 @@ export function addPartCommands(program: Command, context: CliContext): void {
         parts: await shop.table('parts', Part),
         files: await shop.table('files', LibraryFile),
       };
-      const rows = [...library.parts.values()].filter(
-        ({ plates, stock }) => plates.length + stock.length > 0,
-      );
+      const rows = [...library.parts.values()].filter(isListed);
       printList('parts', rows, {
         PART: 'id',
         NAME: 'name',

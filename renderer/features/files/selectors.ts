@@ -3,7 +3,7 @@ import type { Health } from '#shared/contract/health.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
-import type { Part } from '#shared/domain/parts/schema.ts';
+import { isListed, type Part } from '#shared/domain/parts/schema.ts';
 import { countOf } from '#shared/domain/parts/stock.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, distinctBy } from '#shared/lib/arrays.ts';
@@ -57,7 +57,7 @@ export function rowOf(library: Library, part: Part): PartRow {
 /** The parts that have plates or stock, in the order of their names, which breaks ties in every column. */
 export const rowsOf = weakMemo((library: Pick<Shop, 'parts' | 'files'>): readonly PartRow[] =>
   [...library.parts.values()]
-    .filter(({ plates, stock }) => plates.length + stock.length > 0)
+    .filter(isListed)
     .map((part) => rowOf(library, part))
     .sort((a, b) => collator.compare(a.name, b.name)),
 );

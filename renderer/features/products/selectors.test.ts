@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
+import { inEachColour } from '#shared/domain/orders/choices.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { countsFor, findProducts, type ProductFilter, variantsOf } from './selectors.ts';
+import { countsFor, findProducts, type ProductFilter } from './selectors.ts';
 
 const part = (name: string, quantity: number) => ({ fileId: fileId(name), quantity });
 const shop = new ShopFixture().do(
@@ -75,7 +76,7 @@ it('counts each colour apart, and a part that they share only once in the total'
 
 it('offers to count each colour that is sold or in stock, once', () => {
   const lamps = lampShop();
-  const counts = countsFor(lamps, variantsOf(lamps, lamps.products.get('Lamp')!).flat());
+  const counts = countsFor(lamps, inEachColour(lamps, lamps.products.get('Lamp')!).flat());
   expect(counts.map(({ colours, quantity }) => `${quantity} ${colours[0]?.colour}`)).toEqual([
     '5 Red',
     '1 Blue',

@@ -1,6 +1,6 @@
 /** The stock of products, and the rows of their list. */
 import type { Shop } from '#shared/domain/model.ts';
-import { inColour } from '#shared/domain/orders/choices.ts';
+import { inColour, inEachColour } from '#shared/domain/orders/choices.ts';
 import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
@@ -22,9 +22,6 @@ export type ProductRow = Units &
 
 /** A product's parts in one colour. */
 type Variant = Product['parts'];
-
-export const variantsOf = (shop: Catalogue, { parts, colours }: Product): Variant[] =>
-  colours.length > 0 ? colours.map((colour) => inColour(shop, parts, colour)) : [parts];
 
 /**
  * How many whole products the parts in stock make, in these variants together. A part that they share counts once.
@@ -64,7 +61,7 @@ function rowOf(shop: Catalogue & Pick<Shop, 'jobs'>, product: Product): ProductR
   };
   return {
     product,
-    ...unitsOf(variantsOf(shop, product)),
+    ...unitsOf(inEachColour(shop, product)),
     colours: product.colours.map((colour) => ({
       colour,
       ...unitsOf([inColour(shop, product.parts, colour)]),

@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { z } from 'zod';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { inEachColour } from '#shared/domain/orders/choices.ts';
 import { Colour, type Product, StockCount } from '#shared/domain/orders/schema.ts';
 import { defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import type { Part, PartChoice } from '#shared/domain/parts/schema.ts';
@@ -16,17 +17,17 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { asOneCommand } from '../files/queue-plates.ts';
 import { ColourField } from '../orders/form/choice-fields.tsx';
 import { useCatalogue } from '../orders/line-name.tsx';
-import { countsFor, variantsOf } from './selectors.ts';
+import { countsFor } from './selectors.ts';
 
 export function CountProduct({ product }: Readonly<{ product: Product }>) {
-  return <CountForm name={product.name} choices={variantsOf(useCatalogue(), product).flat()} />;
+  return <CountForm name={product.name} choices={inEachColour(useCatalogue(), product).flat()} />;
 }
 
 /** Lists the colours that the part is sold or stocked in, and takes one more. */
 export function CountPart({ part }: Readonly<{ part: Part }>) {
   const shop = useCatalogue();
   const sold = [...useTable('products').values()]
-    .flatMap((product) => (product.retired ? [] : variantsOf(shop, product).flat()))
+    .flatMap((product) => (product.retired ? [] : inEachColour(shop, product).flat()))
     .filter((choice) => choice.part === part.id);
   const plain = { part: part.id, fileId: null, plateIndex: null, material: null, colour: null };
   const sliced = platesOf(shop, part).map(({ filaments }) => ({

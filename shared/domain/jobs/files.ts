@@ -13,10 +13,11 @@ import {
   defaultPlate,
   entryOf,
   findPart,
+  getPart,
   latestRevision,
   type Library,
-  type LibraryPlate,
   libraryOf,
+  type LibraryPlate,
   lookUpPart,
   mainMaterial,
   materialOf,
@@ -98,7 +99,7 @@ type Body = Partial<Omit<Job, 'materials'>> & Readonly<{ materials?: z.output<ty
  * @param job the job being edited, if any. It is filled in again only if its plate changes, and never gets another part.
  */
 export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusal {
-  const own = findPart(libraryOf(draft), job?.part ?? null);
+  const own = getPart(draft, job?.part);
   const { fileId = job?.fileId ?? null } = body;
   const plateIndex = body.plateIndex ?? (fileId === job?.fileId ? job.plateIndex : null);
   if (fileId === null && plateIndex === null && !body.part && !job?.fileId) return body;
@@ -111,13 +112,7 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   const { part, entry } = found;
   if (own !== undefined && own.id !== part.id) return { code: 'otherPart', params: { name: own.name } };
   const material = body.material ?? mainMaterial(body.materials ?? []);
-  const plate = defaultPlate(libraryOf(draft), {
-    fileId: null,
-    plateIndex: null,
-    ...entry,
-    part: part.id,
-    material,
-  });
+  const plate = defaultPlate(libraryOf(draft), { ...entry, part: part.id, material });
   if (plate === undefined) return { code: 'partFileDeleted', params: { name: part.name } };
   const refusal = checkQuantity(draft, part, plate, body.partsPerPlate);
   if (refusal !== null) return refusal;

@@ -6,7 +6,7 @@ import { edit } from '../handler.ts';
 import { resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
 import { isComplete, materialsOf } from '../jobs/variants.ts';
-import { defaultPlate, findPart, type Library, libraryOf, lookUpPart, partOf } from '../parts/plates.ts';
+import { defaultPlate, getPart, type Library, libraryOf, lookUpPart, partOf } from '../parts/plates.ts';
 import type { PartChoice } from '../parts/schema.ts';
 import { inMainMaterial, type Wanted } from '../parts/stock.ts';
 import { PlateIndex } from '../quantities.ts';
@@ -14,7 +14,7 @@ import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
-import { Colour, type OrderLine } from './schema.ts';
+import { Colour, type OrderLine, type Product } from './schema.ts';
 
 export const ChoiceInput = z.object({
   part: Id.nullish(),
@@ -87,6 +87,10 @@ export function inColour<T extends PartChoice>(
   return parts.map((choice) => (coloured.includes(choice) ? { ...choice, colour } : choice));
 }
 
+/** A product's parts, once for each colour in which it is sold. */
+export const inEachColour = (library: Library, { parts, colours }: Product): Product['parts'][] =>
+  colours.length > 0 ? colours.map((colour) => inColour(library, parts, colour)) : [parts];
+
 /** The part as it was before the current command, if that has changed it. */
 export const partBefore = (draft: Draft, id: Id | null) =>
   draft.touched().flatMap((one) => (one.table === 'parts' && one.id === id && one.before) || [])[0];
@@ -97,7 +101,7 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, 
   const isMerged = Boolean(draft.get('parts', choice.part)?.mergedInto);
   const first = isMerged ? partBefore(draft, choice.part)?.plates[0] : undefined;
   const { fileId, plateIndex } = choice.fileId === null && first ? first : choice;
-  const part = partOf(draft, { fileId, plateIndex }) ?? findPart(libraryOf(draft), choice.part);
+  const part = partOf(draft, { fileId, plateIndex }) ?? getPart(draft, choice.part);
   return { ...choice, fileId, plateIndex, part: part?.id ?? choice.part };
 }
 

@@ -9,7 +9,7 @@ import { isUndoneStart } from '../prints/lookup.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { findPart, libraryOf } from '../parts/plates.ts';
+import { getPart } from '../parts/plates.ts';
 
 export const MILLICENTS_PER_CENT = 1_000;
 
@@ -46,7 +46,7 @@ function costOf(draft: Draft, print: Print, job: Job): BookedCost | null {
 
 function charge(draft: Draft, job: Job | undefined, cost: BookedCost | null, sign: 1 | -1): void {
   if (job === undefined || cost === null) return;
-  const part = findPart(libraryOf(draft), job.part);
+  const part = getPart(draft, job.part);
   if (part !== undefined) edit(draft, 'parts', part.id, { printCost: addCost(part.printCost, cost, sign) });
   const order = draft.get('orders', job.order ?? '');
   if (order === undefined) return;

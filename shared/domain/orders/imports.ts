@@ -5,8 +5,8 @@
 import { z } from 'zod';
 import { distinctBy } from '../../lib/arrays.ts';
 import { createSchema, newRecord } from '../fields.ts';
-import { Hex, MaterialName } from '../filaments/schema.ts';
-import { MAX_TOOLS, Sha256 } from '../files/schema.ts';
+import { MaterialName } from '../filaments/schema.ts';
+import { Sha256 } from '../files/schema.ts';
 import { accept, command, duplicateId, edit, notFound, refuse } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
 import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
@@ -33,6 +33,7 @@ import {
   productFields,
   Sku,
 } from './schema.ts';
+import { MadeOfInput } from './stock.ts';
 
 /** The longest lists that a command can have. */
 const MAX_ITEMS = 200;
@@ -49,11 +50,7 @@ const Choice = z.object({
   colour: Colour.nullable(),
   material: MaterialName.nullable(),
 });
-const Entry = z.object({
-  material: MaterialName.nullable(),
-  colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
-  quantity: Amount.min(1),
-});
+const Entry = MadeOfInput.extend({ quantity: Amount.min(1) });
 const origin = { id: Id, createdAt: Timestamp };
 const options = (summary: string) =>
   ({ permission: 'data.import', summary, route: { creates: true } }) as const;

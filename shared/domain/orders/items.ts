@@ -2,7 +2,7 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { needsApproval } from '../access/actor.ts';
 import { isResult } from '../handler.ts';
-import { findPart, libraryOf } from '../parts/plates.ts';
+import { getPart } from '../parts/plates.ts';
 import { countOf, type Filter, take, withEntries } from '../parts/stock.ts';
 import { matchColours } from '../jobs/colours.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
@@ -20,7 +20,7 @@ function takeFromStock(draft: Draft, item: OrderItem, count: number, meta: Meta)
   if (count <= 0) return item;
   const entries = takeStock(draft, item.part, count, usableIn(draft, item), meta);
   const taken = countOf(entries);
-  const cost = stockCostOf(findPart(libraryOf(draft), item.part), taken);
+  const cost = stockCostOf(getPart(draft, item.part), taken);
   const held = withEntries(item.held, entries);
   return { ...item, held, fromStock: item.fromStock + taken, stockCost: addCost(item.stockCost, cost) };
 }

@@ -5,7 +5,7 @@ import { accept, ById, command, duplicateId, notFound, notRetired, refuse, retir
 import type { CommandResult, Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { findPart, libraryOf, platesOf } from '../parts/plates.ts';
+import { getPart, libraryOf, platesOf } from '../parts/plates.ts';
 import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
 import { bySku } from '../state/keys.ts';
@@ -45,7 +45,7 @@ function checkFiles(draft: Draft, product: Product): CommandResult | null {
   if (old === undefined) return null;
   const deleted = product.parts
     .filter(({ part }) => old.retired || !old.parts.some((entry) => entry.part === part))
-    .flatMap(({ part }) => findPart(libraryOf(draft), part) ?? [])
+    .flatMap(({ part }) => getPart(draft, part) ?? [])
     .find((part) => platesOf(libraryOf(draft), part).length === 0);
   return deleted ? refuse({ code: 'partFileDeleted', params: { name: deleted.name } }) : null;
 }

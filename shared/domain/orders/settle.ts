@@ -7,7 +7,7 @@ import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Job, Print } from '../model.ts';
-import { findPart, libraryOf } from '../parts/plates.ts';
+import { getPart } from '../parts/plates.ts';
 import type { StockEntry } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { otherPartOf } from '../prints/substitutes.ts';
@@ -159,7 +159,7 @@ function itemOf(draft: Draft, { job, substitute }: Output) {
 
 /** Adds parts, or takes back those that the filter accepts. Returns how many could not be found. */
 function bookParts(draft: Draft, output: Output, quantity: number, filter: Filter, meta: Meta): number {
-  const part = findPart(libraryOf(draft), output.part);
+  const part = getPart(draft, output.part);
   if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + quantity) });
   if (quantity <= 0) return loseParts(draft, output, -quantity, filter, meta);
   const added = [{ ...output.entry, quantity }];
@@ -216,7 +216,7 @@ export function withdrawStock(
   filter: Filter,
   meta: Meta,
 ): number {
-  const part = findPart(libraryOf(draft), id)?.id;
+  const part = getPart(draft, id)?.id;
   let left = count - countOf(takeStock(draft, id, count, filter, meta));
   if (part === undefined || left === 0) return 0;
   for (const order of draft.find('orders', byPart(part)).sort(byUrgency).reverse()) {

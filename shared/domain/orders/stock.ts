@@ -4,7 +4,7 @@ import { groupBy } from '../../lib/maps.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
-import { findPart, type Library, libraryOf } from '../parts/plates.ts';
+import { getPart, type Library, libraryOf } from '../parts/plates.ts';
 import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
 import {
   countOf,
@@ -21,7 +21,7 @@ import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import type { Id } from '../text.ts';
-import { ChoiceInput, inColour, wantedBy } from './choices.ts';
+import { ChoiceInput, inEachColour, wantedBy } from './choices.ts';
 import { asShop, growJobs, liveJobs, shrinkJobs } from './jobs.ts';
 import { Colour, type Product, StockCount } from './schema.ts';
 
@@ -35,12 +35,12 @@ type Minimum = Readonly<{ choice: PartChoice; quantity: number }>;
 /** How many of a part the live ones among `products` want in stock, by the `stockKey` of each material and colour. */
 export function minimumsOf(library: Library, part: Id, products: Iterable<Product>): Map<string, Minimum> {
   const minimums = new Map<string, Minimum>();
-  for (const { retired, minimumStock, parts, colours } of products) {
-    if (retired || minimumStock === 0) continue;
-    const choices = (colours.length > 0 ? colours : [null]).flatMap((one) => inColour(library, parts, one));
+  for (const product of products) {
+    if (product.retired || product.minimumStock === 0) continue;
+    const choices = inEachColour(library, product).flat();
     for (const choice of choices.filter((one) => one.part === part)) {
       const key = stockKey(madeOf(wantedBy(library, choice, false)));
-      const quantity = (minimums.get(key)?.quantity ?? 0) + minimumStock * choice.quantity;
+      const quantity = (minimums.get(key)?.quantity ?? 0) + product.minimumStock * choice.quantity;
       minimums.set(key, { choice, quantity });
     }
   }
@@ -54,8 +54,7 @@ export const usableBy = (library: Library, choice: PartChoice, anyColour: boolea
 export const usableIn = (draft: Draft, choice: PartChoice): Filter =>
   usableBy(libraryOf(draft), choice, draft.settings.anyColour);
 
-const partIn = (draft: Draft, id: Id | null) => findPart(libraryOf(draft), id);
-export const stockOf = (draft: Draft, part: Id | null): Stock => partIn(draft, part)?.stock ?? [];
+export const stockOf = (draft: Draft, part: Id | null): Stock => getPart(draft, part)?.stock ?? [];
 
 export const minimumsIn = (draft: Draft, part: Id) =>
   minimumsOf(libraryOf(draft), part, draft.find('products', byPart(part)));
@@ -93,13 +92,13 @@ export function shrinkStockJobs(draft: Draft, part: Id): void {
 }
 
 export function addStock(draft: Draft, id: Id | null, added: Stock): void {
-  const part = partIn(draft, id);
+  const part = getPart(draft, id);
   if (part !== undefined) edit(draft, 'parts', part.id, { stock: withEntries(part.stock, added) });
 }
 
 /** Takes up to `count` of the parts that the filter accepts, and returns them. */
 export function takeStock(draft: Draft, id: Id | null, count: number, filter: Filter, meta: Meta): Stock {
-  const part = partIn(draft, id);
+  const part = getPart(draft, id);
   const { taken, rest } = take(part?.stock ?? [], count, filter);
   if (part === undefined || taken.length === 0) return [];
   edit(draft, 'parts', part.id, { stock: rest });
@@ -107,16 +106,17 @@ export function takeStock(draft: Draft, id: Id | null, count: number, filter: Fi
   return taken;
 }
 
+export const MadeOfInput = z.object({
+  material: ChoiceInput.shape.material.default(null),
+  colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
+});
+
 const Count = ById.extend({
   stock: StockCount,
   ...ChoiceInput.pick({ material: true, colour: true }).shape,
-  madeOf: z
-    .object({
-      material: ChoiceInput.shape.material.default(null),
-      colours: z.array(z.object({ colour: Colour, hex: Hex.nullable() })).max(MAX_TOOLS),
-    })
-    .optional()
-    .meta({ description: "Instead of `material` and `colour`: exactly one entry of the part's stock." }),
+  madeOf: MadeOfInput.optional().meta({
+    description: "Instead of `material` and `colour`: exactly one entry of the part's stock.",
+  }),
 });
 
 /** Returns which parts are counted, and what any further ones are made of. */
@@ -142,7 +142,7 @@ export const countPart = command(
   },
   Count,
   (draft, body, meta) => {
-    const part = partIn(draft, body.id);
+    const part = getPart(draft, body.id);
     if (part === undefined) return notFound('parts', body.id);
     const [filter, made] = countedIn(draft, part, body);
     const quantity = body.stock - countOf(part.stock, filter);

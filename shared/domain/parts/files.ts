@@ -13,18 +13,15 @@ import type { Id } from '../text.ts';
 import { putPlate } from './handlers.ts';
 import { partName } from './name.ts';
 import {
-  defaultPlate,
   entryOf,
-  findPart,
-  isInMaterial,
   latestRevision,
   type Library,
   libraryOf,
   mainMaterial,
   partOf,
-  platesOf,
+  platesFor,
 } from './plates.ts';
-import { isSamePlate, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
+import { type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
 const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
@@ -114,13 +111,8 @@ export function checkDeletable(
   others: readonly Id[] = [],
 ): Refusal | null {
   const active = [...printers.values()].filter(({ retired }) => !retired);
-  const needsFile = (choice: Omit<PartChoice, 'colour'>, printer: Id | null = null) => {
-    const own = defaultPlate(library, choice);
-    if (own === undefined) return false;
-    const plates = platesOf(library, findPart(library, choice.part)).filter(
-      (plate) =>
-        isSamePlate(plate, own) || isInMaterial(plate, choice.material ?? mainMaterial(own.filaments)),
-    );
+  const needsFile = (choice: Partial<PartChoice>, printer: Id | null = null) => {
+    const plates = platesFor(library, choice);
     const fitting = plates.filter(({ file }) =>
       active.some((one) => one.id === (printer ?? one.id) && fitsModel(file.printerModel, one)),
     );

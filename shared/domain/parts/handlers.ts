@@ -10,7 +10,7 @@ import { Id } from '../text.ts';
 import {
   canBeSame,
   entryOf,
-  findPart,
+  getPart,
   latestRevision,
   libraryOf,
   lookUpPart,
@@ -38,8 +38,8 @@ const DescribedPlate = PlateInput.extend({
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-const partIn = (draft: Draft, id: Id): Part | CommandResult =>
-  findPart(libraryOf(draft), id) ?? notFound('parts', id);
+const requirePart = (draft: Draft, id: Id): Part | CommandResult =>
+  getPart(draft, id) ?? notFound('parts', id);
 
 /** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
 function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sign: 1 | -1): void {
@@ -51,8 +51,8 @@ function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sig
 
 /** Gives `target` all plates and the stock of `source`, whose id then means `target`. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
-  const source = findPart(libraryOf(draft), sourceId);
-  const target = findPart(libraryOf(draft), targetId);
+  const source = getPart(draft, sourceId);
+  const target = getPart(draft, targetId);
   if (source === undefined || target === undefined || source === target) return;
   edit(draft, 'parts', target.id, {
     plates: [...target.plates, ...source.plates],
@@ -65,7 +65,7 @@ export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
 /** Makes a merged part one of its own again. The caller returns its plates and stock. */
 export function unmerge(draft: Draft, id: Id): void {
   const source = draft.get('parts', id);
-  const target = findPart(libraryOf(draft), source?.mergedInto ?? null);
+  const target = getPart(draft, source?.mergedInto);
   if (source && target) addTotals(draft, source, target, -1);
   edit(draft, 'parts', id, { mergedInto: null });
 }
@@ -141,7 +141,7 @@ export const editPart = command(
   { permission: 'jobs.submit', summary: 'Rename a part, or say that it is not one with a similar name.' },
   editSchema(partFields),
   (draft, { id, ...fields }) => {
-    const part = partIn(draft, id);
+    const part = requirePart(draft, id);
     return isResult(part) ? part : edit(draft, 'parts', part.id, fields);
   },
 );
@@ -159,7 +159,7 @@ export const setPlate = command(
     }),
   }),
   (draft, { id, replaces, ...given }) => {
-    const part = partIn(draft, id);
+    const part = requirePart(draft, id);
     if (isResult(part)) return part;
     const old =
       replaces && lookUpPart(draft, { part: id, fileId: replaces.fileId, plateIndex: replaces.plate });
@@ -199,10 +199,10 @@ export const mergeParts = command(
     name: Name.optional(),
   }),
   (draft, { id, parts, name }) => {
-    const target = partIn(draft, id);
+    const target = requirePart(draft, id);
     if (isResult(target)) return target;
     for (const other of parts) {
-      const source = partIn(draft, other);
+      const source = requirePart(draft, other);
       if (isResult(source)) return source;
       mergeInto(draft, source.id, target.id);
     }

@@ -53,10 +53,12 @@ export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | u
 }
 
 /** The part with this id, or the one that it was merged into. */
-export function findPart(library: Pick<Library, 'parts'>, id: Id | null): Part | undefined {
+export function findPart(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
   const part = library.parts.get(id ?? '');
   return part?.mergedInto ? findPart(library, part.mergedInto) : part;
 }
+
+export const getPart = (draft: Draft, id?: Id | null) => findPart(libraryOf(draft), id);
 
 /** Whether two ids mean one part, now that either may have been merged. */
 export const isSamePart = (library: Pick<Library, 'parts'>, a: Id | null, b: Id | null) =>
@@ -104,12 +106,23 @@ export const isInMaterial = ({ filaments }: LibraryPlate, material: string | nul
  * The plate that stands for a choice until a printer is known: the named one or else the first, preferably in the
  * chosen material. Undefined if the part has no plates.
  */
-export function defaultPlate(library: Library, choice: Omit<PartChoice, 'colour'>): LibraryPlate | undefined {
+export function defaultPlate(library: Library, choice: Partial<PartChoice>): LibraryPlate | undefined {
+  const { fileId = null, plateIndex = null, material = null } = choice;
   const part = findPart(library, choice.part);
-  const named = latestRevision(part, choice);
+  const named = latestRevision(part, { fileId, plateIndex });
   const plates = platesOf(library, part);
   const candidates = [...plates.filter((plate) => isSamePlate(plate, named)), ...plates];
-  return candidates.find((plate) => isInMaterial(plate, choice.material)) ?? candidates[0];
+  return candidates.find((plate) => isInMaterial(plate, material)) ?? candidates[0];
+}
+
+/** The plates that can print a choice: its default plate, and the others in its material. */
+export function platesFor(library: Library, choice: Partial<PartChoice>): LibraryPlate[] {
+  const own = defaultPlate(library, choice);
+  if (own === undefined) return [];
+  const material = choice.material ?? mainMaterial(own.filaments);
+  return platesOf(library, findPart(library, choice.part)).filter(
+    (plate) => isSamePlate(plate, own) || isInMaterial(plate, material),
+  );
 }
 
 /** Finds the part that a command names by its id, by one of its plates, or by both. */
@@ -117,7 +130,7 @@ export function lookUpPart(
   draft: Draft,
   given: Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>,
 ): Readonly<{ part: Part; entry: PartPlate | undefined }> | Refusal {
-  const named = findPart(libraryOf(draft), given.part ?? null);
+  const named = getPart(draft, given.part);
   if (given.part && named === undefined)
     return { code: 'notFound', params: { kind: 'part', id: given.part } };
   if (!given.fileId)

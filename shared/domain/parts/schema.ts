@@ -70,6 +70,9 @@ export const partFields = {
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
+/** A part with neither plates nor stock, such as a merged one, is left out of lists. */
+export const isListed = ({ plates, stock }: Part) => plates.length + stock.length > 0;
+
 /** A part in a material and colour, as an order or a product asks for it. */
 export const PartChoice = z.strictObject({
   part: z.string(),

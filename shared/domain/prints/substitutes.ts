@@ -2,7 +2,7 @@
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { isOwned, type Job } from '../jobs/schema.ts';
 import type { Part, Print } from '../model.ts';
-import { findPart, libraryOf, partOf } from '../parts/plates.ts';
+import { getPart, partOf } from '../parts/plates.ts';
 import type { Blocker } from '../preflight/schema.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs } from './assignment.ts';
@@ -18,7 +18,7 @@ export const isSubstitute = (job: Job, blockers: readonly Blocker[]): boolean =>
 export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefined {
   const part = partOf(draft, print);
   const isLater = print.outside !== null && part !== undefined && part.createdAt > print.startedAt;
-  return isLater || part?.id === findPart(libraryOf(draft), job.part)?.id ? undefined : part;
+  return isLater || part?.id === getPart(draft, job.part)?.id ? undefined : part;
 }
 
 /** Whether the print has counted for an order that the customer has by now. It can no longer become a substitute. */

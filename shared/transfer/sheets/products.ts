@@ -60,7 +60,7 @@ function describes(shop: State, cell: PartCell, entry: Product['parts'][number])
   const [meaning, other] = meaningsOf(shop, cell);
   const found = lookUpPart(new Draft(shop), { ...cell, ...meaning });
   if (other !== undefined || 'code' in found) return false;
-  const given = { ...cell, fileId: null, ...found.entry, part: found.part.id };
+  const given = { ...cell, ...found.entry, part: found.part.id };
   return (
     isSameValue(defaultPlate(shop, given), defaultPlate(shop, entry)) &&
     (['quantity', 'colour', 'material'] as const).every((field) => cell[field] === entry[field])

@@ -47,7 +47,7 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
   const { fileId = null } = given;
   const plateIndex = given.plateIndex ?? library.files.get(fileId ?? '')?.plates[0]?.index ?? null;
   const part = given.part ?? partOfPlate(library.parts, { fileId, plateIndex })?.id ?? '';
-  const plate = defaultPlate(library, { part, fileId, plateIndex, material: null });
+  const plate = defaultPlate(library, { part, fileId, plateIndex });
   return (
     <CommandForm
       title={t('forms.job.new')}

@@ -45,7 +45,7 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
     clearErrors(Object.keys(values));
   };
   const choose = (id: string) => {
-    const first = defaultPlate(library, { part: id, fileId: null, plateIndex: null, material: null });
+    const first = defaultPlate(library, { part: id });
     const quantities = new Set(platesOf(library, findPart(library, id)).map(({ quantity }) => quantity));
     fill({
       ...(first ? plateValues(first, decimal, anyColour) : { printerModel: '' }),

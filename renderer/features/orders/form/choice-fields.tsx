@@ -4,7 +4,14 @@ import { useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { inColour } from '#shared/domain/orders/choices.ts';
-import { canBeSame, defaultPlate, findPart, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
+import {
+  canBeSame,
+  defaultPlate,
+  findPart,
+  mainMaterial,
+  platesFor,
+  platesOf,
+} from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -18,7 +25,7 @@ import { useLibrary } from '../../files/parts.ts';
 import { PlateQuantity } from '../../files/plate-quantity.tsx';
 import { requiredBy } from '../colours.ts';
 import { NamedSwatch, useCatalogue } from '../line-name.tsx';
-import { lineField, missingFor, platesFor } from './lines.ts';
+import { lineField, missingFor } from './lines.ts';
 
 type PartsProps = Readonly<{ parts: readonly PartChoice[] }>;
 

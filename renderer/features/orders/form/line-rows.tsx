@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { inColour } from '#shared/domain/orders/choices.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { findPart } from '#shared/domain/parts/plates.ts';
+import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -23,7 +23,6 @@ import {
   lineKeys,
   lineTexts,
   type LineTexts,
-  platesFor,
   removeLine,
   storedIdOf,
 } from './lines.ts';
@@ -74,8 +73,7 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
   const parts = inColour(shop, uncoloured, texts.colour.trim() || null);
-  const name =
-    stored?.name ?? product?.name ?? findPart(shop, choice?.part ?? null)?.name ?? t('jobFiles.deleted');
+  const name = stored?.name ?? product?.name ?? findPart(shop, choice?.part)?.name ?? t('jobFiles.deleted');
   const isOpen = !inProduct && !isLocked;
   const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
   // A stored line has taken its stock already.

@@ -6,7 +6,7 @@
 import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
-import { defaultPlate, findPart, isInMaterial, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
+import { defaultPlate, findPart } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { formatPriceInput } from '../../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../../components/forms/parse-input.ts';
@@ -81,12 +81,6 @@ export function choiceIn(library: Library, texts: LineTexts): PartChoice {
   };
 }
 
-/** The plates that can print a choice. */
-export function platesFor(library: Library, choice: PartChoice) {
-  const material = mainMaterial(defaultPlate(library, choice)?.filaments ?? []);
-  return platesOf(library, findPart(library, choice.part)).filter((plate) => isInMaterial(plate, material));
-}
-
 /** What the person has to supply, because the choice's file does not state it. */
 export function missingFor(library: Library, choice: PartChoice) {
   const plate = defaultPlate(library, choice);
@@ -102,7 +96,7 @@ export const linesForFile = ({ id, plates }: LibraryFile): NewLine[] =>
 
 export const lineForPart = (library: Library, part: string): NewLine => ({
   part,
-  quantity: String(platesOf(library, findPart(library, part))[0]?.quantity ?? 1),
+  quantity: String(defaultPlate(library, { part })?.quantity ?? 1),
 });
 
 export const lineForProduct = (
