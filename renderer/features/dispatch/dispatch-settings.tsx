@@ -1,7 +1,7 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
 import { settingsFields } from '#shared/domain/settings/schema.ts';
-import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { amount, type DecimalSeparator, WHOLE } from '../../components/forms/parse-input.ts';
@@ -9,7 +9,6 @@ import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings } from '../../store/replica/replica-store.ts';
-import { openDialog } from '../../store/ui-store.ts';
 import { HoursField, HoursInput, WEEK } from './hours-field.tsx';
 
 const schemaFor = (decimal: DecimalSeparator) =>
@@ -23,12 +22,10 @@ const schemaFor = (decimal: DecimalSeparator) =>
 export function DispatchSettingsButton() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="settings.edit">
-      <button type="button" className="button" onClick={() => openDialog({ form: 'dispatch.settings' })}>
-        <SlidersHorizontal size={15} />
-        {t('schedule.settings.title')}
-      </button>
-    </Allowed>
+    <DialogButton needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
+      <SlidersHorizontal size={15} />
+      {t('schedule.settings.title')}
+    </DialogButton>
   );
 }
 

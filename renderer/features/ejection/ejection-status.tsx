@@ -4,6 +4,7 @@ import type { Obstacle } from '#shared/domain/ejection/schema.ts';
 import type { Print, Printer } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
@@ -33,16 +34,10 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
     <section className="page-part" aria-labelledby={titleId}>
       <header>
         <h2 id={titleId}>{t('ejection.title')}</h2>
-        <Allowed needs="printer.edit">
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog({ form: 'printer.ejection', id })}
-          >
-            <Pencil size={15} />
-            {t('components.edit')}
-          </button>
-        </Allowed>
+        <DialogButton needs="printer.edit" dialog={{ form: 'printer.ejection', id }}>
+          <Pencil size={15} />
+          {t('components.edit')}
+        </DialogButton>
       </header>
       <dl className="printer-facts">
         {facts.map(([name, value]) => (

@@ -1,12 +1,12 @@
 import { Layers, LayoutGrid, Plus, Rows3 } from 'lucide-react';
 import { useDeferredValue } from 'react';
 import { CheckBox } from '../../components/check-box.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ImportExportMenu, ImportButton } from '../imports/import-export-menu.tsx';
 import { PendingRecords } from '../../components/saving-indicator.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
-import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
@@ -17,7 +17,6 @@ import { FilamentGrid } from './filament-grid.tsx';
 import { ReorderList } from './reorder-list.tsx';
 import { SpoolPage } from './spool-page.tsx';
 import { useRoute } from '../../shell/route.ts';
-import { Allowed } from '../../components/allowed.tsx';
 
 export function FilamentScreen() {
   const { item } = useRoute();
@@ -120,24 +119,20 @@ function Header() {
 function AddFilament() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="filament.create">
-      <button type="button" className="button" onClick={() => openDialog({ form: 'filament.create' })}>
-        <Plus size={16} />
-        {t('filament.addFilament')}
-      </button>
-    </Allowed>
+    <DialogButton needs="filament.create" dialog={{ form: 'filament.create' }}>
+      <Plus size={16} />
+      {t('filament.addFilament')}
+    </DialogButton>
   );
 }
 
 function AddSpool() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="spool.create">
-      <button type="button" className="button primary" onClick={() => openDialog({ form: 'spool.create' })}>
-        <Plus size={16} />
-        {t('filament.addSpool')}
-      </button>
-    </Allowed>
+    <DialogButton needs="spool.create" className="button primary" dialog={{ form: 'spool.create' }}>
+      <Plus size={16} />
+      {t('filament.addSpool')}
+    </DialogButton>
   );
 }
 

@@ -6,6 +6,7 @@ import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
@@ -19,7 +20,6 @@ import type { JobProps } from '../jobs/job-row.tsx';
 import { JobList } from '../jobs/job-table.tsx';
 import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
-import { Opens } from '../today/buttons.tsx';
 import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { useLibrary, useMayChange, useShownPart } from './parts.ts';
@@ -135,9 +135,9 @@ function Stock({ part: { id, stock } }: PartProps) {
           <strong>{number(entry.quantity)}</strong>
         </p>
       ))}
-      <Opens needs="part.count" dialog={{ form: 'part.count', id }}>
+      <DialogButton needs="part.count" dialog={{ form: 'part.count', id }}>
         {t('files.page.count')}
-      </Opens>
+      </DialogButton>
     </section>
   );
 }

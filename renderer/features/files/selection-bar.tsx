@@ -3,6 +3,7 @@ import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { MAX_PRODUCT_PARTS } from '#shared/domain/orders/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -64,27 +65,18 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
                   {t('files.queue')}
                 </button>
               </Allowed>
-              <Allowed needs="order.create">
-                <button
-                  type="button"
-                  className="button"
-                  onClick={() => openDialog({ form: 'order.create', parts: rows.map(idOf) })}
-                >
-                  <PackagePlus size={15} />
-                  {t('orderScreens.new')}
-                </button>
-              </Allowed>
+              <DialogButton needs="order.create" dialog={{ form: 'order.create', parts: rows.map(idOf) }}>
+                <PackagePlus size={15} />
+                {t('orderScreens.new')}
+              </DialogButton>
               {rows.length <= MAX_PRODUCT_PARTS && (
-                <Allowed needs="product.create">
-                  <button
-                    type="button"
-                    className="button"
-                    onClick={() => openDialog({ form: 'product.create', parts: rows.map(idOf) })}
-                  >
-                    <Boxes size={15} />
-                    {t('products.fromFiles')}
-                  </button>
-                </Allowed>
+                <DialogButton
+                  needs="product.create"
+                  dialog={{ form: 'product.create', parts: rows.map(idOf) }}
+                >
+                  <Boxes size={15} />
+                  {t('products.fromFiles')}
+                </DialogButton>
               )}
               {canMerge && (
                 <button type="button" className="button" onClick={merge}>
@@ -92,32 +84,18 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
                   {t('files.merge.submit')}
                 </button>
               )}
-              <Allowed needs="file.edit">
-                <button
-                  type="button"
-                  className="button"
-                  onClick={() => openDialog({ form: 'files.move', ids })}
-                >
-                  <FolderInput size={15} />
-                  {t('files.move.action')}
-                </button>
-                <button
-                  type="button"
-                  className="button"
-                  onClick={() => openDialog({ form: 'files.tag', ids })}
-                >
-                  <Tag size={15} />
-                  {t('files.bulk.tag')}
-                </button>
-                <button
-                  type="button"
-                  className="button"
-                  onClick={() => openDialog({ form: 'files.delete', ids })}
-                >
-                  <Trash2 size={15} />
-                  {t('files.bulk.delete')}
-                </button>
-              </Allowed>
+              <DialogButton needs="file.edit" dialog={{ form: 'files.move', ids }}>
+                <FolderInput size={15} />
+                {t('files.move.action')}
+              </DialogButton>
+              <DialogButton needs="file.edit" dialog={{ form: 'files.tag', ids }}>
+                <Tag size={15} />
+                {t('files.bulk.tag')}
+              </DialogButton>
+              <DialogButton needs="file.edit" dialog={{ form: 'files.delete', ids }}>
+                <Trash2 size={15} />
+                {t('files.bulk.delete')}
+              </DialogButton>
             </div>
           )}
         </div>

@@ -1,5 +1,6 @@
 import { Download, Upload } from 'lucide-react';
 import type { ExportName, ExportTarget } from '#shared/contract/import-export.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { clearMessage, openDialog, showMessage } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
@@ -51,11 +52,9 @@ export function ImportExportMenu({ exports }: ImportExportMenuProps) {
 export function ImportButton() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="data.import">
-      <button type="button" className="button" onClick={() => openDialog({ form: 'import' })}>
-        <Upload size={16} />
-        {t('components.import')}
-      </button>
-    </Allowed>
+    <DialogButton needs="data.import" dialog={{ form: 'import' }}>
+      <Upload size={16} />
+      {t('components.import')}
+    </DialogButton>
   );
 }

@@ -3,7 +3,7 @@ import { useDeferredValue, useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { PendingRecords } from '../../components/saving-indicator.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
@@ -12,7 +12,6 @@ import { useRoute } from '../../shell/route.ts';
 import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting, useTable } from '../../store/replica/replica-store.ts';
-import { openDialog } from '../../store/ui-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { useFilters } from '../filters-store.ts';
@@ -118,12 +117,10 @@ function JobList({ jobs, context }: Readonly<{ jobs: Shop['jobs']; context: List
 function NewJob() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="job.create">
-      <button type="button" className="button primary" onClick={() => openDialog({ form: 'job.create' })}>
-        <Plus size={16} />
-        {t('jobs.newJob')}
-      </button>
-    </Allowed>
+    <DialogButton needs="job.create" className="button primary" dialog={{ form: 'job.create' }}>
+      <Plus size={16} />
+      {t('jobs.newJob')}
+    </DialogButton>
   );
 }
 
@@ -148,24 +145,16 @@ function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
         ) : (
           <div className="empty-actions">
             {printers === 0 && (
-              <Allowed needs="printer.create">
-                <button
-                  type="button"
-                  className="button"
-                  onClick={() => openDialog({ form: 'printer.create' })}
-                >
-                  <Plus size={16} />
-                  {t('jobs.empty.addPrinter')}
-                </button>
-              </Allowed>
+              <DialogButton needs="printer.create" dialog={{ form: 'printer.create' }}>
+                <Plus size={16} />
+                {t('jobs.empty.addPrinter')}
+              </DialogButton>
             )}
             {spools === 0 && (
-              <Allowed needs="spool.create">
-                <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
-                  <Plus size={16} />
-                  {t('jobs.empty.addSpool')}
-                </button>
-              </Allowed>
+              <DialogButton needs="spool.create" dialog={{ form: 'spool.create' }}>
+                <Plus size={16} />
+                {t('jobs.empty.addSpool')}
+              </DialogButton>
             )}
             <PickFilesButton target="queue" />
             <ImportButton />

@@ -5,6 +5,7 @@ import type { Task } from '#shared/domain/maintenance/schema.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Timestamp, useNow } from '../../components/time.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -29,16 +30,10 @@ export function PrinterMaintenance({ printer }: Readonly<{ printer: Printer }>) 
           {t('maintenance.printed', { hours: number(wholeHours(printer.printedSeconds)) })}
         </p>
         {!printer.retired && (
-          <Allowed needs="task.create">
-            <button
-              type="button"
-              className="button"
-              onClick={() => openDialog({ form: 'task.create', ids: [printer.id] })}
-            >
-              <Plus size={15} />
-              {t('maintenance.add')}
-            </button>
-          </Allowed>
+          <DialogButton needs="task.create" dialog={{ form: 'task.create', ids: [printer.id] }}>
+            <Plus size={15} />
+            {t('maintenance.add')}
+          </DialogButton>
         )}
       </header>
       {active.length === 0 ? (

@@ -1,6 +1,7 @@
 import { ArrowUpFromLine, Link, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
@@ -70,16 +71,14 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
 
 function LinkButton({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
   return (
-    <Allowed needs="spool.link">
-      <button
-        type="button"
-        className="button small"
-        onClick={() => openDialog({ form: 'printer.linkSpool', id: printer, slot })}
-      >
-        <Link size={13} />
-        {useTranslator().t('tasks.actions.link')}
-      </button>
-    </Allowed>
+    <DialogButton
+      needs="spool.link"
+      className="button small"
+      dialog={{ form: 'printer.linkSpool', id: printer, slot }}
+    >
+      <Link size={13} />
+      {useTranslator().t('tasks.actions.link')}
+    </DialogButton>
   );
 }
 

@@ -1,12 +1,11 @@
 import { Boxes, Plus, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
-import { Allowed } from '../../components/allowed.tsx';
 import { CheckBox } from '../../components/check-box.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
-import { openDialog } from '../../store/ui-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { useCatalogue } from '../orders/line-name.tsx';
@@ -72,11 +71,9 @@ export function ProductsScreen() {
 function NewProductButton() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="product.create">
-      <button type="button" className="button primary" onClick={() => openDialog({ form: 'product.create' })}>
-        <Plus size={16} />
-        {t('products.new')}
-      </button>
-    </Allowed>
+    <DialogButton needs="product.create" className="button primary" dialog={{ form: 'product.create' }}>
+      <Plus size={16} />
+      {t('products.new')}
+    </DialogButton>
   );
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { Price, Watts } from '#shared/domain/quantities.ts';
 import { settingsFields } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { Allowed } from '../../components/allowed.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
@@ -12,19 +12,16 @@ import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopSettings } from '../../store/replica/replica-store.ts';
-import { openDialog } from '../../store/ui-store.ts';
 
 const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
 
 export function CostSettingsButton() {
   const { t } = useTranslator();
   return (
-    <Allowed needs="settings.edit">
-      <button type="button" className="button" onClick={() => openDialog({ form: 'cost.settings' })}>
-        <SlidersHorizontal size={15} />
-        {t('reports.settings.title')}
-      </button>
-    </Allowed>
+    <DialogButton needs="settings.edit" dialog={{ form: 'cost.settings' }}>
+      <SlidersHorizontal size={15} />
+      {t('reports.settings.title')}
+    </DialogButton>
   );
 }
 

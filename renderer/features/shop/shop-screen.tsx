@@ -3,11 +3,11 @@ import { useState } from 'react';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';
 import { ToneIcon } from '../../components/tone-icon.tsx';
 import { useHealthSummary } from '../../components/use-health-summary.ts';
-import { openDialog } from '../../store/ui-store.ts';
 import { useFreshness } from '../../store/replica/freshness-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
@@ -47,16 +47,14 @@ export function ShopScreen() {
           </a>
         </Allowed>
         {membership !== null && (
-          <Allowed needs="workstations.manage">
-            <button
-              type="button"
-              className="button primary"
-              onClick={() => openDialog({ form: 'shop.invite' })}
-            >
-              <MonitorUp size={15} />
-              {t('shop.add.open')}
-            </button>
-          </Allowed>
+          <DialogButton
+            needs="workstations.manage"
+            className="button primary"
+            dialog={{ form: 'shop.invite' }}
+          >
+            <MonitorUp size={15} />
+            {t('shop.add.open')}
+          </DialogButton>
         )}
       </ScreenHeader>
       <HealthPanel />

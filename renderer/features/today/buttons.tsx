@@ -7,25 +7,12 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { type OpenDialog, openDialog } from '../../store/ui-store.ts';
 
 export function Open({ href, onClick }: Readonly<{ href: string; onClick?: () => void }>) {
   return (
     <a className="button" href={href} onClick={onClick}>
       {useTranslator().t('tasks.actions.open')}
     </a>
-  );
-}
-
-type OpensProps = Readonly<{ needs: Requirement; dialog: OpenDialog; children: ReactNode }>;
-
-export function Opens({ needs, dialog, children }: OpensProps) {
-  return (
-    <Allowed needs={needs}>
-      <button type="button" className="button" onClick={() => openDialog(dialog)}>
-        {children}
-      </button>
-    </Allowed>
   );
 }
 

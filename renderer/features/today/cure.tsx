@@ -5,11 +5,12 @@ import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
 import { nearestOf } from '#shared/dispatch/waits.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useSender } from '../printers/controls/use-sender.ts';
-import { Open, Opens, Runs } from './buttons.tsx';
+import { Open, Runs } from './buttons.tsx';
 import { ClearPlate } from './plate.tsx';
 
 /** The items whose every action is one of the planner's cures. */
@@ -36,24 +37,24 @@ export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
       return <Sends printer={id} action="set-power" label={t('power.switchOn')} />;
     case 'reconnect':
       return (
-        <Opens needs="printers.manage" dialog={{ form: 'printer.connect', id }}>
+        <DialogButton needs="printers.manage" dialog={{ form: 'printer.connect', id }}>
           {t('tasks.actions.reconnect')}
-        </Opens>
+        </DialogButton>
       );
     case 'changeSpool':
       return (
-        <Opens needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
+        <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
           {t('tasks.actions.changeSpool', { count: 1 })}
-        </Opens>
+        </DialogButton>
       );
     case 'loadFilament':
     case 'start':
       // Always through the form, since rows move and a tap may hit the wrong one.
       return (
-        <Opens needs="job.start" dialog={{ form: 'job.start', id: item.job.id, printer: id }}>
+        <DialogButton needs="job.start" dialog={{ form: 'job.start', id: item.job.id, printer: id }}>
           <Play aria-hidden size={15} />
           {t(item.action === 'start' ? 'tasks.actions.start' : 'tasks.actions.startAnyway')}
-        </Opens>
+        </DialogButton>
       );
     case 'acceptFile': {
       const fileId =
@@ -70,9 +71,9 @@ export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
     }
     case 'enableControl':
       return (
-        <Opens needs="settings.edit" dialog={{ form: 'recovery.printerControl' }}>
+        <DialogButton needs="settings.edit" dialog={{ form: 'recovery.printerControl' }}>
           {t('recovery.control.open')}
-        </Opens>
+        </DialogButton>
       );
     case 'openPrinter':
       return <Open href={routeHref('printers', id)} />;

@@ -6,6 +6,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { routeHref, settingsHref } from '../../shell/route.ts';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
@@ -28,7 +29,7 @@ import { RestartFirmware } from '../printers/controls/printer-controls.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { allOf } from './direct-start.ts';
-import { Open, Opens, Runs } from './buttons.tsx';
+import { Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
 import { useSpoolStartsPrint } from './spool-dialogs.tsx';
 import { UnknownSkuMenu } from './unknown-sku.tsx';
@@ -54,16 +55,16 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'fault':
       if (item.action === 'openPrinter') return <Faulty printer={id} />;
       return (
-        <Opens needs="printer.release" dialog={{ form: 'printer.release', id }}>
+        <DialogButton needs="printer.release" dialog={{ form: 'printer.release', id }}>
           {t('tasks.actions.release')}
-        </Opens>
+        </DialogButton>
       );
     case 'runout':
       return (
-        <Opens needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
+        <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
           <RefreshCcw {...ICON} />
           {t('tasks.actions.changeSpool', { count: 1 })}
-        </Opens>
+        </DialogButton>
       );
     case 'paused':
       return <Resume printer={id} />;
@@ -84,19 +85,19 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'plug':
       if (item.action === 'openPrinter') return <Open href={routeHref('printers', id)} />;
       return (
-        <Opens needs="printers.manage" dialog={{ form: 'printer.plug', id }}>
+        <DialogButton needs="printers.manage" dialog={{ form: 'printer.plug', id }}>
           {t('power.attention.action')}
-        </Opens>
+        </DialogButton>
       );
     case 'unknownOutcome':
       return <Settle item={item} />;
     case 'failed':
       return (
         <>
-          <Opens needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
+          <DialogButton needs="print.fail" dialog={{ form: 'print.fail', id: item.print.id }}>
             <RotateCcw {...ICON} />
             {t('tasks.actions.reprint')}
-          </Opens>
+          </DialogButton>
           <PartsGood id={item.print.id} />
         </>
       );
@@ -108,9 +109,9 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       );
     case 'stack':
       return (
-        <Opens needs="printer.refill" dialog={{ form: 'printer.refill', id }}>
+        <DialogButton needs="printer.refill" dialog={{ form: 'printer.refill', id }}>
           {t('ejection.refill.action')}
-        </Opens>
+        </DialogButton>
       );
     case 'overdue':
       return (
@@ -140,9 +141,9 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       return <FromFolder item={item} />;
     case 'usage':
       return (
-        <Opens needs="print.correct" dialog={{ form: 'print.show', id: item.print.id }}>
+        <DialogButton needs="print.correct" dialog={{ form: 'print.show', id: item.print.id }}>
           {t('tasks.actions.check')}
-        </Opens>
+        </DialogButton>
       );
     case 'maintenance':
       return <CompleteButton task={item.task} />;
@@ -151,9 +152,9 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'staffedHours':
       return (
         <>
-          <Opens needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
+          <DialogButton needs="settings.edit" dialog={{ form: 'dispatch.settings' }}>
             {t('tasks.actions.setHours')}
-          </Opens>
+          </DialogButton>
           <Runs needs="settings.edit" command={{ type: 'settings.edit', staffedHours: [] }}>
             {t('tasks.actions.alwaysStaffed')}
           </Runs>
@@ -242,9 +243,9 @@ function FromFolder({ item }: Readonly<{ item: ItemOf<'notImported' | 'notQueued
   return (
     <>
       {item.kind === 'notQueued' && (
-        <Opens needs="job.create" dialog={{ form: 'job.create', fileId, plateIndex: item.plateIndex }}>
+        <DialogButton needs="job.create" dialog={{ form: 'job.create', fileId, plateIndex: item.plateIndex }}>
           {t('folder.createJob')}
-        </Opens>
+        </DialogButton>
       )}
       <Runs needs="folder.dismiss" command={{ type: 'folder.dismiss', file: fileId }}>
         {t('folder.ignore')}
@@ -341,10 +342,10 @@ function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: 
 
 function LinkSlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
   return (
-    <Opens needs="spool.link" dialog={{ form: 'printer.linkSpool', id: printer, slot }}>
+    <DialogButton needs="spool.link" dialog={{ form: 'printer.linkSpool', id: printer, slot }}>
       <Link {...ICON} />
       {useTranslator().t('tasks.actions.link')}
-    </Opens>
+    </DialogButton>
   );
 }
 
@@ -379,10 +380,10 @@ function SpoolChange({ item: { subject, loads, unknownSlots } }: Readonly<{ item
       }
     : { form: 'printer.changeSpool', id, slot: first.slot, spool: first.spool };
   return (
-    <Opens needs="printer.changeSpool" dialog={dialog}>
+    <DialogButton needs="printer.changeSpool" dialog={dialog}>
       <RefreshCcw {...ICON} />
       {t('tasks.actions.changeSpool', { count: toLoad.length })}
-    </Opens>
+    </DialogButton>
   );
 }
 

@@ -10,6 +10,7 @@ import type { Job } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../../components/allowed.tsx';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
 import { FileName } from '../../../components/file-name.tsx';
@@ -194,11 +195,9 @@ function Waits({ job }: JobProps) {
         <div className="button-row">
           {blockers.some(({ code }) => code === 'shortfall' || code === 'noSpool' || code === 'grams') && (
             <>
-              <Allowed needs="spool.create">
-                <button type="button" className="button" onClick={() => openDialog({ form: 'spool.create' })}>
-                  {t('jobs.empty.addSpool')}
-                </button>
-              </Allowed>
+              <DialogButton needs="spool.create" dialog={{ form: 'spool.create' }}>
+                {t('jobs.empty.addSpool')}
+              </DialogButton>
               <AnyColourButton job={job} />
             </>
           )}

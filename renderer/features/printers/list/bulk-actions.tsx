@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { newKey } from '../../../store/commands/command-client.ts';
 import { runCommand } from '../../../store/commands/run-command.ts';
 import { unconfirmedCommands } from '../../../store/commands/unconfirmed-commands.ts';
@@ -17,7 +18,7 @@ import {
   isControl,
   planBulkActions,
 } from './list-selectors.ts';
-import { clearMessage, openDialog } from '../../../store/ui-store.ts';
+import { clearMessage } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
 const ICONS = {
@@ -90,12 +91,10 @@ export function BulkActions({ ids, onDeselect }: BulkActionsProps) {
             </Allowed>
           );
         })}
-        <Allowed needs="task.create">
-          <button type="button" className="button" onClick={() => openDialog({ form: 'task.create', ids })}>
-            <Plus size={15} />
-            {t('maintenance.addMany')}
-          </button>
-        </Allowed>
+        <DialogButton needs="task.create" dialog={{ form: 'task.create', ids }}>
+          <Plus size={15} />
+          {t('maintenance.addMany')}
+        </DialogButton>
       </div>
       {asking && (
         <ConfirmAction

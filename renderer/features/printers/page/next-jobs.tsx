@@ -4,6 +4,7 @@ import { isAutomatic, needsTrialPrint } from '#shared/domain/machines/confirmati
 import type { Job, Printer } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { OneLine } from '../../../components/one-line.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
@@ -12,7 +13,6 @@ import { liveStateOf } from '../../../store/live/live-state.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord } from '../../../store/replica/replica-store.ts';
-import { openDialog } from '../../../store/ui-store.ts';
 import { usePlannedPrinters } from '../../dispatch/plan-store.ts';
 import { JobSummary } from '../../jobs/job-summary.tsx';
 import { jobsFor, nextOn, startLabel, type StartOption } from '../../jobs/queue-selectors.ts';
@@ -43,16 +43,10 @@ export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
     <section className="page-part" aria-labelledby="printer-next">
       <header>
         <h2 id="printer-next">{t(isNext ? 'printers.next.label' : 'printers.next.waiting')}</h2>
-        <Allowed needs="job.create">
-          <button
-            type="button"
-            className="button"
-            onClick={() => openDialog({ form: 'job.create', printer })}
-          >
-            <Plus size={15} />
-            {t('printers.actions.newJob')}
-          </button>
-        </Allowed>
+        <DialogButton needs="job.create" dialog={{ form: 'job.create', printer }}>
+          <Plus size={15} />
+          {t('printers.actions.newJob')}
+        </DialogButton>
       </header>
       {(autoDispatch || needsTrialPrint(record)) && (
         <p className="dispatch-reason">

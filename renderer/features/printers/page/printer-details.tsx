@@ -3,10 +3,9 @@ import type { ReactNode } from 'react';
 import type { Printer } from '#shared/domain/model.ts';
 import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { Allowed } from '../../../components/allowed.tsx';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { openDialog } from '../../../store/ui-store.ts';
 import { ExperimentalTag, RecordButton } from '../connect/experimental.tsx';
 import { formatReportedNozzles } from '../live/format-live.ts';
 
@@ -20,16 +19,10 @@ export function PrinterDetails({ printer }: Readonly<{ printer: Printer }>) {
       <header>
         <h2 id="printer-facts">{t('printers.page.facts')}</h2>
         {!printer.retired && (
-          <Allowed needs="printer.edit">
-            <button
-              type="button"
-              className="button"
-              onClick={() => openDialog({ form: 'printer.edit', id: printer.id })}
-            >
-              <Pencil size={15} />
-              {t('components.edit')}
-            </button>
-          </Allowed>
+          <DialogButton needs="printer.edit" dialog={{ form: 'printer.edit', id: printer.id }}>
+            <Pencil size={15} />
+            {t('components.edit')}
+          </DialogButton>
         )}
       </header>
       <dl className="printer-facts">
