@@ -15,8 +15,7 @@ import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
 import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { closeDialog, showMessage } from '../store/ui-store.ts';
-import { findPart } from '#shared/domain/parts/plates.ts';
-import { partOfPlate } from '../features/files/parts.ts';
+import { useShownPart } from '../features/files/parts.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { closeOverlay, useOverlay } from './overlay-store.ts';
 import { selectHasRecords, useReplica, useShopName } from '../store/replica/replica-store.ts';
@@ -109,12 +108,11 @@ function AppFrame() {
   const { t, printerName } = useTranslator();
   const { screen, item } = useRoute();
   const main = useRef<HTMLElement>(null);
+  const part = useShownPart();
   const recordName = useReplica(({ tables }) =>
     screen === 'orders'
       ? tables.orders.get(item ?? '')?.customer
-      : screen === 'files'
-        ? (findPart(tables, item) ?? partOfPlate(tables.parts, { fileId: item, plateIndex: null }))?.name
-        : tables.jobs.get(item ?? '')?.name,
+      : (screen === 'files' ? part : tables.jobs.get(item ?? ''))?.name,
   );
   const shop = useShopName();
 

@@ -138,7 +138,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           {found.kind === 'part' || found.kind === 'job' ? (
-            <PartThumbnail part={found.kind === 'job' ? (jobs.get(found.id)?.part ?? null) : found.id} />
+            <PartThumbnail part={found.kind === 'job' ? jobs.get(found.id)?.part : found.id} />
           ) : (
             <Icon size={14} />
           )}

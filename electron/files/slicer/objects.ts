@@ -49,7 +49,7 @@ const gcd = (a: number, b: number): number => (b === 0 ? a : gcd(b, a % b));
  * How many whole sets the objects make: 4 for four nuts, and 2 for two boxes and two lids. Undefined if the names do
  * not tell, because they are only numbers or there are fewer than `objectCount`.
  */
-export function countParts(names: readonly string[], objectCount: number): number | undefined {
+export function countSets(names: readonly string[], objectCount: number): number | undefined {
   const isNamed = names.length >= objectCount && names.every((name) => /[^\d_]/.test(name));
   if (!isNamed) return objectCount === 1 ? 1 : undefined;
   const unmarked = names.map((name) => name.replace(COPY_MARK, ''));

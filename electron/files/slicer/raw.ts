@@ -5,7 +5,7 @@ import { refineMaterial } from '#shared/domain/filaments/materials.ts';
 import { FileMetadata, MAX_TOOLS, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { Density, Diameter } from '#shared/domain/quantities.ts';
-import { countParts } from './objects.ts';
+import { countSets } from './objects.ts';
 import type { Thumbnail } from './thumbnails.ts';
 import { type Box, volumes } from './volume.ts';
 
@@ -148,7 +148,7 @@ function toPlate(plate: RawPlate, fileNozzleUm: number | null): Plate {
   const { shape } = Plate;
   const plateType = valid(shape.plateType, plate.plateType);
   const objectCount = valid(shape.objectCount, plate.objectCount);
-  const partCount = objectCount && countParts(plate.objectNames ?? [], objectCount);
+  const partCount = objectCount && countSets(plate.objectNames ?? [], objectCount);
   return {
     index: plate.index,
     estimateSeconds: valid(shape.estimateSeconds, round(plate.seconds)),

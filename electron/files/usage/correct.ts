@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { countParts } from '../slicer/objects.ts';
+import { countSets } from '../slicer/objects.ts';
 import { hasDamagedMove } from './build.ts';
 import { MAX_PRIMING_MM, REPEAT_TOLERANCE } from './deposits.ts';
 import type { Scan } from './scanner.ts';
@@ -92,7 +92,7 @@ function correct(summary: Plate, scan: Scan): Partial<Plate> {
   // If every pass is a known repeat, only the length was wrong. Otherwise there are more plates than the summary has.
   const growth = copies * (scan.passes === scan.repeats ? 1 : Math.max(factor, 1));
   const repeats = countRepeats(scan, growth);
-  const partCount = countParts(scan.objectNames, summary.objectCount ?? 0) ?? summary.partCount;
+  const partCount = countSets(scan.objectNames, summary.objectCount ?? 0) ?? summary.partCount;
   return {
     scan: summary.scan && { ...summary.scan, repeats },
     filaments: isContinuous ? filaments.map((one) => complete(one, movedBy(one.tool))) : filaments,

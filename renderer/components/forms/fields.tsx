@@ -182,7 +182,6 @@ export function SelectField({ children, icon, onPick, ...field }: SelectFieldPro
     <Field {...field}>
       {(control) => (
         <span className="suggest">
-          {' '}
           <select
             {...control}
             {...register(field.name, {

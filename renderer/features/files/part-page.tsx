@@ -1,6 +1,7 @@
 import { ArrowLeft, Pencil, SearchX } from 'lucide-react';
 import { useMemo } from 'react';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
+import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
@@ -85,7 +86,7 @@ export function PartPage() {
         <section className="card page-part" aria-label={t('parts.plates')}>
           <h2>{t('parts.plates')}</h2>
           {row.plates.map((plate) => (
-            <PlateDetails key={`${plate.fileId}/${plate.plateIndex}`} row={row} plate={plate} />
+            <PlateDetails key={formatPlateRef(plate)} row={row} plate={plate} />
           ))}
           <div className="plate-add">
             <LackingModels row={row} />
@@ -95,7 +96,7 @@ export function PartPage() {
             <details>
               <summary>{t('files.page.revisions', { count: revisions.length })}</summary>
               {revisions.toReversed().map((plate) => (
-                <PlateDetails key={`${plate.fileId}/${plate.plateIndex}`} row={row} plate={plate} />
+                <PlateDetails key={formatPlateRef(plate)} row={row} plate={plate} />
               ))}
             </details>
           )}

@@ -7,19 +7,19 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { useLibrary } from './parts.ts';
 
 type ThumbnailProps = Readonly<{
-  file: LibraryFile;
+  file: LibraryFile | undefined;
   /** Null selects the first plate that has a picture. */
-  plateIndex?: number | null;
+  plateIndex?: number | null | undefined;
 }>;
 
 /** The picture of a plate, or an icon if there is none. Decorative: pair it with the file's name. */
 export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
-  const plate = file.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
+  const plate = file?.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
   // The record changes when another computer gets a copy, which is a reason to try again.
   const [failedFor, setFailedFor] = useState<LibraryFile | null>(null);
   return (
     <span className="thumbnail" aria-hidden>
-      {plate === undefined || failedFor === file ? (
+      {file === undefined || plate === undefined || failedFor === file ? (
         <Box strokeWidth={1.25} />
       ) : (
         <img
@@ -36,15 +36,10 @@ export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
 }
 
 /** A part's picture, which is that of its first plate that has one. */
-export function PartThumbnail({ part }: Readonly<{ part: string | null }>) {
+export function PartThumbnail({ part }: Readonly<{ part: string | null | undefined }>) {
   const library = useLibrary();
   const shown = platesOf(library, findPart(library, part)).find(({ plate }) => plate.thumbnail);
-  if (shown !== undefined) return <Thumbnail file={shown.file} plateIndex={shown.plateIndex} />;
-  return (
-    <span className="thumbnail" aria-hidden>
-      <Box strokeWidth={1.25} />
-    </span>
-  );
+  return <Thumbnail file={shown?.file} plateIndex={shown?.plateIndex} />;
 }
 
 /** The picture for a job. Renders nothing unless its file is in the library. */

@@ -37,7 +37,7 @@ export function LineName({ line, items, onSlip = false }: Pick<LineSummary, 'lin
       : `${t('jobs.copies', { done: number(goodPartsOf(item)), copies: number(item.wanted) })} · `;
   return (
     <div className="order-line-name">
-      <PartThumbnail part={first?.part ?? null} />
+      <PartThumbnail part={first?.part} />
       <div className="file">
         <strong>{linked(line.name, isKit ? undefined : first)}</strong>
         <p className="order-line-facts">

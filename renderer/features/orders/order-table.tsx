@@ -118,7 +118,7 @@ function Customer({ order }: Readonly<{ order: Order }>) {
   const detail = joinFacts(customerReferenceOf(order) ?? id, names.join(', '));
   return (
     <div className="order-line-name">
-      <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part ?? null} />
+      <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part} />
       <div>
         <a href={routeHref('orders', id)} className="truncate" title={customer}>
           {customer}

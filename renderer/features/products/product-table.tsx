@@ -98,7 +98,7 @@ function Name({ product, colours }: ProductRow) {
   return (
     <>
       <div className="product-line">
-        <PartThumbnail part={parts[0]?.part ?? null} />
+        <PartThumbnail part={parts[0]?.part} />
         <span className="truncate" title={name}>
           {name}
         </span>

@@ -67,7 +67,7 @@ export const productOption = ({ id, name, sku, aliases, colours, parts }: Produc
   value: id,
   title: name,
   detail: joinFacts(sku, colours.join(', ')),
-  icon: <PartThumbnail part={parts[0]?.part ?? null} />,
+  icon: <PartThumbnail part={parts[0]?.part} />,
   terms: aliases.join(' '),
 });
 

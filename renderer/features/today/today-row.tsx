@@ -39,7 +39,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = subject.type === 'job' ? subject.name : file;
-  const part = useReplica(({ tables }) => tables.jobs.get(subject.id)?.part ?? null);
+  const part = useReplica(({ tables }) => tables.jobs.get(subject.id)?.part);
   const Icon = done ? Check : ICONS[severity];
   return (
     <li

@@ -16,9 +16,10 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { type Id, inIdOrder } from '../text.ts';
 
-type Found = LibraryPlate & Readonly<{ part: Part; entry: PartPlate }>;
+/** A library plate, with the part that it belongs to. */
+type OwnedPlate = LibraryPlate & Readonly<{ part: Part; entry: PartPlate }>;
 
-function find(draft: Draft, ref: PlateRef): Found | undefined {
+function ownedPlate(draft: Draft, ref: PlateRef): OwnedPlate | undefined {
   const part = partOf(draft, ref);
   const entry = entryOf(part, ref);
   const plate = entry && withFile(libraryOf(draft), entry);
@@ -26,10 +27,10 @@ function find(draft: Draft, ref: PlateRef): Found | undefined {
 }
 
 /** A file whose writer stalled may not have got as far as naming its model. */
-const isForSameModel = ({ file: a }: Found, { file: b }: Found) =>
+const isForSameModel = ({ file: a }: OwnedPlate, { file: b }: OwnedPlate) =>
   a.printerModel === null || a.printerModel === b.printerModel;
 
-function isUnchanged(old: Found, plate: Found): boolean {
+function isUnchanged(old: OwnedPlate, plate: OwnedPlate): boolean {
   const digest = old.plate.scan?.digest;
   return (
     isSamePlate(old, plate) ||
@@ -38,7 +39,8 @@ function isUnchanged(old: Found, plate: Found): boolean {
 }
 
 /** Whether a plate is alone in a part that nobody relies on, so that it can move without a person being asked. */
-const isUnused = (draft: Draft, { part }: Found) => part.plates.length === 1 && !isShared(draft, part, null);
+const isUnused = (draft: Draft, { part }: OwnedPlate) =>
+  part.plates.length === 1 && !isShared(draft, part, null);
 
 /**
  * Compares a file with what its name held before, and records it as the latest export. Returns the numbers of the plates
@@ -46,7 +48,7 @@ const isUnused = (draft: Draft, { part }: Found) => part.plates.length === 1 && 
  * @param key an `exportKey`
  */
 export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
-  const findAll = (refs: readonly PlateRef[]) => refs.flatMap((ref) => find(draft, ref) ?? []);
+  const findAll = (refs: readonly PlateRef[]) => refs.flatMap((ref) => ownedPlate(draft, ref) ?? []);
   const isSeen = draft.get('seenFiles', file.id) !== undefined;
   const plates = findAll(file.plates.map(({ index }) => ({ fileId: file.id, plateIndex: index })));
   const earlier = findAll(draft.get('seenFiles', key)?.plates ?? []);
@@ -67,14 +69,14 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
 }
 
 /** Keeps another export of a plate in that plate's part. The first is still the one to print, so its approval stands. */
-function fileUnder(draft: Draft, original: Found, copy: Found): void {
+function fileUnder(draft: Draft, original: OwnedPlate, copy: OwnedPlate): void {
   if (copy.part.id !== original.part.id && isUnused(draft, copy))
     putPlate(draft, original.part.id, { ...copy.entry, replacedBy: refOf(original) });
 }
 
 /** Makes a plate the revision of the one that it has overwritten, if no person need confirm that. Returns whether it needs a job. */
-function correct(draft: Draft, overwritten: Found, plate: Found, isSeen: boolean): boolean {
-  const old = find(draft, latestRevision(overwritten.part, overwritten));
+function correct(draft: Draft, overwritten: OwnedPlate, plate: OwnedPlate, isSeen: boolean): boolean {
+  const old = ownedPlate(draft, latestRevision(overwritten.part, overwritten));
   if (old === undefined) return !isSeen;
   // Known contents only bring back an earlier revision, and only once if two workstations report them.
   const isBack = isUnchanged(old, overwritten) && isSamePlate(latestRevision(old.part, plate), old);
@@ -101,7 +103,7 @@ const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
  * The folder's own jobs take any correction. Orders, products and stock do so only in a shop that trusts everyone, and only
  * if nothing suggests that the plate is another thing.
  */
-function mayRevise(draft: Draft, old: Found, plate: Found): boolean {
+function mayRevise(draft: Draft, old: OwnedPlate, plate: OwnedPlate): boolean {
   const isTrusted = !hasPeople(draft.access) && !draft.settings.approvalRequired;
   const isAlike = isSameSetup(old, plate) && old.file.plates.length === plate.file.plates.length;
   return (

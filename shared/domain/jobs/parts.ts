@@ -12,7 +12,7 @@ type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'>;
 export const rejectedOn = ({ rejects }: Pick<Print, 'rejects'>) => sumBy(rejects, 'parts');
 export const goodPartsOn = (print: Print) => (print.outcome === 'done' ? print.parts - rejectedOn(print) : 0);
 
-const platesFor = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
+const platesNeeded = (parts: number, partsPerPlate: number) => Math.ceil(Math.max(0, parts) / partsPerPlate);
 
 /** The good parts that count towards the print's job. */
 export const jobPartsOn = (print: Print) => (print.substitute ? 0 : goodPartsOn(print));
@@ -32,7 +32,7 @@ export const expectedParts = (job: Job, prints: readonly Print[]) =>
 export function requiredCopies({ copies, parts, partsPerPlate }: Amount, prints: readonly Print[]): number {
   return parts === null
     ? copies
-    : startedPlates(prints) + platesFor(parts - startedParts(prints), partsPerPlate);
+    : startedPlates(prints) + platesNeeded(parts - startedParts(prints), partsPerPlate);
 }
 
 /**

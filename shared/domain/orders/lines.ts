@@ -107,9 +107,9 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
     ...given,
     fileId: given.fileId ?? (given.plateIndex ? old.fileId : null),
   });
-  const isSamePart =
+  const keepsPart =
     'code' in found ? !changes(old, given, ['part', 'fileId', 'plateIndex']) : found.part.id === old.part;
-  const isSameThing = isSamePart && !changes(old, given, ['sku']);
+  const isSameThing = keepsPart && !changes(old, given, ['sku']);
   if (isSameThing && !changes(old, given, ['material', 'colour']))
     return { line: { ...old, quantity, name, priceCents }, items: [] };
   const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };

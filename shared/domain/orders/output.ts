@@ -83,8 +83,8 @@ function withFilaments(draft: Draft, before: Print, print: Print, job: Job): Pri
   const made = madeBy(draft, print, job, before.outcome === 'running');
   if (known && sameAs(known)(made)) return print;
   // A start that preflight passes is never a substitute, or automatic dispatch would repeat it for ever.
-  const mayBe = before === print ? print.substitute : !isDelivered(draft, before);
-  return { ...print, madeOf: made, substitute: mayBe && !isWanted(draft, job, made) };
+  const canBeSubstitute = before === print ? print.substitute : !isDelivered(draft, before);
+  return { ...print, madeOf: made, substitute: canBeSubstitute && !isWanted(draft, job, made) };
 }
 
 /** An outside print may learn its plate late, and a plate may move to another part while it prints. */

@@ -71,7 +71,6 @@ export const files: Translation<typeof english> = {
   more: 'Mehr zu {{name}}',
   unknownMaterial: 'Material unbekannt',
   plate: 'Platte {{number}}',
-  plateCount: '{{number}}\u00a0Platten',
   objects_one: '1 Objekt',
   objects_other: '{{count}} Objekte',
   quantity: {

@@ -67,7 +67,6 @@ export const files = {
   more: 'More actions for {{name}}',
   unknownMaterial: 'Unknown material',
   plate: 'Plate {{number}}',
-  plateCount: '{{number}}\u00a0plates',
   objects_one: '1 object',
   objects_other: '{{count}} objects',
   quantity: {

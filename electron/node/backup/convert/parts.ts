@@ -27,6 +27,7 @@ import { addCost } from '#shared/domain/prints/usage-schema.ts';
 import type { Draft } from '#shared/domain/state/draft.ts';
 import type { Id } from '#shared/domain/text.ts';
 
+/** What format 6 printed: one plate, in a material and colour. */
 type Design = Pick<PartPlate, 'fileId' | 'plateIndex' | 'weightMg'> &
   Pick<OrderItem, 'name' | 'colour' | 'material'>;
 type OldPart = Design &

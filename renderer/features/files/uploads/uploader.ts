@@ -23,7 +23,7 @@ export const printerOf = (target: UploadTarget) =>
 export const draftOf = (target: UploadTarget) =>
   typeof target === 'object' && 'draft' in target ? target.draft : undefined;
 
-const partOf = (target: UploadTarget) =>
+const partIdOf = (target: UploadTarget) =>
   typeof target === 'object' && 'part' in target ? target.part : undefined;
 
 export type UploadStatus = Readonly<
@@ -134,7 +134,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
         if (folder !== '' && ids.length > 0)
           await run(asOneCommand(ids.map((id) => ({ type: 'file.edit', id, folder }))));
-        const part = partOf(target);
+        const part = partIdOf(target);
         if (part !== undefined) await addPlates(part, uploads);
         return uploads;
       });

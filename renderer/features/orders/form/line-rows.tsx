@@ -85,7 +85,7 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
   return (
     <div role="group" className="order-line" aria-label={name}>
       <div className="order-line-name">
-        <PartThumbnail part={parts[0]?.part ?? null} />
+        <PartThumbnail part={parts[0]?.part} />
         <div>
           <p className="truncate" title={name}>
             {name}
