@@ -100,6 +100,7 @@ const CASES: {
   otherMaterial: [[job, { code: 'otherMaterial', params: { name: 'Clip' } }, null]],
   notForOrder: [[job, { code: 'notForOrder', params: { print: 'P-0001' } }, null]],
   ownedFilament: [[job, { code: 'ownedFilament', params: { job: 'J-1' } }, null]],
+  miscounted: [[job, { code: 'miscounted', params: { name: 'Clip' } }, null]],
   partsConflict: [[job, { code: 'partsConflict', params: { copies: 5 } }, null]],
   tooManyPlates: [[new Set(['parts']), { code: 'tooManyPlates', params: { copies: 20_000 } }, 'parts']],
   tooManyRejects: [
