@@ -43,7 +43,7 @@ import {
   variantsOf,
 } from './variants.ts';
 
-/** `ID:PLATE`, as used in forms and CSV cells. */
+/** `ID:PLATE`, for form values and keys. */
 export const formatPlateRef = ({ fileId, plateIndex }: PlateRef) => `${fileId}:${plateIndex}`;
 
 export function parsePlateRef(text: string) {
