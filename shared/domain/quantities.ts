@@ -26,7 +26,8 @@ export const Temperature = between('°C', 0, 600);
 export const Price = integer('hundredths').min(0, 'must not be negative').max(1_000_000_000, 'is too high');
 export const Watts = between('watts', 0, 100_000);
 export const Seconds = count('second', 'seconds', 10_000_000);
-export const Copies = count('copy', 'copies', 10_000);
+export const MAX_COPIES = 10_000;
+export const Copies = count('copy', 'copies', MAX_COPIES);
 const upTo = (maximum: number) =>
   z.int('must be a whole number').min(1, 'must be at least 1').max(maximum, `must be at most ${maximum}`);
 export const Parts = upTo(1_000_000);

@@ -2,17 +2,19 @@
 import type { Shop } from '#shared/domain/model.ts';
 import { wantedBy } from '#shared/domain/orders/choices.ts';
 import type { OrderItem } from '#shared/domain/orders/schema.ts';
+import { usableBy } from '#shared/domain/orders/stock.ts';
 import { canBeSame } from '#shared/domain/parts/plates.ts';
 import type { MadeOf, PartChoice } from '#shared/domain/parts/schema.ts';
-import { countOf, madeOf, type Stock, suiting } from '#shared/domain/parts/stock.ts';
+import { countOf, madeOf, type Stock } from '#shared/domain/parts/stock.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 
-export type Catalogue = Pick<Shop, 'parts' | 'files' | 'settings'>;
+export type Catalogue = Pick<Shop, 'parts' | 'files' | 'products' | 'settings'>;
 
 const wantedIn = (shop: Catalogue, choice: PartChoice) => wantedBy(shop, choice, settingsOf(shop).anyColour);
 
 /** Accepts the parts that a choice can use. */
-export const suitsChoice = (shop: Catalogue, choice: PartChoice) => suiting(wantedIn(shop, choice));
+export const suitsChoice = (shop: Catalogue, choice: PartChoice) =>
+  usableBy(shop, choice, settingsOf(shop).anyColour, shop.products.values());
 
 /** What a choice's parts have to be made of. There are no colours if any will do, as with a slicer's default. */
 export const requiredBy = (shop: Catalogue, choice: PartChoice): MadeOf =>

@@ -12,7 +12,9 @@ import { PartThumbnail } from '../files/thumbnail.tsx';
 import { type Catalogue, contentsOf } from './colours.ts';
 
 export const useCatalogue = (): Catalogue =>
-  useReplica(useShallow(({ tables: { parts, files, settings } }) => ({ parts, files, settings })));
+  useReplica(
+    useShallow(({ tables: { parts, files, products, settings } }) => ({ parts, files, products, settings })),
+  );
 
 /** A colour's name is drawn in the shade of the shop's filament of that name, if there is one. */
 export function NamedSwatch({ colour }: Readonly<{ colour: string }>) {

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { isSameValue } from '../canonical.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
-import { accept, ById, command, isResult, notFound, refuse } from '../handler.ts';
+import { accept, ById, command, edit, isResult, notFound, refuse } from '../handler.ts';
 import { FilePlate, isSamePlate, type Part } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
@@ -49,6 +49,7 @@ export const approveJob = command(
     if (isResult(job)) return job;
     if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part ?? ''))))
       return refuse({ code: 'changedSince', params: { kind: 'job', id } });
+    if (job.part !== null) edit(draft, 'parts', job.part, { unreviewed: false });
     return setApproval(draft, job, 'approved');
   },
 );

@@ -14,6 +14,8 @@ import {
   entryOf,
   findPart,
   getPart,
+  hasMaterialOf,
+  isInMaterial,
   latestRevision,
   type Library,
   libraryOf,
@@ -24,6 +26,8 @@ import {
   partOf,
 } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PlateRef, refOf } from '../parts/schema.ts';
+import { madeOf } from '../parts/stock.ts';
+import { MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
@@ -122,15 +126,14 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   return fillIn(draft, plate, job ? named : { ...named, namedPlate: entry && ref }, job);
 }
 
-/** A job can answer the guess for a plate that no order or product uses. Any other change is made on the part. */
+/** A job can give the quantity of a plate that nobody has counted and no order or product uses. Any other change is made on the part. */
 function checkQuantity(draft: Draft, part: Part, plate: LibraryPlate, quantity?: number): Refusal | null {
   const entry = entryOf(part, plate);
   if (entry === undefined || quantity === undefined || quantity === entry.quantity) return null;
   const key = byPart(part.id);
-  if (
-    entry.quantityFrom !== 'guess' ||
-    draft.find('orders', key).length + draft.find('products', key).length > 0
-  )
+  // A file's one object, or its one set, may be many parts.
+  const isCounted = entry.quantityFrom === 'person' || (entry.quantityFrom === 'file' && entry.quantity > 1);
+  if (isCounted || draft.find('orders', key).length + draft.find('products', key).length > 0)
     return { code: 'plateQuantity', params: { name: part.name, quantity: entry.quantity } };
   putPlate(draft, part.id, { ...entry, quantity, quantityFrom: 'person' });
   return null;
@@ -152,9 +155,10 @@ function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: Job): Body 
       code: 'fileIncomplete',
       params: { file: plate.file.name, missing: missingFrom(materials, plate) },
     };
-  // Once `material` has filled the gaps, it need not agree with the first material too.
-  const fillsGaps = plate.filaments.some(({ material }) => material === null);
-  return { ...filled, materials, material: fillsGaps ? undefined : body.material };
+  // Once `material` has filled the gaps or chosen the plate, it need not agree with the first material too.
+  const isUsed =
+    plate.filaments.some(({ material }) => material === null) || isInMaterial(plate, body.material ?? null);
+  return { ...filled, materials, material: isUsed ? undefined : body.material };
 }
 
 /** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
@@ -218,7 +222,7 @@ export function withPrintersPlate(draft: Draft, job: Job): Job {
   const variant = printer ? chooseVariant(job, bestFor(variantsOf(libraryOf(draft), job), printer)) : job;
   if (variant === job) return job;
   const next = withVariant(draft, countingFor(draft, job, variant), variant);
-  return { ...next, copies: requiredCopies(next, [...draft.printsOf(job.id)]) };
+  return { ...next, copies: Math.min(MAX_COPIES, requiredCopies(next, [...draft.printsOf(job.id)])) };
 }
 
 /**
@@ -229,7 +233,9 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   const library = libraryOf(draft);
   // An order's job goes where its item goes.
   const named = given.order === null ? given.namedPlate : null;
-  const part = (named && partOf(draft, named)) ?? findPart(library, given.part);
+  const own = (named && partOf(draft, named)) ?? findPart(library, given.part);
+  const isStranded = given.order === null && !hasMaterialOf(library, own, given);
+  const part = (isStranded ? partOf(draft, given) : undefined) ?? own;
   if (part === undefined) return { ...given, part: null, fileId: null, plateIndex: null };
   // A merge makes the job name its plate, so that it returns if the parts are separated again.
   const isMerged = given.namedPlate === null && part.id !== given.part;
@@ -241,10 +247,11 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
+  const isOrderedColour = isOwned(job) && madeOf(job.materials).colours.length === 1;
   const variant = variantOf(
     job,
     inOwnMaterial(library, job, plate),
-    isRevision ? hasOwnColour(draft, job) : undefined,
+    isRevision && !isOrderedColour ? hasOwnColour(draft, job) : undefined,
   );
   return withPrintersPlate(
     draft,

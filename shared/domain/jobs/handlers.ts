@@ -117,6 +117,7 @@ function addJob(
   const { orderDueAt = inputs.dueAt } = inputs;
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
+  const isUnreviewed = draft.settings.approvalRequired && draft.get('parts', inputs.part ?? '')?.unreviewed;
   const given = newRecord(jobFields, {
     ...inputs,
     name: inputs.name ?? inputs.file,
@@ -124,7 +125,7 @@ function addJob(
     id: '',
     createdAt: at,
     submittedBy: actor.principal && 'id' in actor.principal ? actor.principal.id : null,
-    approval: needsApproval(draft, meta) ? 'pending' : inputs.approval,
+    approval: needsApproval(draft, meta) ? 'pending' : (inputs.approval ?? (isUnreviewed ? 'pending' : null)),
     recordOnly: isFromV1(meta) || inputs.recordOnly,
     // An early due date must not let a submitter jump the queue.
     orderDueAt: actorCan(draft, meta, 'jobs.manage') ? orderDueAt : null,

@@ -4,7 +4,7 @@
  */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Job, Print } from '../model.ts';
-import { Copies } from '../quantities.ts';
+import { Copies, MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 
 type Amount = Pick<Job, 'copies' | 'parts' | 'partsPerPlate'>;
@@ -64,7 +64,7 @@ export function countParts(job: Job, prints: readonly Print[], at: number): Job 
     rejectedParts: sumBy(prints, rejectedOn),
   };
   if (job.status === 'Cancelled') return counted;
-  const copies = requiredCopies(job, prints);
+  const copies = Math.min(MAX_COPIES, requiredCopies(job, prints));
   return job.done < copies
     ? { ...counted, copies, status: job.running > 0 ? 'Running' : 'Queued', completedAt: null }
     : { ...counted, copies, status: 'Done', held: false, completedAt: job.completedAt ?? at };

@@ -3,18 +3,29 @@ import { z } from 'zod';
 import { isSameValue } from '../canonical.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { edit } from '../handler.ts';
-import { resolveFiles } from '../jobs/files.ts';
+import { missingFromPlate, resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
 import { isComplete, materialsOf } from '../jobs/variants.ts';
-import { defaultPlate, getPart, type Library, libraryOf, lookUpPart, partOf } from '../parts/plates.ts';
-import type { PartChoice } from '../parts/schema.ts';
+import { putPlate } from '../parts/handlers.ts';
+import {
+  canBeSame,
+  defaultPlate,
+  entryOf,
+  getPart,
+  hasMaterialOf,
+  type Library,
+  libraryOf,
+  lookUpPart,
+  partOf,
+} from '../parts/plates.ts';
+import { choiceOf, type PartChoice, refOf } from '../parts/schema.ts';
 import { inMainMaterial, type Wanted } from '../parts/stock.ts';
-import { PlateIndex } from '../quantities.ts';
+import { PlateIndex, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
-import { Colour, type OrderLine, type Product } from './schema.ts';
+import { Colour, type OrderItem, type OrderLine, type Product } from './schema.ts';
 
 export const ChoiceInput = z.object({
   part: Id.nullish(),
@@ -22,6 +33,9 @@ export const ChoiceInput = z.object({
   plateIndex: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
   material: MaterialName.nullish().meta({ description: "By default, the plate's." }),
   colour: Colour.nullish().meta({ description: "A name or #rrggbb. By default, the plate's." }),
+  weightMg: PositiveMg.nullish().meta({
+    description: 'For one print, if neither the file nor the part states it.',
+  }),
 });
 
 /** The fields of `job.create` that print a choice. */
@@ -35,6 +49,7 @@ export function jobInputsOf(draft: Draft, choice: PartChoice) {
   // The supports keep their colour.
   return {
     ...inputs,
+    material: canBeSame(material, own?.material ?? null) ? null : material,
     materials: stated.map((one) => (one === own ? { ...one, colour, colourRequired: true } : one)),
   };
 }
@@ -49,6 +64,10 @@ export function resolveChoice(
   const { fileId = null, plateIndex = null } = found.entry ?? {};
   const { material = null, colour = null } = given;
   const choice = { part: found.part.id, fileId, plateIndex, material, colour };
+  const plate = defaultPlate(libraryOf(draft), choice);
+  const entry = plate && entryOf(found.part, plate);
+  if (given.weightMg && entry && missingFromPlate(plate).includes('weightMg'))
+    putPlate(draft, choice.part, { ...entry, weightMg: given.weightMg });
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);
   return 'code' in materials ? materials : { choice, name: found.part.name };
@@ -91,30 +110,52 @@ export function inColour<T extends PartChoice>(
 export const inEachColour = (library: Library, { parts, colours }: Product): Product['parts'][] =>
   colours.length > 0 ? colours.map((colour) => inColour(library, parts, colour)) : [parts];
 
-/** The part as it was before the current command, if that has changed it. */
-export const partBefore = (draft: Draft, id: Id | null) =>
-  draft.touched().flatMap((one) => (one.table === 'parts' && one.id === id && one.before) || [])[0];
-
-/** A choice follows the plate that it names. A merge makes it name one, so that it returns with that plate. */
-export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
-  if (choice.part === null) return choice;
-  const isMerged = Boolean(draft.get('parts', choice.part)?.mergedInto);
-  const first = isMerged ? partBefore(draft, choice.part)?.plates[0] : undefined;
-  const { fileId, plateIndex } = choice.fileId === null && first ? first : choice;
-  const part = partOf(draft, { fileId, plateIndex }) ?? getPart(draft, choice.part);
-  return { ...choice, fileId, plateIndex, part: part?.id ?? choice.part };
+/** The library as it was before the current command. */
+export function libraryBefore(draft: Draft): Library {
+  const parts = new Map(
+    draft.touched().flatMap((one) => (one.table === 'parts' ? [[one.id, one.before]] : [])),
+  );
+  return {
+    parts: { get: (id) => parts.get(id) ?? draft.get('parts', id) },
+    files: { get: (id) => draft.get('files', id) ?? draft.original('files', id) },
+  };
 }
 
-/** Like `withCurrentPart`, and takes the part's new name unless the record has its own. */
-function withCurrentName<T extends (PartChoice | OrderLine) & Readonly<{ name: string }>>(
-  draft: Draft,
-  record: T,
-): T {
-  const next = withCurrentPart(draft, record);
-  const oldName = (partBefore(draft, record.part) ?? draft.get('parts', record.part ?? ''))?.name;
-  return record.name === oldName
-    ? { ...next, name: draft.get('parts', next.part ?? '')?.name ?? oldName }
+/** A choice follows the plate that it names, or else its part. */
+export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
+  const part = partOf(draft, choice) ?? getPart(draft, choice.part);
+  return { ...choice, part: part?.id ?? choice.part };
+}
+
+/**
+ * Like `withCurrentPart`. A merge makes the choice name its plate, so that it returns with that plate. So does a split
+ * that would leave it without a plate in its material.
+ */
+function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
+  const next = withCurrentPart(draft, choice);
+  const plate = defaultPlate(before, choice);
+  if (plate === undefined) return next;
+  const isMerged = choice.fileId === null && next.part !== choice.part;
+  return isMerged || !hasMaterialOf(libraryOf(draft), draft.get('parts', next.part), plate)
+    ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
     : next;
+}
+
+/** Like `followPlate`. It keeps the colour that was ordered, and takes the part's new name unless it has its own. */
+function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
+  if (record.part === null) return record;
+  const choice = { ...record, part: record.part };
+  const next = followPlate(draft, before, choice);
+  const [ordered] = wantedBy(before, choice, draft.settings.anyColour);
+  const [current, ...others] = wantedBy(libraryOf(draft), next, draft.settings.anyColour);
+  const isRecoloured = ordered?.colourRequired && others.length === 0 && ordered.colour !== current?.colour;
+  const hasOwnName = record.name !== before.parts.get(record.part)?.name;
+  return {
+    ...record,
+    ...choiceOf(next),
+    colour: isRecoloured ? ordered.colour : record.colour,
+    name: hasOwnName ? record.name : (draft.get('parts', next.part)?.name ?? record.name),
+  };
 }
 
 /**
@@ -122,17 +163,21 @@ function withCurrentName<T extends (PartChoice | OrderLine) & Readonly<{ name: s
  * @param parts those that the command has changed
  */
 export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
+  if (parts.size === 0) return;
+  const before = libraryBefore(draft);
   for (const key of [...parts].map(byPart)) {
     for (const product of draft.find('products', key))
-      edit(draft, 'products', product.id, { parts: product.parts.map((one) => withCurrentPart(draft, one)) });
+      edit(draft, 'products', product.id, {
+        parts: product.parts.map((one) => followPlate(draft, before, one)),
+      });
     // A closed order's job may be printing still, or be reopened.
     const owners = draft.find('jobs', key).flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
     for (const order of new Set([...draft.find('orders', key), ...owners])) {
-      const items = order.items.map((item) => withCurrentName(draft, item));
+      const items = order.items.map((item) => followOrdered(draft, before, item));
       if (isSameValue(items, order.items)) continue;
       edit(draft, 'orders', order.id, {
         items,
-        lines: order.lines.map((line) => withCurrentName(draft, line)),
+        lines: order.lines.map((line) => followOrdered(draft, before, line)),
       });
       for (const { jobs, part } of items) for (const job of jobs) edit(draft, 'jobs', job, { part });
     }

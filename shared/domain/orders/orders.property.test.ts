@@ -61,7 +61,7 @@ function checkStock(shop: OrderShop): void {
     const jobs = shop.openJobs().filter((job) => job.part === part.id && job.stockKey !== null);
     for (const key of distinct(jobs.map(({ stockKey }) => stockKey ?? ''))) {
       const { choice, quantity = 0 } = minimums.get(key) ?? {};
-      const usable = choice ? countOf(part.stock, usableBy(shop, choice, false)) : 0;
+      const usable = choice ? countOf(part.stock, usableBy(shop, choice, false, shop.products.values())) : 0;
       expectNoSurplusPlate(
         jobs.filter(({ stockKey }) => stockKey === key),
         quantity - usable,

@@ -14,7 +14,7 @@ import { otherPartOf } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
-import { partBefore, withCurrentPart } from './choices.ts';
+import { libraryBefore, withCurrentPart } from './choices.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
 import { balanceItem, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
@@ -35,7 +35,8 @@ import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.
  */
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
   for (const part of changed)
-    if (partBefore(draft, part)?.plates !== draft.get('parts', part)?.plates) restock(draft, part, meta);
+    if (libraryBefore(draft).parts.get(part)?.plates !== draft.get('parts', part)?.plates)
+      restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
   bookCosts(draft, touched);

@@ -1,6 +1,7 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
 import { z } from 'zod';
 import { groupBy } from '../../lib/maps.ts';
+import { isHex, normalizeColour } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
@@ -47,12 +48,26 @@ export function minimumsOf(library: Library, part: Id, products: Iterable<Produc
   return minimums;
 }
 
-/** Accepts the parts that a choice can use. */
-export const usableBy = (library: Library, choice: PartChoice, anyColour: boolean): Filter =>
-  suiting(wantedBy(library, choice, anyColour));
+/** Accepts the parts that a choice can use. Galaxy Black will do for Black, unless a product of the part is sold in both. */
+export function usableBy(
+  library: Library,
+  choice: PartChoice,
+  anyColour: boolean,
+  products: Iterable<Product>,
+): Filter {
+  const suits = suiting(wantedBy(library, choice, anyColour));
+  if (choice.colour === null) return suits;
+  const own = normalizeColour(choice.colour);
+  const others = [...products]
+    .filter(({ retired, parts }) => !retired && parts.some(({ part }) => part === choice.part))
+    .map(({ colours }) => colours.map(normalizeColour))
+    .flatMap((colours) => (colours.includes(own) ? colours.filter((one) => one !== own) : []));
+  return (made) =>
+    suits(made) && !made.colours.some(({ colour }) => others.includes(normalizeColour(colour)));
+}
 
-export const usableIn = (draft: Draft, choice: PartChoice): Filter =>
-  usableBy(libraryOf(draft), choice, draft.settings.anyColour);
+export const usableIn = (draft: Draft, choice: PartChoice, anyColour = draft.settings.anyColour): Filter =>
+  usableBy(libraryOf(draft), choice, anyColour, draft.find('products', byPart(choice.part)));
 
 export const stockOf = (draft: Draft, part: Id | null): Stock => getPart(draft, part)?.stock ?? [];
 
@@ -123,14 +138,12 @@ const Count = ById.extend({
 function countedIn(draft: Draft, part: Part, body: z.output<typeof Count>): [Filter, MadeOf] {
   if (body.madeOf) return [sameAs(body.madeOf), body.madeOf];
   const { material = null, colour = null } = body;
-  const wanted = wantedBy(
-    libraryOf(draft),
-    { part: part.id, fileId: null, plateIndex: null, material, colour },
-    false,
-  );
-  const made = madeOf(wanted);
-  const similar = made.colours.length > 0 ? part.stock.find(suiting(wanted)) : undefined;
-  return [suiting(wanted), part.stock.find(sameAs(made)) ?? similar ?? made];
+  const choice = { part: part.id, fileId: null, plateIndex: null, material, colour };
+  const made = madeOf(wantedBy(libraryOf(draft), choice, false));
+  const filter = usableIn(draft, choice, false);
+  // A name says more than a plate's value does.
+  const similar = made.colours.some((one) => isHex(one.colour)) ? part.stock.find(filter) : undefined;
+  return [filter, part.stock.find(sameAs(made)) ?? similar ?? made];
 }
 
 export const countPart = command(

@@ -54,8 +54,9 @@ export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | u
 
 /** The part with this id, or the one that it was merged into. */
 export function findPart(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
-  const part = library.parts.get(id ?? '');
-  return part?.mergedInto ? findPart(library, part.mergedInto) : part;
+  let part = library.parts.get(id ?? '');
+  while (part?.mergedInto) part = library.parts.get(part.mergedInto);
+  return part;
 }
 
 export const getPart = (draft: Draft, id?: Id | null) => findPart(libraryOf(draft), id);
@@ -102,16 +103,25 @@ export const canBeSame = (a: string | null, b: string | null) =>
 export const isInMaterial = ({ filaments }: LibraryPlate, material: string | null) =>
   canBeSame(mainMaterial(filaments), material);
 
+/** Whether the part has a plate in the material of this one. */
+export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
+  platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
+
 /**
- * The plate that stands for a choice until a printer is known: the named one or else the first, preferably in the
- * chosen material. Undefined if the part has no plates.
+ * The plate that stands for a choice until a printer is known: the named one or else the first that states its weight,
+ * preferably in the chosen material. Undefined if the part has no plates.
  */
 export function defaultPlate(library: Library, choice: Partial<PartChoice>): LibraryPlate | undefined {
   const { fileId = null, plateIndex = null, material = null } = choice;
   const part = findPart(library, choice.part);
   const named = latestRevision(part, { fileId, plateIndex });
   const plates = platesOf(library, part);
-  const candidates = [...plates.filter((plate) => isSamePlate(plate, named)), ...plates];
+  const isWeighed = ({ filaments }: LibraryPlate) => filaments.every((one) => weightOf(one, 'PLA') !== null);
+  const candidates = [
+    ...plates.filter((plate) => isSamePlate(plate, named)),
+    ...plates.filter(isWeighed),
+    ...plates,
+  ];
   return candidates.find((plate) => isInMaterial(plate, material)) ?? candidates[0];
 }
 

@@ -61,6 +61,11 @@ export const partFields = {
     description: 'Of those prints, including failed ones.',
     derived: true,
   }),
+  unreviewed: managed(z.boolean().default(false), {
+    description:
+      'Someone who needs approval has put its plates together. New jobs are pending until one is approved.',
+    derived: true,
+  }),
   mergedInto: managed(z.string().nullable().default(null), {
     description: 'The part that has taken its plates and stock. Its ID now means that part.',
   }),

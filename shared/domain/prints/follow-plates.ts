@@ -20,6 +20,7 @@ import { replan } from './rejects.ts';
  * @param isUndo whether the command was an undo, which may give a job a plate that has been replaced or moved since
  */
 export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
+  markUnreviewed(draft, parts, meta);
   const ids = new Set([...parts].flatMap((part) => draft.find('jobs', byPart(part))).map(({ id }) => id));
   if (isUndo) for (const { table, id } of draft.touched()) if (table === 'jobs') ids.add(id);
   for (const id of ids) {
@@ -33,6 +34,15 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
       draft.original('parts', job.part ?? '')?.plates !== draft.get('parts', part ?? '')?.plates;
     if (hasOtherPlates && needsApproval(draft, meta)) askForApproval(draft, id);
   }
+}
+
+/** Whoever queues one plate may get any other of its part, so a submitter's choice of those waits for approval too. */
+function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
+  const parts = [...ids].flatMap((id) => draft.get('parts', id) ?? []);
+  const isUnreviewed = needsApproval(draft, meta) || parts.some(({ unreviewed }) => unreviewed);
+  for (const { id, plates } of isUnreviewed ? parts : [])
+    if (plates.length > 1 && plates !== draft.original('parts', id)?.plates)
+      edit(draft, 'parts', id, { unreviewed: true });
 }
 
 function followOpenJob(draft: Draft, job: Job, next: Job): void {

@@ -1,0 +1,164 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
+import type { PlateFilament } from '../files/schema.ts';
+import { file, fileId, plate } from '../testing/files.ts';
+import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
+import { part, partOfFiles, plateFile } from '../testing/parts.ts';
+import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+
+let shop: OrderShop;
+beforeEach(() => void (shop = new OrderShop()));
+
+const fileOf = (name: string, ...filaments: Partial<PlateFilament>[]) =>
+  file(name, {
+    plates: [
+      plate({
+        filaments: filaments.map((one, tool) => ({ ...plate().filaments[0]!, tool, lengthMm: null, ...one })),
+      }),
+    ],
+  });
+const count = (id: string, stock: number, colour: string): CommandInput => ({
+  type: 'part.count',
+  id,
+  stock,
+  colour,
+});
+const printed = () => shop.openJobs().map((job) => `${job.file} ${job.material} ${job.colour}`);
+
+describe('when a part loses its last plate in a material', () => {
+  beforeEach(() => void shop.do(...part('clip', {}, { model: 'K1C', material: 'PETG' })));
+
+  it.each<CommandInput>([
+    order('O', [{ part: 'clip', quantity: 2 }]),
+    order('O', [{ part: 'clip', quantity: 2, material: 'PLA' }]),
+    order('O', [{ fileId: fileId('clip-K1C'), quantity: 2, material: 'PLA' }]),
+    product({ minimumStock: 2, parts: [{ part: 'clip', quantity: 1, material: 'PLA' }] }),
+    { type: 'job.create', part: 'clip' },
+  ])('the work in that material goes with the plate: %j', (command) => {
+    shop.do(command, partOfFiles('other', 'clip-MK4S'));
+    expect(shop.openJobs()).toMatchObject([{ part: 'other', file: 'clip-MK4S', material: 'PLA' }]);
+    shop.undo();
+    expect(shop.openJobs()).toMatchObject([{ part: 'clip', file: 'clip-MK4S', material: 'PLA' }]);
+  });
+});
+
+describe("when a black plate gives way to one that was sliced in red, an order's", () => {
+  const RED = fileId('red');
+  beforeEach(() => void shop.do(fileOf('red', { colourHex: '#ff0000' }), partOfFiles('box', 'box', 'red')));
+
+  describe.each<CommandInput>([
+    { type: 'part.setPlate', id: 'box', fileId: RED, replaces: { fileId: BOX } },
+    { type: 'file.delete', id: BOX },
+    partOfFiles('other', 'box'),
+  ])('after $type', (change) => {
+    it.each([null, '#000000'])('colour %s stays black, in its job and from stock', (colour) => {
+      shop.do(order('O', [{ part: 'box', quantity: 2, colour }]), change, count('box', 2, 'Red'));
+      expect(printed()).toEqual(['red PLA #000000']);
+      expect(shop.do(count('box', 2, 'Black')).order('O').state).toBe('ready');
+    });
+  });
+});
+
+describe('a product in Black and Galaxy Black', () => {
+  beforeEach(() => void shop.do(product({ colours: ['Black', 'Galaxy Black'] })));
+
+  it('has each colour counted by itself', () => {
+    shop.do(count('PT-0001', 3, 'Galaxy Black'), count('PT-0001', 5, 'Black'));
+    expect(shop.stockByColour()).toEqual({ 'PLA/black galaxy': 3, 'PLA/black': 5 });
+  });
+
+  it('does not sell one as the other', () => {
+    shop.do(count('PT-0001', 3, 'Galaxy Black'), order('O', [{ sku: 'LID', quantity: 2, colour: 'black' }]));
+    expect(shop.order('O').state).toBe('open');
+    expect(shop.do(count('PT-0001', 2, 'Jet Black')).order('O').state).toBe('ready');
+  });
+});
+
+it('does not count black parts as the kind of black that is in stock', () => {
+  shop.do(count('PT-0001', 3, 'Galaxy Black'), count('PT-0001', 5, 'Black'));
+  expect(shop.stockByColour()).toEqual({ 'PLA/black galaxy': 3, 'PLA/black': 2 });
+});
+
+describe('a plate that does not state its weight', () => {
+  const entry = { fileId: fileId('bare'), quantity: 2 };
+  beforeEach(() => void shop.do(fileOf('bare', { weightMg: null })));
+
+  it.each([
+    order('O', [{ ...entry, weightMg: 5_000 }]),
+    product({ minimumStock: 1, parts: [{ ...entry, weightMg: 5_000 }] }),
+  ])('takes it from $type', (command) => {
+    expect(shop.do(command).openJobs()).toMatchObject([{ weightMg: 5_000, copies: 2 }]);
+    expect(shop.undo().openJobs()).toEqual([]);
+  });
+
+  it('does not stand for a part that has a complete one', () => {
+    shop.do(partOfFiles('box', 'bare', 'box'), order('O', [{ part: 'box', quantity: 1 }]));
+    expect(printed()).toEqual(['box PLA #000000']);
+  });
+});
+
+it.each([{ material: 'PLA' }, { material: 'PLA+', colour: 'Blue' }])(
+  'accepts %j for a plate whose first filament is for supports',
+  (choice) => {
+    shop.do(fileOf('hook', { material: 'PVA', weightMg: 5_000 }, {}));
+    shop.do(order('O', [{ fileId: fileId('hook'), quantity: 1, ...choice }]));
+    expect(shop.openJobs()[0]?.materials).toMatchObject([
+      { material: 'PVA' },
+      { material: 'PLA', colour: choice.colour ?? '#000000' },
+    ]);
+  },
+);
+
+it('lets a job say that what its file calls one object is twelve parts, but not overrule a count', () => {
+  shop.do({ type: 'job.create', id: 'J', fileId: BOX, parts: 50, partsPerPlate: 12 });
+  expect(shop.job('J').copies).toBe(5);
+  for (const id of [BOX, LID])
+    expect(shop.refusal({ type: 'job.create', fileId: id, partsPerPlate: 2 })).toMatchObject({
+      code: 'plateQuantity',
+    });
+});
+
+it('keeps a job within the limit on plates when its quantity falls', () => {
+  shop.do(order('O', [{ fileId: LID, quantity: 40_000 }]));
+  shop.do({ type: 'part.setPlate', id: 'PT-0001', fileId: LID, quantity: 1 });
+  expect(shop.job('J-0001').copies).toBe(10_000);
+});
+
+it('finds a part that has been merged 15,000 times', () => {
+  const commands = Array.from({ length: 500 }, () => ({ name: 'Box', plates: [{ fileId: BOX }] }));
+  for (let batch = 0; batch < 30; batch += 1)
+    shop.do({ type: 'batch', commands: commands.map((body) => ({ type: 'part.create', ...body })) });
+  expect(shop.refusal(order('O', [{ part: 'PT-0002', quantity: 1 }]))).toBe('accepted');
+}, 30_000);
+
+describe('in a shop that requires approval, a part to which a submitter has added a plate', () => {
+  const OWN = fileId('own');
+  beforeEach(
+    () => void shop.do(...PEOPLE, { type: 'settings.edit', approvalRequired: true }, plateFile('own')),
+  );
+
+  it.each<CommandInput>([
+    { type: 'part.setPlate', id: 'PT-0002', fileId: OWN, replaces: { fileId: BOX } },
+    { type: 'part.merge', id: 'PT-0003', parts: ['PT-0002'] },
+    partOfFiles('mine', 'own', 'box'),
+  ])("by $type is not printed for an operator until a job's plates are approved", (command) => {
+    shop.as(SUBMITTER).do(command).as(OPERATOR);
+    shop.do({ type: 'job.create', id: 'J', fileId: BOX }, order('O', [{ fileId: BOX, quantity: 1 }]));
+    expect(shop.openJobs().map(({ approval }) => approval)).toEqual(['pending', 'pending']);
+    const approval = shop.do({ type: 'job.approve', id: 'J' }).lastActivity();
+    expect(shop.do({ type: 'job.create', id: 'K', fileId: BOX }).job('K').approval).toBeNull();
+    expect(shop.undo(approval).job('J').approval).toBe('pending');
+  });
+
+  it('passes that on to the part that gets its plates', () => {
+    shop
+      .as(SUBMITTER)
+      .do(partOfFiles('mine', 'own', 'box'))
+      .as(OPERATOR);
+    shop.do(
+      { type: 'part.merge', id: 'PT-0001', parts: ['mine'] },
+      { type: 'job.create', id: 'J', fileId: BOX },
+    );
+    expect(shop.job('J').approval).toBe('pending');
+  });
+});
