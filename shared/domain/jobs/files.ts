@@ -115,7 +115,7 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   if ('code' in found) return found;
   const { part, entry } = found;
   if (own !== undefined && own.id !== part.id) return { code: 'otherPart', params: { name: own.name } };
-  const material = body.material ?? mainMaterial(body.materials ?? []);
+  const material = body.material ?? mainMaterial(body.materials ?? []) ?? materialOn(draft, body.spool);
   const plate = defaultPlate(libraryOf(draft), { ...entry, part: part.id, material });
   if (plate === undefined) return { code: 'partFileDeleted', params: { name: part.name } };
   const refusal = checkQuantity(draft, part, plate, body.partsPerPlate);
@@ -161,6 +161,11 @@ function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: Job): Body 
   return { ...filled, materials, material: isUsed ? undefined : body.material };
 }
 
+function materialOn(draft: Draft, spool?: string | null): string | null {
+  const filament = draft.get('filaments', draft.get('spools', spool ?? '')?.filament ?? '');
+  return filament ? fullMaterial(filament) : null;
+}
+
 /** Applies the one-material shorthand. With several filaments, `material` only names those that the file does not. */
 function completeMaterials(
   draft: Draft,
@@ -169,9 +174,7 @@ function completeMaterials(
   job?: Job,
 ): PartialMaterial[] {
   const old = job?.materials ?? [];
-  const spool = draft.get('spools', body.spool ?? old[0]?.spool ?? '');
-  const assigned = spool && draft.get('filaments', spool.filament);
-  const fallback = body.material ?? (assigned && fullMaterial(assigned)) ?? null;
+  const fallback = body.material ?? materialOn(draft, body.spool ?? old[0]?.spool);
   const only: Body = filaments.length === 1 ? body : {};
   return materialsOf(
     filaments.map((filament) => ({ ...filament, material: only.material ?? filament.material ?? fallback })),

@@ -17,9 +17,10 @@ import {
   withFile,
 } from '../parts/plates.ts';
 import { isSamePlate, type PlateRef } from '../parts/schema.ts';
+import { madeOf, suiting } from '../parts/stock.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
-import { type Job, type JobMaterial, waitingParts } from './schema.ts';
+import { isOwned, type Job, type JobMaterial, waitingParts } from './schema.ts';
 
 /** The job fields that differ between the plates of its part. A job is the variant of its own plate. */
 export type Variant = Pick<
@@ -34,13 +35,16 @@ export type Variant = Pick<
 /** A material as far as a file describes it. */
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
-/** The job, and each other plate of its part in its material. */
+/** The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour. */
 export function variantsOf(library: Library, job: Job): Variant[] {
   const material = mainMaterial(job.materials) ?? materialOf(library, job);
   const others = platesOf(library, findPart(library, job.part)).filter(
     (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material),
   );
-  return [job, ...others.map((plate) => variantOf(job, plate))];
+  const hasSameColours = ({ materials }: Variant) =>
+    materials.length + job.materials.length === 2 || suiting(job.materials)(madeOf(materials));
+  const variants = others.map((plate) => variantOf(job, plate));
+  return [job, ...(isOwned(job) ? variants.filter(hasSameColours) : variants)];
 }
 
 /** The library files that a job can be printed from. */

@@ -1,10 +1,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
 import type { PlateFilament } from '../files/schema.ts';
+import { fileIdsOf } from '../jobs/variants.ts';
 import { file, fileId, plate } from '../testing/files.ts';
 import { BOX, LID, order, OrderShop, product } from '../testing/orders.ts';
 import { part, partOfFiles, plateFile } from '../testing/parts.ts';
 import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { spool } from '../testing/shop-fixture.ts';
 
 let shop: OrderShop;
 beforeEach(() => void (shop = new OrderShop()));
@@ -108,6 +110,40 @@ it.each([{ material: 'PLA' }, { material: 'PLA+', colour: 'Blue' }])(
     ]);
   },
 );
+
+it('takes the material from another plate if the first does not state it', () => {
+  shop.do(fileOf('bare', { material: null }), partOfFiles('box', 'bare', 'box'));
+  shop.do(order('O', [{ part: 'box', quantity: 1 }]));
+  expect(printed()).toEqual(['box PLA #000000']);
+});
+
+it("gives a job for a part the plate in its spool's material", () => {
+  shop.do(...part('clip', {}, { name: 'tough', material: 'PETG' }), spool('G', {}, { material: 'PETG' }));
+  shop.do({ type: 'job.create', id: 'J', part: 'clip', spool: 'G' });
+  expect(shop.job('J')).toMatchObject({ file: 'tough', material: 'PETG' });
+});
+
+it.each([
+  ['box', 'logo', ['box']],
+  ['logo', 'box', ['logo']],
+  ['box', 'supported', ['box', 'supported']],
+])('prints an order for the colours of %s only from plates that have them (%s)', (first, second, usable) => {
+  shop.do(
+    fileOf('logo', {}, { colourHex: '#ff0000' }),
+    fileOf('supported', {}, { material: 'PVA', weightMg: 1 }),
+  );
+  shop.do(partOfFiles('box', first, second), order('O', [{ part: 'box', quantity: 1 }]));
+  expect(fileIdsOf(shop, shop.job('J-0001'))).toEqual(usable.map(fileId));
+});
+
+it('lets the first product of a part name it', () => {
+  const named = (sku: string, name: string) =>
+    product({ id: sku, sku, parts: [{ fileId: LID, quantity: 1, name }] });
+  shop.do(named('A', 'Cover'), named('B', 'Cap'));
+  expect(shop.parts.get('PT-0001')?.name).toBe('Cover');
+  expect(shop.undo('6').products.get('B')?.retired).toBe(true);
+  expect(shop.undo('5').products.get('A')?.retired).toBe(true);
+});
 
 it('lets a job say that what its file calls one object is twelve parts, but not overrule a count', () => {
   shop.do({ type: 'job.create', id: 'J', fileId: BOX, parts: 50, partsPerPlate: 12 });

@@ -1,19 +1,35 @@
 /** Command handlers for products. */
 import { z } from 'zod';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
-import { accept, ById, command, duplicateId, notFound, notRetired, refuse, retired } from '../handler.ts';
+import {
+  accept,
+  ById,
+  command,
+  duplicateId,
+  edit,
+  notFound,
+  notRetired,
+  refuse,
+  retired,
+} from '../handler.ts';
 import type { CommandResult, Meta, Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { getPart, libraryOf, platesOf } from '../parts/plates.ts';
+import { Name } from '../parts/schema.ts';
 import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
-import { bySku } from '../state/keys.ts';
+import { byPart, bySku } from '../state/keys.ts';
 import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields } from './schema.ts';
 import { restock } from './stock.ts';
 
 const ProductParts = z
-  .array(ChoiceInput.extend({ quantity: PartsPerProduct.meta({ description: 'For one product.' }) }))
+  .array(
+    ChoiceInput.extend({
+      quantity: PartsPerProduct.meta({ description: 'For one product.' }),
+      name: Name.optional().meta({ description: 'Renames a part that no product uses yet.' }),
+    }),
+  )
   .min(1, 'must not be empty')
   .max(MAX_PRODUCT_PARTS, `must be at most ${MAX_PRODUCT_PARTS} parts`);
 
@@ -23,6 +39,8 @@ function resolveParts(draft: Draft, given: z.output<typeof ProductParts>): Pick<
   for (const entry of given) {
     const resolved = resolveChoice(draft, entry);
     if ('code' in resolved) return resolved;
+    const { part } = resolved.choice;
+    if (draft.find('products', byPart(part)).length === 0) edit(draft, 'parts', part, { name: entry.name });
     const key = JSON.stringify(resolved.choice);
     parts.set(key, { ...resolved.choice, quantity: entry.quantity + (parts.get(key)?.quantity ?? 0) });
   }

@@ -108,7 +108,7 @@ export const hasMaterialOf = (library: Library, part: Part | undefined, plate: P
   platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
 
 /**
- * The plate that stands for a choice until a printer is known: the named one or else the first that states its weight,
+ * The plate that stands for a choice until a printer is known: the named one or else the first that states enough,
  * preferably in the chosen material. Undefined if the part has no plates.
  */
 export function defaultPlate(library: Library, choice: Partial<PartChoice>): LibraryPlate | undefined {
@@ -116,10 +116,11 @@ export function defaultPlate(library: Library, choice: Partial<PartChoice>): Lib
   const part = findPart(library, choice.part);
   const named = latestRevision(part, { fileId, plateIndex });
   const plates = platesOf(library, part);
-  const isWeighed = ({ filaments }: LibraryPlate) => filaments.every((one) => weightOf(one, 'PLA') !== null);
+  const statesEnough = ({ filaments }: LibraryPlate) =>
+    filaments.every((one) => weightOf(one, 'PLA') && (one.material ?? material));
   const candidates = [
     ...plates.filter((plate) => isSamePlate(plate, named)),
-    ...plates.filter(isWeighed),
+    ...plates.filter(statesEnough),
     ...plates,
   ];
   return candidates.find((plate) => isInMaterial(plate, material)) ?? candidates[0];
