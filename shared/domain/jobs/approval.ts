@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { isSameValue } from '../canonical.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, isResult, notFound, refuse } from '../handler.ts';
-import { FilePlate, isSamePlate, type Part } from '../parts/schema.ts';
+import { FilePlate, isSamePlate, MAX_PART_PLATES, type Part } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -19,7 +19,7 @@ const ReviewedJob = z.object({
   materials: z.array(JobMaterial).max(MAX_TOOLS),
   copies: Count,
   printer: z.string().nullable(),
-  otherPlates: z.array(z.object(FilePlate.shape)).default([]).meta({
+  otherPlates: z.array(z.object(FilePlate.shape)).max(MAX_PART_PLATES).default([]).meta({
     description: "The other plates of the job's part that no revision has replaced, in the part's order.",
   }),
 });
