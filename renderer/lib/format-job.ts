@@ -28,11 +28,13 @@ export function formatJobProgress(translator: Translator, job: Job): string {
   ].join(', ');
 }
 
+/** How many of the job's own plate it takes. `copies` also counts other printers' plates, which have other sizes. */
+export const plateCount = ({ copies, parts, rejectedParts, partsPerPlate }: Job): number =>
+  parts === null ? copies : Math.ceil((parts + rejectedParts) / partsPerPlate);
+
 /** Returns the rounded weight of all copies. */
-export const formatJobWeight = (
-  { roundedWeight }: Translator,
-  { copies, weightMg }: Pick<Job, 'copies' | 'weightMg'>,
-): string => roundedWeight(copies * weightMg);
+export const formatJobWeight = ({ roundedWeight }: Translator, job: Job): string =>
+  roundedWeight(plateCount(job) * job.weightMg);
 
 /** Returns `80 g PLA Red`, noting if the colour is only preferred, or `80 g from S-0001`. */
 export function formatMaterialNeed(translator: Translator, need: Partial<JobMaterial>): string {

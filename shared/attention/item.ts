@@ -162,6 +162,9 @@ export const ITEM_SCHEMAS = [
       .enum(['failed', 'cancelled'])
       .nullable()
       .meta({ description: 'How the print ended, if its parts are not finished.' }),
+    substitute: z
+      .boolean()
+      .meta({ description: 'Its parts go to stock, because they are in other filament.' }),
     obstacle: Obstacle.nullable().meta({
       description: 'Why a self-clearing printer has not cleared it. Any printer can have `stopped`.',
     }),

@@ -278,6 +278,22 @@ describe('orders', () => {
     ofOrders(shop).map((item) => `${formatHeadline(ENGLISH, item)} | ${formatItem(ENGLISH, item).detail}`);
   const lids = (sku: string) => ({ sku, quantity: 1, name: 'Jar lid' });
 
+  it('does not name the customer for a plate whose parts go to stock', () => {
+    const shop = orderShop().do(
+      spool('pink', { filament: { product: { material: 'PLA', colour: 'Pink' } } }),
+      order('A', [{ fileId: LID, quantity: 4, colour: 'Black' }], { customer: 'Zed Ltd' }),
+    );
+    shop.printPlates('J-0001', 1, { spool: 'pink' });
+    const detail = () =>
+      formatItem(
+        ENGLISH,
+        list(shop).find(({ kind }) => kind === 'plate')!,
+      ).detail;
+    expect(detail()).toMatch(/^Other filament: for stock/);
+    shop.do({ type: 'print.accept', id: 'P-0001' });
+    expect(detail()).toMatch(/^Zed Ltd/);
+  });
+
   it('lists an unknown SKU once for all its orders, until a product has it', () => {
     const shop = orderShop().do(
       order('A', [lids('LID'), lids('LID')]),

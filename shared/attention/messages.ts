@@ -150,7 +150,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.obstacle && item.obstacle !== 'complaint' && t(`ejection.obstacles.${item.obstacle}`),
           item.reason && translator.isolate(item.reason),
           item.noFilament && t('attention.noFilament'),
-          item.print && translator.isolate(item.print.customer),
+          item.substitute ? t('jobs.substitute.mark') : item.print && translator.isolate(item.print.customer),
           item.spoolFirst
             ? t('attention.spoolFirst')
             : item.next && t('attention.next', { file: item.next.name }),

@@ -54,7 +54,7 @@ export const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer',
 
 export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.name ?? id });
 
-function summarise(shop: Shop, print: Print): PrintSummary {
+export function summarise(shop: Shop, print: Print): PrintSummary {
   const job = shop.jobs.get(print.job ?? '');
   return { id: print.id, name: nameOfPrint(shop, print), job: print.job, customer: job?.customer ?? '' };
 }
@@ -288,6 +288,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
     after: (connection ? connection.lastPrint : onPlate?.id) ?? null,
     unconfirmed,
     stopped: onPlate?.outcome === 'failed' || onPlate?.outcome === 'cancelled' ? onPlate.outcome : null,
+    substitute: onPlate?.outcome === 'done' && onPlate.substitute,
     obstacle: onPlate && (printer.selfClearing || onPlate.stoppedAtEnd) ? obstacleOf(onPlate) : null,
     reason: onPlate?.outcome === 'done' ? onPlate.failureReason : '',
     noFilament: emptyToolsOf(status).some(isNeeded),

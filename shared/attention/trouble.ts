@@ -4,10 +4,10 @@ import { faultDetail } from '../contract/printer-status.ts';
 import { hasPrint } from '../dispatch/waits.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Printer } from '../domain/model.ts';
-import { nameOfPrint } from '../domain/prints/names.ts';
 import { MINUTE_MS } from '../lib/time.ts';
 import type { AttentionItem, ItemKind } from './item.ts';
 import { type AttentionInput, attentionItems } from './items.ts';
+import { summarise } from './printers.ts';
 
 /** How long an outage must last before anyone is told of it. */
 export const OUTAGE_GRACE_MS: Readonly<Partial<Record<ItemKind, number>>> = {
@@ -70,14 +70,13 @@ export function awaitsRecord(item: AttentionItem, { shop, health }: AttentionInp
 
 /** Returns the prints that have failed on their printer but are still running in the records, as without a majority. */
 export function unrecordedFailures({ shop, statuses }: AttentionInput): AttentionItem[] {
-  const { printers, prints, jobs } = shop;
+  const { printers, prints } = shop;
   return [...printers.values()].flatMap(({ id, name, connection, print: printId }): AttentionItem[] => {
     const status = statuses.get(id);
     const print = prints.get(printId ?? connection?.external?.print ?? '');
     if (status?.outcome !== 'failed' || status.stale || print?.outcome !== 'running') return [];
     // Until a print starts, the status describes the previous one.
     if (print.attempt !== null && print.attempt.state !== 'printing') return [];
-    const job = jobs.get(print.job ?? '');
     return [
       {
         id: `failed/${id}`,
@@ -87,12 +86,7 @@ export function unrecordedFailures({ shop, statuses }: AttentionInput): Attentio
         outcome: 'failed',
         subject: { type: 'printer', id, name },
         reason: faultDetail(status.faults[0]),
-        print: {
-          id: print.id,
-          name: nameOfPrint(shop, print),
-          job: print.job,
-          customer: job?.customer ?? '',
-        },
+        print: summarise(shop, print),
       },
     ];
   });

@@ -96,7 +96,7 @@ describe('a drawing', () => {
 
   it.each(['#000000', '#ffffff'])('shows %s on both light and dark screens', async (colourHex) => {
     const pixels = pixelsOf(await draw(BOX, { colourHex }));
-    expect(pixels.filter(({ g }) => g < 80 || g > 220)).toEqual([]);
+    expect(pixels.filter(({ g }) => g < 105 || g > 220)).toEqual([]);
     expect(span(pixels.map(({ g }) => g))).toBeGreaterThan(40);
   });
 

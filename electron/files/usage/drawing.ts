@@ -90,7 +90,7 @@ export class Drawing {
           hits++;
         }
         if (hits === 0) continue;
-        const brightness = 0.6 + (0.55 * light) / hits;
+        const brightness = 0.75 + (0.4 * light) / hits;
         rgba.set([...colour.map((value) => value * brightness), 64 * hits], (y * PIXELS + x) * 4);
       }
       await setImmediate();
@@ -104,5 +104,5 @@ function visibleColour(filament: PlateFilament | undefined): number[] {
   const hex = (filament?.defaultColour ? null : filament?.colourHex) ?? NEUTRAL;
   const rgb = [...Buffer.from(hex.slice(1), 'hex')];
   const lightness = (Math.min(...rgb) + Math.max(...rgb)) / 2;
-  return rgb.map((value) => value + clamp(lightness, 135, 190) - lightness);
+  return rgb.map((value) => value + clamp(lightness, 145, 190) - lightness);
 }

@@ -68,7 +68,9 @@ export function Models({ plates }: Pick<PartRow, 'plates'>) {
 export function Filament({ row: { plates } }: RowProps) {
   const { t, roundedWeight } = useTranslator();
   const filaments = plates[0]?.filaments ?? [];
-  const [colour = null, ...moreColours] = distinct(filaments.flatMap(({ colourHex }) => colourHex ?? []));
+  const [colour = null, ...moreColours] = distinct(
+    filaments.flatMap(({ colourHex, defaultColour }) => (defaultColour ? [] : (colourHex ?? []))),
+  );
   const weights = filaments.flatMap(({ weightMg }) => weightMg ?? []);
   if (filaments.length === 0) return null;
   const text = joinFacts(

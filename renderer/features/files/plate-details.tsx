@@ -22,7 +22,7 @@ type PlateProps = Readonly<{ row: PartRow; plate: LibraryPlate }>;
 
 /** One plate on its part's page. */
 export function PlateDetails({ row, plate }: PlateProps) {
-  const { t, duration, millimetres } = useTranslator();
+  const { t, duration, millimetres, dateAndTime } = useTranslator();
   const { file, plateIndex, filaments } = plate;
   const { estimateSeconds, objectCount, plateType, changer, scan } = plate.plate;
   const name = plateName(file, plateIndex);
@@ -35,6 +35,8 @@ export function PlateDetails({ row, plate }: PlateProps) {
         <h3>{file.printerModel ?? t('files.anyPrinter')}</h3>
         <p className="muted">
           {joinFacts(
+            // Revisions often differ in nothing else that is shown.
+            plate.replacedBy !== null && dateAndTime(file.createdAt),
             ...nozzlesOf(file).map((um) => millimetres(um)),
             estimateSeconds !== null && duration(estimateSeconds * 1_000),
             objects && (times > 1 ? t('files.page.repeats', { objects, times }) : objects),
@@ -106,7 +108,7 @@ function FilamentLine({ file, filament }: FileProps & Readonly<{ filament: Plate
   const hasTools = file.plates.some(({ filaments }) => filaments.some((one) => one.tool > 0));
   return (
     <p className="product">
-      <Swatch hex={colourHex} />
+      <Swatch hex={defaultColour ? null : colourHex} />
       {joinFacts(
         hasTools && t('files.page.tool', { number: tool + 1 }),
         material ?? t('files.unknownMaterial'),

@@ -5,6 +5,7 @@ import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { plateCount } from '../../lib/format-job.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
@@ -93,8 +94,8 @@ export function matchingJobs(
 export const partsOf = ({ parts, copies, partsPerPlate }: Job): number => parts ?? copies * partsPerPlate;
 
 /** The print time of all copies in milliseconds, or null if it is not known. */
-export const printTimeOf = ({ estimateSeconds, copies }: Job): number | null =>
-  estimateSeconds === null ? null : estimateSeconds * copies * 1_000;
+export const printTimeOf = (job: Job): number | null =>
+  job.estimateSeconds === null ? null : job.estimateSeconds * plateCount(job) * 1_000;
 
 function sortValue(job: Job, column: JobColumn, context: ListContext): number | string | null {
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;

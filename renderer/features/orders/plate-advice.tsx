@@ -1,5 +1,5 @@
 /** Says which plates would make an order finish sooner. */
-import { Fragment, useMemo, useSyncExternalStore } from 'react';
+import { useMemo, useSyncExternalStore } from 'react';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
 import { missingPlates } from '#shared/dispatch/missing-plates.ts';
@@ -7,20 +7,23 @@ import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { forecastStore } from '../dispatch/plan-store.ts';
-import { partHref } from '../files/parts.ts';
+import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
 export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates; now: number }>) {
   const translator = useTranslator();
   return (
-    <p className="hint plate-advice">
-      {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
+    <div className="button-row plate-advice">
+      <p className="hint">
+        {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
+      </p>
       {missing.parts.map(({ id, name }) => (
-        <Fragment key={id}>
-          {' '}
-          <a href={partHref(id)}>{translator.t('estimate.openPart', { name })}</a>
-        </Fragment>
+        <PickFilesButton
+          key={id}
+          target={{ part: id }}
+          label={translator.t('estimate.addPlates', { name })}
+        />
       ))}
-    </p>
+    </div>
   );
 }
 

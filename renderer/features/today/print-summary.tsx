@@ -11,10 +11,15 @@ import { PrintPhoto } from '../prints/print-photo.tsx';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import { formatReason } from '../prints/format-reason.ts';
 
-/** The picture of the print or part that an item is about, if any. */
+/** The picture of the print, job or part that an item is about, if any. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const id = 'print' in item ? item.print?.id : undefined;
   const print = useRecord('prints', id ?? '');
+  const job = useRecord(
+    'jobs',
+    item.kind === 'start' ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
+  );
+  if (job) return <PartThumbnail part={job.part} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;
   return print && <PrintPhoto print={print} />;
 }

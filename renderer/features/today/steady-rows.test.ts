@@ -10,6 +10,7 @@ const plate = (id: string): AttentionItem => ({
   after: null,
   unconfirmed: null,
   stopped: null,
+  substitute: false,
   obstacle: null,
   reason: '',
   noFilament: false,

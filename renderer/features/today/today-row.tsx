@@ -6,8 +6,6 @@ import { InlineNotice } from '../../components/inline-notice.tsx';
 import { OneLine } from '../../components/one-line.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
-import { PartThumbnail } from '../files/thumbnail.tsx';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { PlatePicture } from './print-summary.tsx';
 import { TaskAction } from './task-action.tsx';
@@ -39,7 +37,6 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = subject.type === 'job' ? subject.name : file;
-  const part = useReplica(({ tables }) => tables.jobs.get(subject.id)?.part);
   const Icon = done ? Check : ICONS[severity];
   return (
     <li
@@ -62,7 +59,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
         </span>
       </p>
       <div className="today-what">
-        {subject.type === 'job' ? <PartThumbnail part={part} /> : <PlatePicture item={item} />}
+        <PlatePicture item={item} />
         {what !== '' && <OneLine text={what} />}
         {detail !== '' && (
           <p className={needsFullDetail(item) ? 'muted today-full' : 'muted truncate'} title={detail}>

@@ -36,5 +36,6 @@ it('explains that undoing a create retires or cancels the record', () => {
   expect(formatUndoHint(ENGLISH, 'spool.create')).toBe('Undo retires it; you can restore it later.');
   expect(formatUndoHint(ENGLISH, 'job.repeat')).toBe('Undo cancels it.');
   expect(formatUndoHint(ENGLISH, 'order.create')).toBe('Undo cancels the order.');
+  expect(formatUndoHint(ENGLISH, 'part.create')).toBeNull();
   expect(formatUndoHint(ENGLISH, 'spool.weigh')).toBeNull();
 });

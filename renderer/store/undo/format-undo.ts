@@ -45,5 +45,7 @@ export function formatUndoHint({ t }: Translator, action: string): string | null
   if (action === 'member.admit') return t('shell.toasts.removes');
   if (action === 'job.create' || action === 'job.repeat') return t('shell.toasts.cancels');
   if (action === 'order.create') return t('shell.toasts.cancelsOrder');
+  // Undoing a split only moves the plates back.
+  if (action === 'part.create') return null;
   return action.endsWith('.create') ? t('shell.toasts.retires') : null;
 }

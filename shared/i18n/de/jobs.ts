@@ -51,7 +51,6 @@ export const jobs: Translation<typeof english> = {
     mark: 'Anderes Filament: fürs Lager',
   },
   page: {
-    addPlate: 'Dem Teil eine Platte hinzufügen',
     back: 'Alle Aufträge',
     missing: 'Dieser Auftrag wurde nicht gefunden.',
     expected: 'Voraussichtlich fertig',

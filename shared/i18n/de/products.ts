@@ -40,7 +40,7 @@ export const products: Translation<typeof english> = {
   aliasHint: 'Für Shops, die dieses Produkt unter einer anderen SKU führen. Mit Kommas trennen.',
   addPart: 'Teil hinzufügen …',
   openPart: '{{name}} öffnen',
-  ownColour: 'Farbe des Produkts',
+  ownColour: 'Wie bestellt',
   coloursHint:
     'Mehrere Farben mit Kommas trennen. Jede hat ihren eigenen Bestand und gilt für die Teile ohne eigene Farbe.',
   shopColours: 'Farben der vorhandenen Filamente',

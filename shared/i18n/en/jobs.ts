@@ -44,7 +44,6 @@ export const jobs = {
     mark: 'Other filament: for stock',
   },
   page: {
-    addPlate: 'Add a plate to the part',
     back: 'All jobs',
     missing: 'This job could not be found.',
     expected: 'Expected finish',

@@ -38,7 +38,7 @@ export const products = {
   aliasHint: 'For shops that know this product by another SKU. Separate them with commas.',
   addPart: 'Add a part…',
   openPart: 'Open {{name}}',
-  ownColour: 'The product’s colour',
+  ownColour: 'As ordered',
   coloursHint:
     'If you sell it in several, list them with commas. Each has its own stock, and goes to the parts without a colour.',
   shopColours: 'Colours of your filaments',

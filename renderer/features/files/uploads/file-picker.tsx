@@ -33,7 +33,8 @@ export function usePickFiles(): (target: UploadTarget) => void {
 
 export function PickFilesButton({
   target,
-}: Readonly<{ target: Extract<UploadTarget, string | { part: string }> }>) {
+  label,
+}: Readonly<{ target: Extract<UploadTarget, string | { part: string }>; label?: string }>) {
   const { t } = useTranslator();
   const pickFiles = usePickFiles();
   return (
@@ -44,7 +45,7 @@ export function PickFilesButton({
         onClick={() => pickFiles(target)}
       >
         <FileUp size={16} />
-        {t(`files.pick.${typeof target === 'string' ? target : 'part'}`)}
+        {label ?? t(`files.pick.${typeof target === 'string' ? target : 'part'}`)}
       </button>
     </Allowed>
   );

@@ -17,7 +17,13 @@ import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Deadline, Timestamp, useNow } from '../../../components/time.tsx';
-import { formatJobProgress, formatJobWeight, formatPriority, formatRunOut } from '../../../lib/format-job.ts';
+import {
+  formatJobProgress,
+  formatJobWeight,
+  formatPriority,
+  formatRunOut,
+  plateCount,
+} from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -26,6 +32,7 @@ import { openDialog } from '../../../store/ui-store.ts';
 import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
+import { PickFilesButton } from '../../files/uploads/file-picker.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-history.tsx';
 import { endedPrints } from '../../history/selectors.ts';
@@ -202,9 +209,7 @@ function Waits({ job }: JobProps) {
             </>
           )}
           {job.part !== null && blockers.some(({ code }) => code === 'model') && (
-            <a className="button" href={partHref(job.part)}>
-              {t('jobs.page.addPlate')}
-            </a>
+            <PickFilesButton target={{ part: job.part }} />
           )}
           {obstacle?.code === 'blocked' && obstacle.printer !== null && (
             <a className="button" href={routeHref('printers', obstacle.printer)}>
@@ -234,6 +239,7 @@ function Details({ job }: JobProps) {
   const models = distinct(variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []));
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { estimateSeconds, nozzleUm, printer } = job;
+  const plates = plateCount(job);
   const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
   return (
     <section className="card page-part" aria-labelledby="job-details">
@@ -244,7 +250,7 @@ function Details({ job }: JobProps) {
           <JobMaterials job={job} /> {formatJobWeight(translator, job)} <ColourNote job={job} />
         </Fact>
         <Fact name={t('parts.plates')}>
-          {job.copies > 1 ? `${number(job.copies)} × ${perPlate.filter(Boolean).join(', ')}` : ''}
+          {plates > 1 ? `${number(plates)} × ${perPlate.filter(Boolean).join(', ')}` : ''}
         </Fact>
         <Fact name={t('forms.fields.file')}>{job.file !== job.name && <FileName file={job.file} />}</Fact>
         <Fact name={t('forms.fields.printer')}>
