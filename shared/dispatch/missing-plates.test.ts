@@ -84,3 +84,9 @@ it('leaves out the models that are too small, in maintenance, not for the materi
   );
   expect(estimate(6, { fileId: fileId('vase') }).missingPlates?.models).toEqual(['Prusa XL']);
 });
+
+it('counts a printer as idle while its only job waits for the spool that the order is using', () => {
+  for (const model of ['MK4S', 'MINI']) addPrinter(model);
+  shop.do(job('other', { printer: 'MINI', spool: 'MK4S', priority: -1, estimateSeconds: 3_600 }));
+  expect(estimate(6).missingPlates?.models).toEqual(['Prusa MINI']);
+});

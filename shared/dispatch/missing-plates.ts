@@ -9,7 +9,7 @@ import { ShopFacts } from '../domain/preflight/facts.ts';
 import { distinct, distinctBy } from '../lib/arrays.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
-import { type Forecast, forecast } from './forecast.ts';
+import { type Forecast, forecast, type TimelineEntry } from './forecast.ts';
 import type { PlanInput, Records } from './model.ts';
 import { awaitedJobs, orderOutlook } from './order-outlook.ts';
 
@@ -31,7 +31,7 @@ export function* missingPlates(
   const before = orderOutlook(shop, order, { ...baseline, now })?.finishAt ?? null;
   const idle = [...shop.printers.values()].filter(
     (printer) =>
-      (baseline.timelines.get(printer.id)?.at(-1)?.endAt ?? now) < (before ?? now + IDLE_WITHIN_MS) &&
+      busyUntil(baseline.timelines.get(printer.id) ?? [], now) < (before ?? now + IDLE_WITHIN_MS) &&
       !printer.retired &&
       !isGenericModel(printer.model) &&
       isInService(input, printer),
@@ -54,6 +54,14 @@ export function* missingPlates(
   const models = distinct(used.map(({ printer }) => modelOf(printer)));
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }
+
+/** When a printer's work would end without its waits for a spool, during which it stands idle. */
+const busyUntil = (timeline: readonly TimelineEntry[], now: number) =>
+  timeline.reduce(
+    (at, { startAt, endAt, loads }, position) =>
+      at + endAt - (loads.length > 0 ? startAt : (timeline[position - 1]?.endAt ?? now)),
+    now,
+  );
 
 /** Copies each part's plates for each printer's model. The copies keep their quantity, time, nozzle and size. */
 function withPlates(shop: Records, gaps: readonly Readonly<{ job: Job; printer: Printer }>[]): Records {
