@@ -81,7 +81,7 @@ export function PartPage() {
         </div>
       </header>
       <InlineNotice scope={`part:${part.id}`} />
-      <Suggestions part={part.id} />
+      <Suggestions about={[part.id]} />
       <div className="file-columns">
         <section className="card page-part" aria-label={t('parts.plates')}>
           <h2>{t('parts.plates')}</h2>

@@ -17,8 +17,8 @@ import { isActive } from './uploads/upload-panel.tsx';
 
 const MAX_SHOWN = 2;
 
-/** The latest suggestions, or those that concern one part. */
-export function Suggestions({ part }: Readonly<{ part?: string }>) {
+/** The latest suggestions, or those that concern these parts. */
+export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) {
   const translator = useTranslator();
   const library = useLibrary();
   const jobs = useTable('jobs');
@@ -26,7 +26,9 @@ export function Suggestions({ part }: Readonly<{ part?: string }>) {
   // Waits for the rest of a drop, so that one answer covers all its files.
   const isUploading = useStore(useClients().uploader.store, ({ uploads }) => uploads.some(isActive));
   if (!useAllows()('jobs.manage') || isUploading) return null;
-  const shown = items.filter(({ parts }) => part === undefined || parts.includes(part)).slice(-MAX_SHOWN);
+  const shown = items
+    .filter(({ parts }) => about?.some((id) => parts.includes(id)) ?? true)
+    .slice(-MAX_SHOWN);
   return shown.map((item) => {
     const { title, detail, file } = formatItem(translator, item);
     const headline = translator.t('attention.about', { name: item.subject.name, text: title });

@@ -11,6 +11,7 @@ import { TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { Suggestions } from '../../files/suggestions.tsx';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { unitsInStock } from '../../products/selectors.ts';
 import { requiredBy } from '../colours.ts';
@@ -39,11 +40,13 @@ type LineRowsProps = Readonly<{
 export function LineRows(props: LineRowsProps) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
+  const shop = useCatalogue();
   const keys = lineKeys(values);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;
   const openColour = props.inProduct && values.colours ? t('products.ownColour') : undefined;
   return (
     <div className="order-lines">
+      <Suggestions about={keys.map((key) => choiceIn(shop, lineTexts(values, key)).part)} />
       {keys.map((key) => (
         <LineRow key={key} line={key} texts={lineTexts(values, key)} openColour={openColour} {...props} />
       ))}
