@@ -19,8 +19,7 @@ import { causedBy, purchasesFor, shortagesWith } from './order-filament.ts';
 import { type JobOutlooks, type OrderOutlook, orderOutlook } from './order-outlook.ts';
 import type { Outlook } from './outlook.ts';
 
-/** A batch ends with the order's command. */
-export type OrderChange = Extract<Command, { type: 'order.create' | 'order.edit' | 'batch' }>;
+export type OrderChange = Extract<Command, { type: 'order.create' | 'order.edit' }>;
 
 export type EstimateInput = Omit<PlanInput, 'shop'> &
   Readonly<{
@@ -62,7 +61,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   const shop = new ShopOverlay(input.shop);
   const answer = run(shop, change, input);
   if (!answer.ok) return answer;
-  const order = shop.orders.get(answer.ids?.at(-1) ?? answer.id);
+  const order = shop.orders.get(answer.id);
   if (order === undefined) throw new TypeError('an accepted order is missing');
 
   const saved = yield* scenarioOf(shop, input);

@@ -52,7 +52,7 @@ type CommandFormProps<Body> = Readonly<{
   before?: (body: Body) => Promise<boolean>;
   /** Acts on a printer once the command is accepted, and shows its own failure. The dialog closes either way. */
   after?: (values: Values) => Promise<unknown>;
-  /** Called with the record's id, or a batch's last, when the dialog closes because the command was accepted. */
+  /** Called with the record's id when the dialog closes because the command was accepted. */
   onSaved?: (id: string) => void;
   children?: ReactNode;
 }>;
@@ -135,7 +135,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isComplete && isOpen()) {
       closeDialog();
-      props.onSaved?.(outcome.ids?.at(-1) ?? outcome.id);
+      props.onSaved?.(outcome.id);
     }
   };
 

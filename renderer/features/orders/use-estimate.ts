@@ -14,7 +14,6 @@ type Result = Readonly<{ estimated: Estimated; now: number }>;
 
 /** Leaves out the customer and the note, which may still be blank and do not change the estimate. */
 function toChange(command: CommandInput | null) {
-  if (command?.type === 'batch') return CommandSchema.safeParse(command).data;
   if (command?.type !== 'order.create' && command?.type !== 'order.edit') return undefined;
   const customer = command.type === 'order.create' ? '?' : undefined;
   return CommandSchema.safeParse({ ...command, customer, note: undefined }).data;

@@ -21,7 +21,6 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useLibrary } from '../files/parts.ts';
-import { asOneCommand } from '../files/queue-plates.ts';
 import { useFormUploads } from '../files/uploads/form-uploads.tsx';
 import { isActive as isUploading } from '../files/uploads/upload-panel.tsx';
 import { AddLines } from '../orders/form/add-lines.tsx';
@@ -35,10 +34,7 @@ import { NamedSwatch } from '../orders/line-name.tsx';
 function useProductSchema() {
   const { decimal } = useSchemas();
   const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, PartsPerProduct).transform(
-    ({ lines, weights }) => ({
-      weights,
-      parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part),
-    }),
+    ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part) }),
   );
   return formSchema(productFields, decimal).and(parts);
 }
@@ -79,7 +75,7 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
       schema={schema}
       isBlocked={() => isWaiting}
       defaults={defaults}
-      command={({ weights, ...body }) => asOneCommand([...weights, { type: 'product.create', ...body }])}
+      command={(body) => ({ type: 'product.create', ...body })}
     >
       <ProductFields />
     </CommandForm>
@@ -105,18 +101,13 @@ export function EditProduct({ product }: Readonly<{ product: Product }>) {
       schema={schema}
       isBlocked={() => isWaiting}
       defaults={{ ...formValues(productFields, decimal, product), ...rows }}
-      command={({ weights, ...body }, changed) =>
-        asOneCommand([
-          ...weights,
-          {
-            type: 'product.edit',
-            id: product.id,
-            ...pickChanged(body, (field) =>
-              field === 'parts' ? Object.keys(rows).some(changed) : changed(field),
-            ),
-          },
-        ])
-      }
+      command={(body, changed) => ({
+        type: 'product.edit',
+        id: product.id,
+        ...pickChanged(body, (field) =>
+          field === 'parts' ? Object.keys(rows).some(changed) : changed(field),
+        ),
+      })}
     >
       <ProductFields />
     </CommandForm>

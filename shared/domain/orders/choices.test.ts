@@ -93,6 +93,14 @@ describe('a plate that does not state its weight', () => {
     expect(shop.undo().openJobs()).toEqual([]);
   });
 
+  it('takes it from a stored line', () => {
+    shop.do(order('O', [{ ...entry, weightMg: 5_000 }]));
+    const { id: line, part } = shop.orders.get('O')?.lines[0] ?? {};
+    shop.do({ type: 'part.setPlate', id: part ?? '', fileId: entry.fileId, weightMg: null });
+    shop.do({ type: 'order.edit', id: 'O', lines: [{ id: line, quantity: 2, weightMg: 7_000 }] });
+    expect(shop.parts.get(part ?? '')?.plates).toMatchObject([{ weightMg: 7_000 }]);
+  });
+
   it('does not stand for a part that has a complete one', () => {
     shop.do(partOfFiles('box', 'bare', 'box'), order('O', [{ part: 'box', quantity: 1 }]));
     expect(printed()).toEqual(['box PLA #000000']);

@@ -54,6 +54,14 @@ export function jobInputsOf(draft: Draft, choice: PartChoice) {
   };
 }
 
+/** Stores the weight of a choice's default plate, unless that is known already. */
+export function fillInWeight(draft: Draft, choice: PartChoice, weightMg?: number | null): void {
+  const plate = defaultPlate(libraryOf(draft), choice);
+  const entry = plate && entryOf(getPart(draft, choice.part), plate);
+  if (weightMg && entry && missingFromPlate(plate).includes('weightMg'))
+    putPlate(draft, choice.part, { ...entry, weightMg });
+}
+
 /** Returns the choice with the name of its part, or the refusal that a job for it would get. */
 export function resolveChoice(
   draft: Draft,
@@ -64,10 +72,7 @@ export function resolveChoice(
   const { fileId = null, plateIndex = null } = found.entry ?? {};
   const { material = null, colour = null } = given;
   const choice = { part: found.part.id, fileId, plateIndex, material, colour };
-  const plate = defaultPlate(libraryOf(draft), choice);
-  const entry = plate && entryOf(found.part, plate);
-  if (given.weightMg && entry && missingFromPlate(plate).includes('weightMg'))
-    putPlate(draft, choice.part, { ...entry, weightMg: given.weightMg });
+  fillInWeight(draft, choice, given.weightMg);
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);
   return 'code' in materials ? materials : { choice, name: found.part.name };

@@ -8,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { findPart, libraryOf, lookUpPart } from '../parts/plates.ts';
 import { choiceOf, Name } from '../parts/schema.ts';
-import { ChoiceInput, inColour, resolveChoice } from './choices.ts';
+import { ChoiceInput, fillInWeight, inColour, resolveChoice } from './choices.ts';
 import { bySku } from '../state/keys.ts';
 import { hasUnknownSku, MAX_ORDER_LINES, type Order, type OrderItem, type OrderLine, Sku } from './schema.ts';
 
@@ -110,8 +110,10 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
   const keepsPart =
     'code' in found ? !changes(old, given, ['part', 'fileId', 'plateIndex']) : found.part.id === old.part;
   const isSameThing = keepsPart && !changes(old, given, ['sku']);
-  if (isSameThing && !changes(old, given, ['material', 'colour']))
+  if (isSameThing && !changes(old, given, ['material', 'colour'])) {
+    if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
     return { line: { ...old, quantity, name, priceCents }, items: [] };
+  }
   const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
   return newLine(draft, nextId, { ...base, ...omitUndefined(given), quantity });
 }

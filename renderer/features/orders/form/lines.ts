@@ -18,9 +18,10 @@ export type Library = Pick<Shop, 'parts' | 'files'>;
 /** The field that adds lines. It also shows what is wrong with their number. */
 export const ADD_FIELD = 'add';
 
-export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material'] as const;
-/** A line has a `sku`, or else a `part`, a `plate` or both. `weightMg` is for a plate that does not state it. */
-const LINE_FIELDS = [...LINE_INPUTS, 'weightMg', 'sku', 'part', 'plate'] as const;
+/** `weightMg` is for a plate that does not state it. */
+export const LINE_INPUTS = ['quantity', 'priceCents', 'colour', 'material', 'weightMg'] as const;
+/** A line has a `sku`, or else a `part`, a `plate` or both. */
+const LINE_FIELDS = [...LINE_INPUTS, 'sku', 'part', 'plate'] as const;
 type LineField = (typeof LINE_FIELDS)[number];
 
 export const lineField = (key: string, field: LineField) => `line${key}-${field}`;

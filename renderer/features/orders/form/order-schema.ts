@@ -1,8 +1,7 @@
 /** Turns the order form's values into a command. */
 import { z } from 'zod';
-import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { CommandInput } from '#shared/domain/commands.ts';
 import { MaterialName } from '#shared/domain/filaments/schema.ts';
-import { defaultPlate } from '#shared/domain/parts/plates.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { Colour, MAX_ORDER_LINES, type Order, orderFields } from '#shared/domain/orders/schema.ts';
 import { Parts, PositiveMg, Price } from '#shared/domain/quantities.ts';
@@ -17,7 +16,6 @@ import {
 } from '../../../components/forms/parse-input.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { asOneCommand } from '../../files/queue-plates.ts';
 import {
   ADD_FIELD,
   choiceIn,
@@ -43,7 +41,7 @@ function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: 
 }
 
 /**
- * Parses the lines of an order or a product. `weights` are the commands that store what their files do not state.
+ * Parses the lines of an order or a product.
  * @param quantity the rule for a line's quantity
  */
 export function linesSchema(decimal: DecimalSeparator, library: Library, maxLines: number, quantity = Parts) {
@@ -53,7 +51,6 @@ export function linesSchema(decimal: DecimalSeparator, library: Library, maxLine
       context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason: 'empty' } });
     for (const issue of z.array(z.string()).max(maxLines).safeParse(keys).error?.issues ?? [])
       context.addIssue({ ...issue, path: [ADD_FIELD] });
-    const weights: SingleInput[] = [];
     const lines = keys.flatMap((key) => {
       const texts = lineTexts(values, key);
       const choice = choiceIn(library, texts);
@@ -63,25 +60,15 @@ export function linesSchema(decimal: DecimalSeparator, library: Library, maxLine
       const shown = missing.includes('weightMg') ? texts : { ...texts, weightMg: '' };
       const { data, error } = lineSchema(decimal, quantity, required).safeParse(shown);
       for (const issue of error?.issues ?? []) {
-        const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'weightMg';
+        const name = LINE_INPUTS.find((one) => one === issue.path[0]) ?? 'quantity';
         context.addIssue({ ...issue, path: [lineField(key, name)] });
       }
       if (data === undefined) return [];
-      const { weightMg, ...inputs } = data;
       const { part, fileId, plateIndex } = choice;
-      const plate = defaultPlate(library, choice);
-      if (plate && weightMg !== null)
-        weights.push({
-          type: 'part.setPlate',
-          id: part,
-          fileId: plate.fileId,
-          plate: plate.plateIndex,
-          weightMg,
-        });
       const source = texts.sku === '' ? { part: part || null, fileId, plateIndex } : { sku: texts.sku };
-      return { key, source, inputs };
+      return { key, source, inputs: data };
     });
-    return { lines, weights, removed: removedKeys(values) };
+    return { lines, removed: removedKeys(values) };
   });
 }
 
@@ -106,17 +93,11 @@ export const newLine = ({ source, inputs }: Line) => ({ ...source, ...inputs });
  * An edit sends only what was changed in the form, so it keeps what others have changed since the form opened.
  * @param order the order as it is now, or undefined for a new one
  */
-export const orderCommand = (
-  { weights, ...body }: OrderBody,
+export function orderCommand(
+  { lines, removed, ...fields }: OrderBody,
   changed: (field: string) => boolean,
   order?: Order,
-): CommandInput => asOneCommand([...weights, orderChange(body, changed, order)]);
-
-function orderChange(
-  { lines, removed, ...fields }: Omit<OrderBody, 'weights'>,
-  changed: (field: string) => boolean,
-  order?: Order,
-): SingleInput {
+): CommandInput {
   if (order === undefined) return { type: 'order.create', ...fields, lines: lines.map(newLine) };
   const edits = new Map(
     lines.flatMap(({ key, inputs }) => {
