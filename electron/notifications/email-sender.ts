@@ -8,6 +8,7 @@ import { guardedHost } from '../printers/drivers/address.ts';
 import { isUrgent } from './messages.ts';
 import {
   DeliveryError,
+  fileNameOf,
   loginOf,
   type Sender,
   type SenderOptions,
@@ -65,7 +66,9 @@ export function createEmailSender({ destination, loopbackOnly, signal }: SenderO
             ? { inReplyTo: messageId, references: messageId }
             : { messageId, priority: isUrgent(message) ? 'high' : 'normal' }),
           headers: { 'Auto-Submitted': 'auto-generated' },
-          attachments: photo ? [{ filename: 'photo.jpg', content: Buffer.from(photo.jpeg) }] : [],
+          attachments: photo
+            ? [{ filename: fileNameOf(photo), contentType: photo.type, content: Buffer.from(photo.bytes) }]
+            : [],
         });
       } catch (cause) {
         throw toEmailError(cause, isLate);

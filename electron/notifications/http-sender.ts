@@ -6,7 +6,15 @@ import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { readJson } from '../platform/json.ts';
 import { HttpClient, type HttpRequest, type HttpResponse } from '../printers/drivers/http.ts';
 import { isUrgent, type Message } from './messages.ts';
-import { DeliveryError, loginOf, type Photo, type Sender, type SenderOptions, TIMEOUT_MS } from './sender.ts';
+import {
+  DeliveryError,
+  fileNameOf,
+  loginOf,
+  type Photo,
+  type Sender,
+  type SenderOptions,
+  TIMEOUT_MS,
+} from './sender.ts';
 
 const DISCORD_MAX_LENGTH = 2_000;
 const DISCORD_SUPPRESS_NOTIFICATIONS = 1 << 12;
@@ -74,10 +82,10 @@ export function signatureHeaders(
   return { 'webhook-id': id, 'webhook-timestamp': timestamp, 'webhook-signature': `v1,${signature}` };
 }
 
-async function multipart(fields: Record<string, string>, fileField: string, { jpeg }: Photo) {
+async function multipart(fields: Record<string, string>, fileField: string, photo: Photo) {
   const form = new FormData();
   for (const [name, value] of Object.entries(fields)) form.set(name, value);
-  form.set(fileField, new Blob([new Uint8Array(jpeg)], { type: 'image/jpeg' }), 'photo.jpg');
+  form.set(fileField, new Blob([new Uint8Array(photo.bytes)], { type: photo.type }), fileNameOf(photo));
   const encoded = new Response(form);
   const headers = { 'content-type': encoded.headers.get('content-type') ?? '' };
   return { headers, bytes: new Uint8Array(await encoded.arrayBuffer()) };
@@ -97,10 +105,15 @@ async function buildRequest(
       const priority = photo?.isFollowUp ? 2 : isUrgent(message) ? 4 : 3;
       if (photo) {
         // https://docs.ntfy.sh/publish/#attach-local-file
-        const fields = { title: shop, message: text, priority: String(priority), filename: 'photo.jpg' };
+        const fields = {
+          title: shop,
+          message: text,
+          priority: String(priority),
+          filename: fileNameOf(photo),
+        };
         for (const [name, value] of Object.entries(fields)) searchParams.set(name, value);
-        const headers = { 'content-type': 'image/jpeg' };
-        return { path: `${pathname}?${searchParams.toString()}`, headers, bytes: photo.jpeg };
+        const headers = { 'content-type': photo.type };
+        return { path: `${pathname}?${searchParams.toString()}`, headers, bytes: photo.bytes };
       }
       // JSON goes to the server's root: https://docs.ntfy.sh/publish/#publish-as-json
       const root = pathname.slice(0, pathname.lastIndexOf('/') + 1);

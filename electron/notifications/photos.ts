@@ -1,4 +1,8 @@
-/** Adds a print's photo to its message. The camera needs a moment, so the photo of an alarm often follows it. */
+/**
+ * Adds a print's photo to its message, or else the plate's picture. The camera needs a moment, so the photo of an alarm
+ * often follows it.
+ */
+import type { Picture } from '#shared/contract/print-files.ts';
 import type { Channel } from '#shared/domain/notifications/schema.ts';
 import { sleep } from '../platform/deadline.ts';
 import { type Event, isUrgent, type Message } from './messages.ts';
@@ -22,6 +26,8 @@ export type PhotoPorts = Readonly<{
     of: Readonly<{ printer: string; print: string | undefined }>,
     waitMs: number,
   ) => Promise<Uint8Array | null>;
+  /** See `readPlatePicture`. */
+  platePicture: (event: Event) => Promise<Picture | null> | null;
   /** Runs a task with a sender of its own. */
   withSender: (task: (sender: Sender) => Promise<void>) => Promise<void>;
 }>;
@@ -29,10 +35,16 @@ export type PhotoPorts = Readonly<{
 const isPictured = ({ type, data: { item } }: Event) =>
   item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);
 
-function findPhoto({ photo, picture }: PhotoPorts, { at, data: { printer, print, item, late } }: Event) {
+async function findPhoto(
+  { photo, picture }: PhotoPorts,
+  { at, data: { printer, print, item, late } }: Event,
+): Promise<Picture | null> {
   const id = (item && 'print' in item ? item.print : print)?.id;
   const isRecent = !late && Math.abs(Date.now() - at) < RECENT_MS;
-  return printer && isRecent ? picture({ printer: printer.id, print: id }, RECENT_MS) : photo(id ?? '');
+  const bytes = await (printer && isRecent
+    ? picture({ printer: printer.id, print: id }, RECENT_MS)
+    : photo(id ?? ''));
+  return bytes && { type: 'image/jpeg', bytes };
 }
 
 /** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */
@@ -43,26 +55,28 @@ export async function sendWithPhoto(
   event: Event,
   message: Message,
 ): Promise<void> {
-  if (!KINDS_WITH_PHOTOS.includes(kind) || !isPictured(event)) return sender.send(message);
-  const arriving = findPhoto(ports, event).catch(() => null);
+  if (!KINDS_WITH_PHOTOS.includes(kind)) return sender.send(message);
+  const arriving = isPictured(event) ? findPhoto(ports, event).catch(() => null) : null;
+  const fallback = ports.platePicture(event);
   // The wait counts from the event, so that dead cameras do not add up in a backlog.
   const waitMs = isUrgent(event) ? 0 : Math.min(WAIT_MS, event.at + WAIT_MS - Date.now());
-  const jpeg = await Promise.race([arriving, sleep(Math.max(READ_MS, waitMs))]);
-  if (jpeg !== null) {
-    const timeoutMs = isUrgent(event) ? URGENT_UPLOAD_MS : TIMEOUT_MS;
-    const error = await sender
-      .send(message, { jpeg, isFollowUp: false, timeoutMs })
-      .then(() => null, toDeliveryError);
-    if (error === null) return;
-    if (error.retryAfterMs > 0) throw error;
-    if (error.problem.code !== 'timeout' || !isUrgent(event)) return sender.send(message);
-  }
-  await sender.send(message);
+  const photo = await Promise.race([arriving, sleep(Math.max(READ_MS, waitMs))]);
+  const picture = photo ?? (await fallback);
+  const timeoutMs = isUrgent(event) ? URGENT_UPLOAD_MS : TIMEOUT_MS;
+  const error =
+    picture &&
+    (await sender
+      .send(message, { ...picture, isFollowUp: false, timeoutMs })
+      .then(() => null, toDeliveryError));
+  if (error !== null && error.retryAfterMs > 0) throw error;
+  if (picture === null || error !== null) await sender.send(message);
+  const isPhotoOwed = photo === null || (error?.problem.code === 'timeout' && isUrgent(event));
+  if (!isPhotoOwed) return;
   const followUp = async () => {
     const late = await arriving;
     if (late !== null)
       await ports.withSender((own) =>
-        own.send(message, { jpeg: late, isFollowUp: true, timeoutMs: TIMEOUT_MS }),
+        own.send(message, { ...late, isFollowUp: true, timeoutMs: TIMEOUT_MS }),
       );
   };
   // A failed follow-up is not retried, because the photo is still on the print's page.

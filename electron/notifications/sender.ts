@@ -1,6 +1,7 @@
 /** What the senders have in common. */
 import { unescape } from 'node:querystring';
 import type { Destination } from '#shared/contract/channels.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
 import type { DeliveryProblem } from '#shared/domain/notifications/schema.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { networkError } from '../printers/drivers/address.ts';
@@ -15,13 +16,16 @@ export type SenderOptions = Readonly<{
   signal: AbortSignal;
 }>;
 
-export type Photo = Readonly<{
-  jpeg: Uint8Array;
-  /** The message has already gone out without it, so this one should make no sound. */
-  isFollowUp: boolean;
-  /** The time limit for sending the message with its photo. */
-  timeoutMs: number;
-}>;
+/** A camera's photo or a plate's picture. */
+export type Photo = Picture &
+  Readonly<{
+    /** The message has already gone out without it, so this one should make no sound. */
+    isFollowUp: boolean;
+    /** The time limit for sending the message with its photo. */
+    timeoutMs: number;
+  }>;
+
+export const fileNameOf = ({ type }: Picture): string => (type === 'image/png' ? 'photo.png' : 'photo.jpg');
 
 /** Each method resolves once the target has acknowledged. Pass a rejection to `toDeliveryError`. */
 export type Sender = Readonly<{

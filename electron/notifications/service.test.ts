@@ -1,6 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ChannelInput, viewChannel } from '#shared/contract/channels.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import type { EventType } from '#shared/domain/notifications/schema.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
@@ -280,5 +283,85 @@ describe('photos', () => {
     expect(requests).toMatchObject([{ json: { priority: 4 } }]);
     answer(JPEG);
     expect((await until('the photo', () => requests[1])).path).toContain('priority=2');
+  });
+});
+
+describe("the plate's picture", () => {
+  const PNG = { type: 'image/png', bytes: Buffer.from('a plate') } as const;
+  const PHOTO = Buffer.from('a photo');
+  const START = { type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' } as const;
+  const showing = (picture: Promise<Picture>) => ({ library: { openThumbnail: () => picture } });
+
+  /** Prints a library file that has a picture, and returns the requests for one type of event. */
+  async function notify(
+    type: EventType,
+    ports: Partial<NotificationPorts> = {},
+    destination: object = { kind: 'ntfy' },
+    takesPhotos = true,
+  ) {
+    const { shop, add, tick, view } = setUp({ ...showing(Promise.resolve(PNG)), ...ports });
+    const target = Object.assign(await startReceiver(), { takesPhotos });
+    await add('a', `${target.url}/x`, destination, { events: [type] });
+    const thumbnails = [{ plateIndex: 1, hash: fileId('picture'), type: PNG.type, sizeBytes: 7 }];
+    shop.do(printer('MK4'), spool('S'), { ...file('A.gcode'), thumbnails });
+    shop.do(job('A', { fileId: fileId('A.gcode'), plateIndex: 1 }), START);
+    shop.do({ type: type === 'print.failed' ? 'job.fail' : 'job.finish', id: 'A' });
+    await tick(0, 2);
+    expect(view('a')).toMatchObject({ backlog: 0, error: null });
+    return target.requests;
+  }
+
+  it.each(['job.created', 'print.started', 'print.finished', 'print.failed', 'job.finished'] as const)(
+    'goes with %s',
+    async (type) => {
+      const openThumbnail = vi.fn(() => Promise.resolve(PNG));
+      expect(await notify(type, { library: { openThumbnail } })).toMatchObject([{ bytes: PNG.bytes }]);
+      expect(openThumbnail.mock.calls).toEqual([[fileId('A.gcode'), 1]]);
+    },
+  );
+
+  it.each([
+    ['image/png', 'photo.png'],
+    ['image/jpeg', 'photo.jpg'],
+  ] as const)('is sent as %s, named %s', async (type, name) => {
+    const ports = showing(Promise.resolve({ ...PNG, type }));
+    const [ntfy] = await notify('print.finished', ports);
+    expect(ntfy!.headers['content-type']).toBe(type);
+    expect(ntfy!.path).toContain(`filename=${name}`);
+    for (const destination of [TELEGRAM, { kind: 'discord' }]) {
+      const [request] = await notify('print.finished', ports, destination);
+      expect(request!.body).toContain(`filename="${name}"\r\nContent-Type: ${type}\r\n\r\na plate`);
+    }
+  });
+
+  it('gives way to a photo', async () => {
+    const picture = () => Promise.resolve(PHOTO);
+    const requests = await notify('print.finished', { picture, photo: picture });
+    expect(requests).toMatchObject([{ bytes: PHOTO }]);
+  });
+
+  it.each([true, false])('does not keep a late photo from following (accepted: %s)', async (isAccepted) => {
+    let answer: (jpeg: Uint8Array) => void = () => undefined;
+    const picture = () => new Promise<Uint8Array>((resolve) => (answer = resolve));
+    const requests = await notify('print.failed', { picture, photo: picture }, undefined, isAccepted);
+    expect(requests).toMatchObject([
+      { bytes: PNG.bytes },
+      ...(isAccepted ? [] : [{ json: { priority: 4 } }]),
+    ]);
+    answer(PHOTO);
+    const followUp = await until('the photo', () => requests.find(({ bytes }) => bytes.equals(PHOTO)));
+    expect(followUp.path).toContain('priority=2');
+  });
+
+  it.each([
+    ['cannot be read', () => Promise.reject(new Error('gone'))],
+    ['never arrives', () => new Promise<never>(() => undefined)],
+  ])('is left out if it %s', async (_, openThumbnail) => {
+    const requests = await notify('print.failed', { library: { openThumbnail } });
+    expect(requests).toMatchObject([{ json: { priority: 4 } }]);
+  });
+
+  it('is not sent to a webhook', async () => {
+    expect(await notify('print.finished', {}, {})).toMatchObject([{ json: { type: 'print.finished' } }]);
   });
 });

@@ -20,6 +20,8 @@ import {
 } from '#shared/domain/notifications/schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import { readJson } from '../platform/json.ts';
+import type { Library } from '../api/library-interface.ts';
+import { readPlatePicture } from '../api/plate-picture.ts';
 import { Unavailable, UnknownOutcome, type RequestHandlers } from '../api/workstation-interface.ts';
 import { within } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
@@ -46,6 +48,7 @@ export type NotificationPorts = Pick<
   Readonly<{
     shop: () => State;
     shopName: string;
+    library: Pick<Library, 'openThumbnail'>;
     submit: (command: InternalCommand, author?: Author) => Promise<CommandResult>;
     barrier: () => Promise<void>;
     secrets: Pick<SecretStore, 'read' | 'commit'>;
@@ -219,10 +222,11 @@ export class NotificationService {
   }
 
   #send(channel: Channel, sender: Sender, event: Event): Promise<void> {
-    const { shopName, photo, picture } = this.#ports;
+    const { shop, shopName, library, photo, picture } = this.#ports;
     const ports: PhotoPorts = {
       photo,
       picture,
+      platePicture: ({ data }) => readPlatePicture(library, shop(), data),
       withSender: (task) => this.#inSession(async (signal) => task(await this.#open(channel, signal))),
     };
     return sendWithPhoto(

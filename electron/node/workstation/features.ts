@@ -79,6 +79,7 @@ export function addFeatures(
       hasQuit: (id) => membership.hasQuit(id),
       photo: async (print) => (await printers.handlers.printPhoto({ print }))?.bytes ?? null,
       picture: (...args) => printers.picture(...args),
+      library,
       secrets,
       now,
     }),

@@ -28,6 +28,7 @@ export function createTestService(
     hasQuit: () => false,
     picture: () => Promise.resolve(null),
     photo: () => Promise.resolve(null),
+    library: { openThumbnail: () => Promise.reject(new Error('There is no library.')) },
     submit: (command, author) => Promise.resolve().then(() => run(command, author)),
     barrier: () => Promise.resolve(),
     secrets: {

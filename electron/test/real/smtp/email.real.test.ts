@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { ChannelInput } from '#shared/contract/channels.ts';
+import { file, fileId } from '#shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { createTestService } from '../../../notifications/testing/service.ts';
 import { CANARIES, findLeaks, readFiles } from '../../support/canary.ts';
@@ -79,9 +80,16 @@ describe.skipIf(lacksServer('aiosmtpd'))('email', () => {
       startSmtp('smtp', '--tlscert', cert, '--tlskey', key),
     ]);
     const shop = new ShopFixture().do(printer('P', { name: 'Würfler' }), spool('S'));
-    let jpeg = Buffer.alloc(0);
+    let jpeg: Buffer | null = null;
     const photo = () => Promise.resolve(jpeg);
-    const service = createTestService(shop, (command) => shop.try(command), { photo, picture: photo });
+    const library = {
+      openThumbnail: () => Promise.resolve({ type: 'image/png', bytes: Buffer.of(1) } as const),
+    };
+    const service = createTestService(shop, (command) => shop.try(command), {
+      photo,
+      picture: photo,
+      library,
+    });
     const test = async (url: string, more: object = {}) => {
       const channel = ChannelInput.parse({
         name: 'Mail',
@@ -111,10 +119,23 @@ describe.skipIf(lacksServer('aiosmtpd'))('email', () => {
       shop.do({ type: 'job.fail', id, reason: 'Warped' });
       await service.tick();
     }
+    jpeg = null;
+    const thumbnails = [{ plateIndex: 1, hash: fileId('picture'), type: 'image/png', sizeBytes: 1 } as const];
+    shop.do({ ...file('C.gcode'), thumbnails }, job('C', { fileId: fileId('C.gcode'), plateIndex: 1 }));
+    shop.do(
+      { type: 'job.start', id: 'C', printer: 'P', spool: 'S', cleared: true },
+      { type: 'job.fail', id: 'C' },
+    );
+    await service.tick();
     void service.stop();
     expect((await plain.received()).slice(1)).toMatchObject([
-      { subject: 'Berlin: Print failed on Würfler: A.gcode Warped', photos: ['ffff'] },
+      {
+        subject: 'Berlin: Print failed on Würfler: A.gcode Warped',
+        photos: ['ffff'],
+        files: ['photo.jpg image/jpeg'],
+      },
       { text: expect.stringMatching(/^Print failed on Würfler: B.gcode\s+Warped$/) as unknown, photos: [] },
+      { photos: ['01'], files: ['photo.png image/png'] },
     ]);
   });
 });

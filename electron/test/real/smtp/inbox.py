@@ -35,6 +35,7 @@ class Inbox:
             "subject": message["subject"],
             "text": message.get_body().get_content().strip(),
             "photos": [part.get_content().hex() for part in message.iter_attachments()],
+            "files": [f"{part.get_filename()} {part.get_content_type()}" for part in message.iter_attachments()],
             "encrypted": server.transport.get_extra_info("ssl_object") is not None,
             "authenticated": bool(session.authenticated),
         }
