@@ -13,5 +13,8 @@ export const trayAdapter: TrayAdapter = {
 
 export const notifierAdapter: NotifierAdapter = {
   isSupported: () => Notification.isSupported(),
-  create: (options) => new Notification(options),
+  create: (options, picture) =>
+    new Notification(
+      picture ? { ...options, icon: nativeImage.createFromBuffer(Buffer.from(picture)) } : options,
+    ),
 };

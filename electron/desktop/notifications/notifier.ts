@@ -12,7 +12,11 @@ interface NativeNotification {
 /** The injected Electron APIs. */
 export type NotifierAdapter = Readonly<{
   isSupported: () => boolean;
-  create: (options: { title: string; body: string; icon?: string }) => NativeNotification;
+  /** `picture` is a PNG or JPEG, which replaces the icon. */
+  create: (
+    options: { title: string; body: string; icon?: string },
+    picture?: Uint8Array,
+  ) => NativeNotification;
 }>;
 
 export type NotifierOptions = Readonly<{
@@ -32,12 +36,12 @@ export function createNotifier({
   icon,
   show,
   log,
-}: NotifierOptions): (text: NotificationText) => void {
+}: NotifierOptions): (text: NotificationText, picture?: Uint8Array) => void {
   const retained = new Set<unknown>();
-  return ({ title, body }) => {
+  return ({ title, body }, picture) => {
     try {
       if (!adapter.isSupported()) return;
-      const notification = adapter.create({ title, body, ...(icon === undefined ? {} : { icon }) });
+      const notification = adapter.create({ title, body, ...(icon === undefined ? {} : { icon }) }, picture);
       const release = () => retained.delete(notification);
       notification.on('click', () => {
         release();

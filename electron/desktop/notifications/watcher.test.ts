@@ -1,5 +1,6 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Tables } from '#shared/domain/state/tables.ts';
+import { fileRecord } from '#shared/domain/testing/files.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { aHealth, FakeWorkstation, jobChange, spoolChange } from '../testing/fake-workstation.ts';
 import type { NoticeKind } from '#shared/contract/desktop.ts';
@@ -7,17 +8,22 @@ import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { watchNotifications } from './watcher.ts';
 
 const readOnly = aHealth({ mode: 'readOnly' });
+const PICTURE = { type: 'image/png', bytes: Uint8Array.of(1) } as const;
 
 function setup(workstation: FakeWorkstation) {
   const titles: string[] = [];
+  const pictures: (Uint8Array | undefined)[] = [];
   const window = { isWatched: false, words: ENGLISH, unwanted: new Set<NoticeKind>() };
   const stop = watchNotifications(workstation, {
-    notify: ({ title }) => titles.push(title),
+    notify: ({ title }, picture) => {
+      titles.push(title);
+      pictures.push(picture);
+    },
     isFocused: () => window.isWatched,
     translator: () => window.words,
     isEnabled: (kind) => !window.unwanted.has(kind),
   });
-  return { titles, window, stop };
+  return { titles, pictures, window, stop };
 }
 
 describe('watchNotifications', () => {
@@ -118,4 +124,22 @@ describe('watchNotifications', () => {
     expect(titles).toEqual([]);
     expect(workstation.listenerCount).toBe(0);
   });
+});
+
+it.each([
+  ['with', Promise.resolve(PICTURE), PICTURE.bytes],
+  ['without a slow', new Promise<never>(() => undefined), undefined],
+])("shows a finished print %s plate's picture", async (_, reading, expected) => {
+  const workstation = Object.assign(new FakeWorkstation(), { library: { openThumbnail: () => reading } });
+  const thumbnails = [{ plateIndex: 2, hash: '', type: PICTURE.type, sizeBytes: 1 }];
+  const entity = fileRecord('bracket.3mf', { thumbnails });
+  const plate = { fileId: entity.id, plateIndex: 2 };
+  workstation.commit({ table: 'files', id: entity.id, entity }, jobChange('J-1', 'Running', plate));
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { titles, pictures } = setup(workstation);
+  workstation.commit(jobChange('J-1', 'Done', plate));
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(titles).toEqual(['Print finished']);
+  expect(pictures).toEqual([expected]);
 });

@@ -2,13 +2,16 @@
 import type { NoticeKind } from '#shared/contract/desktop.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
+import type { Library } from '../../api/library-interface.ts';
+import { readPlatePicture } from '../../api/plate-picture.ts';
 import { NotificationRules } from './rules.ts';
 import { formatNotification, type NotificationText } from './format.ts';
 import type { LiveSource } from '../../api/live-input.ts';
 import { watchAlarms } from '../attention.ts';
+import type { AppNotification } from './types.ts';
 
 export type NotificationOptions = Readonly<{
-  notify: (text: NotificationText) => void;
+  notify: (text: NotificationText, picture?: Uint8Array) => void;
   /** Notifications are suppressed while the window has focus. */
   isFocused: () => boolean;
   translator: () => Translator;
@@ -16,9 +19,19 @@ export type NotificationOptions = Readonly<{
   isEnabled: (kind: NoticeKind) => boolean;
 }>;
 
+/** Returns the one print, job or item that a notification is about, if there is one. */
+function subjectOf(notification: AppNotification) {
+  if (notification.kind === 'finished' || notification.kind === 'outside') return notification;
+  return notification.kind === 'attention' && notification.items.length === 1
+    ? { item: notification.items[0] }
+    : {};
+}
+
 /** Notifies of future changes, and of trouble. Returns a function that stops watching. */
 export function watchNotifications(
-  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & LiveSource,
+  workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> &
+    LiveSource &
+    Readonly<{ library: Pick<Library, 'openThumbnail'> }>,
   { notify, isFocused, translator, isEnabled }: NotificationOptions,
 ): () => void {
   const rules = new NotificationRules(isEnabled);
@@ -26,6 +39,12 @@ export function watchNotifications(
   let scheduledAt: number | null = null;
   const now = () => performance.now();
 
+  const show = (notification: AppNotification) => {
+    const text = formatNotification(translator(), notification, workstation.shop);
+    const reading = readPlatePicture(workstation.library, workstation.shop, subjectOf(notification));
+    if (reading === null) notify(text);
+    else void reading.then((picture) => notify(text, picture?.bytes));
+  };
   const schedule = () => {
     const at = rules.nextAt;
     if (at === scheduledAt) return;
@@ -36,9 +55,7 @@ export function watchNotifications(
   const deliver = () => {
     scheduledAt = null;
     const notifications = rules.takeDue(now());
-    if (!isFocused())
-      for (const notification of notifications)
-        notify(formatNotification(translator(), notification, workstation.shop));
+    if (!isFocused()) for (const notification of notifications) show(notification);
     schedule();
   };
 
@@ -53,8 +70,7 @@ export function watchNotifications(
       reset: () => rules.reset(workstation.shop),
     }),
     watchAlarms(workstation, (items) => {
-      if (isEnabled('attention') && !isFocused())
-        notify(formatNotification(translator(), { kind: 'attention', items }, workstation.shop));
+      if (isEnabled('attention') && !isFocused()) show({ kind: 'attention', items });
     }),
     workstation.watchHealth((health) => {
       rules.onHealth(health, now());

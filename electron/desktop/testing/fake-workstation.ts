@@ -3,6 +3,7 @@ import { NO_SHOP, type Health, type Member } from '#shared/contract/health.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import type { Change, Job, Spool } from '#shared/domain/model.ts';
+import type { Library } from '../../api/library-interface.ts';
 import type { Watcher } from '../../api/workstation-interface.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 
@@ -10,6 +11,9 @@ export class FakeWorkstation {
   shop = new Tables();
   readonly statuses = new Map<string, PrinterStatus>();
   readonly printers = { statuses: () => this.statuses };
+  readonly library: Pick<Library, 'openThumbnail'> = {
+    openThumbnail: () => Promise.reject(new Error('There is no library.')),
+  };
   #health: Health;
   readonly #watchers = new Set<Watcher>();
   readonly #listeners = new Set<(health: Health) => void>();
