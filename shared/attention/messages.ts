@@ -281,7 +281,8 @@ function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [st
   const count = files.length;
   if (replaces === null) {
     const text = t('attention.samePart.plates', { count });
-    return [t('attention.titles.samePart'), joinFacts(text, formatNames(translator, models))];
+    const names = distinct(models.map(translator.modelName));
+    return [t('attention.titles.samePart'), joinFacts(text, formatNames(translator, names))];
   }
   const text =
     copies > 0

@@ -43,7 +43,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
     case 'spoolElsewhere':
       return t(`blockers.${blocker.code}`, { printer: blocker.printer });
     case 'model': {
-      const wants = andList(blocker.wants);
+      const wants = andList(distinct(blocker.wants.map(translator.modelName)));
       const { has } = blocker;
       return has === null ? t('blockers.noSuchModel', { wants }) : t('blockers.model', { wants, has });
     }

@@ -5,8 +5,8 @@ import { createFormats, type Formats } from './formats.ts';
 import { isolateRtl } from './bidi.ts';
 import type { ResolvedLocale } from './language.ts';
 
-/** What to call a record, given its id. */
-export type Names = Readonly<Record<`${'printer' | 'job' | 'print'}Name`, (id: string) => string>>;
+/** What to call a record, given its id, or a printer model, given a slicer's id for it. */
+export type Names = Readonly<Record<`${'printer' | 'job' | 'print' | 'model'}Name`, (id: string) => string>>;
 
 export type Translator = ResolvedLocale &
   Formats &
@@ -39,6 +39,7 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     printerName: (id) => id,
     jobName: (id) => id,
     printName: (id) => id,
+    modelName: (id) => id,
     ...createFormats(locale, catalogue.t, isolate),
   };
 }

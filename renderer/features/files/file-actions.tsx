@@ -155,7 +155,7 @@ export function PartMenu({ row: { id, name, part, plates, files } }: Readonly<{ 
 }
 
 export function PlateMenu({ row, plate }: Readonly<{ row: PartRow; plate: LibraryPlate }>) {
-  const { t } = useTranslator();
+  const { t, modelName } = useTranslator();
   const runCommand = useRunCommand();
   const { file, fileId, plateIndex } = plate;
   const scope = `file:${fileId}`;
@@ -163,7 +163,7 @@ export function PlateMenu({ row, plate }: Readonly<{ row: PartRow; plate: Librar
   const canSplit = useMayChange(row.part) && row.plates.length > 1 && plate.replacedBy === null;
   const split = () => {
     const own = plateName({ ...file, name: partName(file.name, file) }, plateIndex);
-    const name = own === row.name ? `${own} (${file.printerModel ?? 2})` : own;
+    const name = own === row.name ? `${own} (${file.printerModel ? modelName(file.printerModel) : 2})` : own;
     runCommand({ type: 'part.create', name, plates: [{ fileId, plate: plateIndex }] }, scope);
   };
   return (

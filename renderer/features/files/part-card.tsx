@@ -49,12 +49,12 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
 
 /** The shop's printer models that can print the plates. A plate that fits none shows the model that it is sliced for. */
 export function Models({ plates }: Pick<PartRow, 'plates'>) {
-  const { t } = useTranslator();
+  const { t, modelName } = useTranslator();
   const models = modelsOf(useTable('printers'));
   const names = plates.flatMap(({ file: { printerModel } }) => {
     if (printerModel === null) return t('files.anyPrinter');
     const fitting = models.filter(({ printer }) => fitsModel(printerModel, printer));
-    return fitting.length > 0 ? fitting.map(({ name }) => name) : printerModel;
+    return fitting.length > 0 ? fitting.map(({ name }) => name) : modelName(printerModel);
   });
   const text = distinct(names).join(', ');
   return (

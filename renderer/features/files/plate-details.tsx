@@ -22,7 +22,7 @@ type PlateProps = Readonly<{ row: PartRow; plate: LibraryPlate }>;
 
 /** One plate on its part's page. */
 export function PlateDetails({ row, plate }: PlateProps) {
-  const { t, duration, millimetres, dateAndTime } = useTranslator();
+  const { t, duration, millimetres, dateAndTime, modelName } = useTranslator();
   const { file, plateIndex, filaments } = plate;
   const { estimateSeconds, objectCount, plateType, changer, scan } = plate.plate;
   const name = plateName(file, plateIndex);
@@ -32,7 +32,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
     <section className="file-plate" aria-label={name}>
       <Thumbnail file={file} plateIndex={plateIndex} />
       <div>
-        <h3>{file.printerModel ?? t('files.anyPrinter')}</h3>
+        <h3>{file.printerModel ? modelName(file.printerModel) : t('files.anyPrinter')}</h3>
         <p className="muted">
           {joinFacts(
             // Revisions often differ in nothing else that is shown.

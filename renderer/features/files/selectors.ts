@@ -1,6 +1,7 @@
 /** Searches and sorts the parts in the library. A part has the folders and tags of its files. */
 import type { Health } from '#shared/contract/health.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
+import { ownModelName } from '#shared/domain/machines/models.ts';
 import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { isListed, type Part } from '#shared/domain/parts/schema.ts';
@@ -94,15 +95,12 @@ export function findParts(
   return sortRows(found, (row) => sortKeys(row)[order.column], order.descending, collator.compare);
 }
 
-/** One printer of each model in the shop, with the model's name. A Voron's `2.4` needs its maker. */
+/** One printer of each model in the shop, with the model's name. */
 export const modelsOf = weakMemo((printers: Shop['printers']) =>
   distinctBy(
     [...printers.values()]
       .filter(({ retired, model }) => !retired && model !== '')
-      .map((printer) => ({
-        printer,
-        name: /^\d/.test(printer.model) ? `${printer.maker} ${printer.model}` : printer.model,
-      })),
+      .map((printer) => ({ printer, name: ownModelName(printer) })),
     ({ name }) => name,
   ),
 );

@@ -79,13 +79,13 @@ export const printableParts = (shop: Pick<Shop, 'parts' | 'files'>): string[] =>
     .map(({ id }) => id);
 
 /** A part's picture, name and printer models. A search also finds it by its files' names and tags. */
-export function partOption({ t }: Translator, library: Library, id: string): PickerOption {
+export function partOption({ t, modelName }: Translator, library: Library, id: string): PickerOption {
   const part = findPart(library, id);
   const files = platesOf(library, part).map(({ file }) => file);
   return {
     value: id,
     title: part?.name ?? t('jobFiles.deleted'),
-    detail: joinFacts(...distinct(files.map(({ printerModel }) => printerModel))),
+    detail: joinFacts(...distinct(files.map(({ printerModel }) => printerModel && modelName(printerModel)))),
     icon: <PartThumbnail part={id} />,
     terms: files.flatMap(({ name, tags }) => [name, ...tags]).join(' '),
   };

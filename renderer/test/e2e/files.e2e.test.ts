@@ -203,7 +203,7 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
   await poll(() => partOf(page, 'hook').count()).toBe(6);
   await button(page.getByRole('region', { name: 'hook: The same thing?' }), 'Merge').click();
   await poll(() => partOf(page, 'hook').count()).toBe(1);
-  await expectText(partOf(page, 'hook'), ...models);
+  await expectText(partOf(page, 'hook'), 'MK4S', 'MK3.5', /MINI\b/, 'CORE One', 'XL', 'MK3S');
 
   await page.getByRole('link', { name: 'hook', exact: true }).click();
   const plates = page.getByRole('region', { name: 'Plates' }).getByRole('region');

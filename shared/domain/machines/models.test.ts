@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { matchModel } from './models.ts';
+import { isSameModel, matchModel, modelName } from './models.ts';
 
 it.each([
   ['MK4IS', 'Prusa', 'MK4', 'same'],
@@ -138,4 +138,27 @@ it.each(MODELS)('gives a %s %s its own files and no others', (maker, own, ownPro
       expect([model, profiles.filter((profile) => match(profile) !== 'other')]).toEqual([model, ownProfiles]);
       expect(ownProfiles.map(match)).not.toContain('accepted');
     }
+});
+
+it.each([
+  ['MINIIS', 'MINI', 'MINI+'],
+  ['Voron_v2_350', 'Voron 2.4 350', 'Voron 2.4'],
+  ['XLIS', 'XL', 'XL'],
+  ['XL5IS', 'XL', 'XL'],
+  ['MK4IS', 'MK4', 'MK4'],
+  ['MK4ISMMU3', 'MK4', 'MK4'],
+  ['MK3SMMU2S', 'MK3S', 'MK3S'],
+  ['COREONE', 'CORE One', 'CORE One'],
+  ['Bambu Lab P1S', 'Bambu Lab P1S', 'P1S'],
+  ['Bambu Lab X1 Carbon', 'Bambu Lab X1 Carbon', 'Bambu Lab X1 Carbon'],
+])('calls %s %s, or %s in a shop', (slicedFor, alone, inShop) => {
+  const printers = [
+    { maker: 'Prusa', model: 'MINI+' },
+    { maker: 'Voron', model: '2.4' },
+    { maker: 'Bambu Lab', model: 'P1S' },
+  ];
+  expect(modelName(slicedFor, [])).toBe(alone);
+  expect(modelName(slicedFor, printers)).toBe(inShop);
+  // People copy the name into a printer's other models.
+  expect(isSameModel(alone, slicedFor)).toBe(true);
 });

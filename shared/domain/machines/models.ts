@@ -166,3 +166,23 @@ export function matchModel(
   if (own.some((one) => targets.some((target) => isCompatible(target, one)))) return 'accepted';
   return slicerModels.some((name) => isTarget(modelOf(name))) ? 'accepted' : 'other';
 }
+
+/** Applied in order to a slicer's profile id. */
+const SPELLINGS: readonly (readonly [RegExp, string])[] = [
+  [/^(MK[\d.]+S?|MINI|XL|COREONEL?)\d?(?:IS)?(?:MMU\dS?)?$/, '$1'],
+  [/^COREONE(L?)$/, 'CORE One $1'],
+  [/^(?:Voron_v|V)2_(\d{3}).*/, 'Voron 2.4 $1'],
+  [/_/g, ' '],
+];
+
+type Machine = Readonly<{ maker: string; model: string }>;
+
+/** A printer's model as people say it. A Voron's `2.4` needs its maker. */
+export const ownModelName = ({ maker, model }: Machine) => (/^\d/.test(model) ? `${maker} ${model}` : model);
+
+/** What to call the model that a file is sliced for, preferably as one of `printers` calls itself. */
+export function modelName(slicedFor: string, printers: readonly Machine[]): string {
+  const own = printers.find((one) => matchModel(slicedFor, { ...one, slicerModels: [] }) === 'same');
+  if (own) return ownModelName(own);
+  return SPELLINGS.reduce((name, [pattern, to]) => name.replace(pattern, to), slicedFor).trim();
+}

@@ -94,7 +94,9 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
       {hasModel && <ModelField />}
       {plate && hasSeveral && (
         <p className="material-note hint">
-          {t('jobFiles.ownPlates', { name: plate.file.printerModel ?? plate.file.name })}
+          {t('jobFiles.ownPlates', {
+            name: plate.file.printerModel ? translator.modelName(plate.file.printerModel) : plate.file.name,
+          })}
         </p>
       )}
       {plate?.filaments

@@ -137,7 +137,7 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
 
 /** The plate that the chosen printer gets. */
 function PlateSummary({ variant }: Readonly<{ variant: Variant }>) {
-  const { t, printTime } = useTranslator();
+  const { t, printTime, modelName } = useTranslator();
   const { partsPerPlate: count, estimateSeconds, printerModel } = variant;
   return (
     <p className="material-note start-plate">
@@ -145,7 +145,7 @@ function PlateSummary({ variant }: Readonly<{ variant: Variant }>) {
       {joinFacts(
         t('jobs.plateOf', { count }),
         estimateSeconds && printTime(estimateSeconds * 1_000),
-        printerModel,
+        printerModel && modelName(printerModel),
       )}
     </p>
   );

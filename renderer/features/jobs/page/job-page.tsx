@@ -236,7 +236,7 @@ function Details({ job }: JobProps) {
   const { t, printTime, millimetres, number, printerName, roundedWeight } = translator;
   const library = useLibrary();
   const part = findPart(library, job.part);
-  const models = distinct(variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []));
+  const models = variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []);
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { estimateSeconds, nozzleUm, printer } = job;
   const plates = plateCount(job);
@@ -256,7 +256,9 @@ function Details({ job }: JobProps) {
         <Fact name={t('forms.fields.printer')}>
           {printer && <a href={routeHref('printers', printer)}>{printerName(printer)}</a>}
         </Fact>
-        <Fact name={t('forms.fields.printerModel')}>{models.join(', ')}</Fact>
+        <Fact name={t('forms.fields.printerModel')}>
+          {distinct(models.map(translator.modelName)).join(', ')}
+        </Fact>
         <Fact name={t('jobs.page.nozzle')}>{nozzleUm && millimetres(nozzleUm)}</Fact>
         <Fact name={t('forms.fields.plate')}>{job.plate}</Fact>
         <Fact name={t('forms.fields.tags')}>{job.tags.join(', ')}</Fact>

@@ -114,7 +114,7 @@ export function PartDetails({ line, choice }: Readonly<{ line: string; choice: P
 
 /** Asks how many a plate makes where that is a guess. An answered question stays, so that it can be corrected. */
 export function GuessedQuantities({ parts }: PartsProps) {
-  const { t } = useTranslator();
+  const { t, modelName } = useTranslator();
   const library = useLibrary();
   const [asked, setAsked] = useState<readonly string[]>([]);
   const plates = new Map(
@@ -132,7 +132,7 @@ export function GuessedQuantities({ parts }: PartsProps) {
       <p className="hint">
         {joinFacts(
           parts.length > 1 && findPart(library, choice.part)?.name,
-          plates.size > 1 && plate.file.printerModel,
+          plates.size > 1 && plate.file.printerModel && modelName(plate.file.printerModel),
           t('orderScreens.form.howMany'),
         )}
       </p>
