@@ -1,6 +1,7 @@
 /** Collapses the activities of one batch, such as a large import, into a single row. */
 import type { Activity } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { formatPartEvents, type PartEvent, partEventsOf } from './part-events.ts';
 
 /** Batches up to this size are quicker to read than to expand. */
 const MAX_UNGROUPED = 3;
@@ -54,10 +55,13 @@ const CHANGE_KEYS = {
 } as const;
 
 /** `action` is null if the batch mixes different actions. */
-export type BatchSummary = Readonly<{ action: string | null; count: number }>;
+export type BatchSummary = Readonly<{ action: string | null; count: number; parts?: readonly PartEvent[] }>;
 
 /** Returns a phrase that follows a name: `moved 40 spools at once`. */
-export function formatBatch({ t, number }: Translator, { action, count }: BatchSummary): string {
+export function formatBatch(translator: Translator, { action, count, parts = [] }: BatchSummary): string {
+  const { t, number } = translator;
+  const aboutParts = formatPartEvents(translator, parts);
+  if (aboutParts !== null) return aboutParts;
   if (action !== null && isCreate(action))
     return t(`activity.batch.${CREATED_TABLES[action]}`, { number: number(count) });
   const key = Object.hasOwn(CHANGE_KEYS, action ?? '')
@@ -68,6 +72,8 @@ export function formatBatch({ t, number }: Translator, { action, count }: BatchS
 
 export function summariseBatch(activities: readonly Activity[]): BatchSummary {
   const [action = null, ...others] = new Set(activities.map((activity) => activity.action));
+  const parts = partEventsOf(activities);
+  if (parts.length > 0) return { action: null, count: activities.length, parts };
   if (others.length > 0 || action === null) return { action: null, count: activities.length };
   if (!isCreate(action)) return { action, count: activities.length };
   const table = CREATED_TABLES[action];

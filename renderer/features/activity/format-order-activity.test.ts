@@ -6,6 +6,7 @@ import { part, plateFile } from '#shared/domain/testing/parts.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
+import { formatBatch, summariseBatch } from '../../lib/activity-batches.ts';
 import { formatAction } from './format-activity.ts';
 import { canUndo, shouldOfferUndo } from './selectors.ts';
 
@@ -55,9 +56,43 @@ it('names the part that a command was about, not one that gave up its plates', (
     const { activity: log } = shop.do(command).archive;
     return withoutIsolates(formatAction(ENGLISH, log.at(log.length - 1)!));
   });
-  expect(phrases).toEqual([
-    'changed the plates of “clip”: parts per plate 4 → 4 / 6',
-    'added part “Hook”',
-    'merged parts into “Hook”',
+  expect(phrases).toEqual(['added a plate to “clip”', 'added part “Hook”', 'merged parts into “Hook”']);
+});
+
+it('says what happened to the plates of a part, also in a batch', () => {
+  const shop = new ShopFixture().do(
+    ...part('clip', { quantity: 4 }),
+    ...part('newer', { quantity: 4 }),
+    plateFile('a'),
+    plateFile('b'),
+  );
+  const plateOf = (id: string) => ({ fileId: shop.state.parts.get(id)!.plates[0]!.fileId });
+  const old = plateOf('clip');
+  const revision = plateOf('newer');
+  const describe = (...commands: CommandInput[]) => {
+    const { activity: log } = shop.do(...commands).archive;
+    const activities = commands.map((_, n) => log.at(log.length - 1 - n)!);
+    return commands.length > 1
+      ? formatBatch(ENGLISH, summariseBatch(activities))
+      : formatAction(ENGLISH, activities[0]!);
+  };
+  const setPlate = { type: 'part.setPlate', id: 'clip' } as const;
+  expect(
+    [
+      describe(
+        { type: 'part.merge', id: 'clip', parts: ['newer'] },
+        { ...setPlate, ...revision, replaces: old },
+      ),
+      describe({ ...setPlate, ...old, replaces: revision }),
+      describe({ ...setPlate, fileId: fileId('a') }, { ...setPlate, fileId: fileId('b') }),
+      describe({ ...setPlate, ...old, quantity: 6 }),
+      describe({ ...setPlate, ...old, weightMg: 5_000 }),
+    ].map(withoutIsolates),
+  ).toEqual([
+    'replaced a plate of “clip”',
+    'replaced a plate of “clip”',
+    'added 2 plates to “clip”',
+    'set the parts per plate of “clip” to 6',
+    'changed the plates of “clip”',
   ]);
 });

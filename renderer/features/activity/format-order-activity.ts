@@ -2,6 +2,7 @@ import type { Activity } from '#shared/domain/model.ts';
 import { subjectOf } from '#shared/domain/activity/orders.ts';
 import { orderActivity } from '#shared/i18n/en/order-activity.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { formatPartEvents, partEventsOf } from '../../lib/part-events.ts';
 import { formatFieldChanges, withDetail } from './format-changes.ts';
 
 const hasPhrase = (action: string): action is keyof typeof orderActivity.phrases =>
@@ -10,11 +11,10 @@ const hasPhrase = (action: string): action is keyof typeof orderActivity.phrases
 /** Returns the verb phrase of a command for an order, a product or a part, and null for any other. */
 export function formatOrderAction(translator: Translator, activity: Activity): string | null {
   const { action, note } = activity;
-  if (!hasPhrase(action)) return null;
+  const aboutPlates = formatPartEvents(translator, partEventsOf([activity]));
+  if (aboutPlates !== null || !hasPhrase(action)) return aboutPlates;
   const change =
-    action.endsWith('.edit') || ['part.count', 'part.setPlate'].includes(action)
-      ? subjectOf(activity, action)
-      : undefined;
+    action.endsWith('.edit') || action === 'part.count' ? subjectOf(activity, action) : undefined;
   const phrase = translator.t(`orderActivity.phrases.${action}`, { name: note });
   return withDetail(translator, phrase, change ? formatFieldChanges(translator, change) : '');
 }

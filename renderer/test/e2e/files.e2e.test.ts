@@ -219,7 +219,7 @@ it('makes one part of six files with one answer, then splits, merges and adds a 
   await poll(() => plates.count()).toBe(6);
   await dropFiles(page, await sliced('untitled', 'K1C'));
   await poll(() => plates.count()).toBe(7);
-  await button(toastsOf(page).locator('.toast', { hasText: 'changed the plates' }), 'Undo').click();
+  await button(toastsOf(page).locator('.toast', { hasText: 'added a plate to' }), 'Undo').click();
   await poll(() => plates.count()).toBe(6);
 });
 

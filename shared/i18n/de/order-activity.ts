@@ -3,6 +3,15 @@ import type { orderActivity as english } from '../en/order-activity.ts';
 
 export const orderActivity: Translation<typeof english> = {
   line: '{{quantity}} × {{name}}',
+  quoted: '„{{name}}“',
+  parts: {
+    replaced_one: 'eine Platte von {{names}} ersetzt',
+    replaced_other: '{{count}} Platten von {{names}} ersetzt',
+    added_one: 'eine Platte zu {{names}} hinzugefügt',
+    added_other: '{{count}} Platten zu {{names}} hinzugefügt',
+    merged: 'Teile zu {{names}} zusammengeführt',
+    quantity: 'die Teile pro Platte von {{names}} auf {{quantity}} gesetzt',
+  },
   phrases: {
     'order.create': 'eine Bestellung für {{name}} angelegt',
     'order.edit': 'die Bestellung für {{name}} bearbeitet',
@@ -17,7 +26,6 @@ export const orderActivity: Translation<typeof english> = {
     'product.import': 'das Produkt „{{name}}“ importiert',
     'part.create': 'das Teil „{{name}}“ angelegt',
     'part.setPlate': 'die Platten von „{{name}}“ geändert',
-    'part.merge': 'Teile zu „{{name}}“ zusammengeführt',
     'part.edit': 'das Teil „{{name}}“ bearbeitet',
     'part.count': 'das Teil „{{name}}“ gezählt',
     'part.import': 'das Teil „{{name}}“ importiert',

@@ -1,6 +1,15 @@
 /** What the activity log says about orders, products and parts. `{{name}}` is the customer's, or the record's own. */
 export const orderActivity = {
   line: '{{quantity}} × {{name}}',
+  quoted: '“{{name}}”',
+  parts: {
+    replaced_one: 'replaced a plate of {{names}}',
+    replaced_other: 'replaced {{count}} plates of {{names}}',
+    added_one: 'added a plate to {{names}}',
+    added_other: 'added {{count}} plates to {{names}}',
+    merged: 'merged parts into {{names}}',
+    quantity: 'set the parts per plate of {{names}} to {{quantity}}',
+  },
   phrases: {
     'order.create': 'added an order for {{name}}',
     'order.edit': 'edited the order for {{name}}',
@@ -15,7 +24,6 @@ export const orderActivity = {
     'product.import': 'imported product “{{name}}”',
     'part.create': 'added part “{{name}}”',
     'part.setPlate': 'changed the plates of “{{name}}”',
-    'part.merge': 'merged parts into “{{name}}”',
     'part.edit': 'edited part “{{name}}”',
     'part.count': 'counted part “{{name}}”',
     'part.import': 'imported part “{{name}}”',
