@@ -90,7 +90,7 @@ export function PartPage() {
           ))}
           <div className="plate-add">
             <LackingModels row={row} />
-            {mayChange && <PickFilesButton target={{ part: part.id }} />}
+            <PickFilesButton target={{ part: part.id }} />
           </div>
           {revisions.length > 0 && (
             <details>
