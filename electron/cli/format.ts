@@ -1,5 +1,7 @@
 /** Terminal text: escaping of untrusted strings, tables, times and weights. */
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Job } from '#shared/domain/model.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
 
 /**
  * Characters that control the terminal, or that reorder or hide nearby text. Joiners (U+200C, U+200D) and the
@@ -130,7 +132,9 @@ export const formatSize = (bytes: number): string =>
 export function formatMaterials(materials: Job['materials']): string {
   return materials
     .map(({ weightMg, spool, material, colour, colourRequired }) =>
-      [formatGrams(weightMg), spool ?? material, colourRequired && colour].filter(Boolean).join(' '),
+      [formatGrams(weightMg), spool ?? material, colourRequired && formatMaterial(ENGLISH, { colour })]
+        .filter(Boolean)
+        .join(' '),
     )
     .join(' + ');
 }

@@ -160,7 +160,7 @@ describe('jobs', () => {
 describe('sliced files', () => {
   it('queues a file with no further input, and keeps it while the job is open', async () => {
     expect(await ok('jobs add', samplePath('first-aid-sign.gcode'))).toBe(
-      'Queued job J-0001: 1 × first-aid-sign, 3.41 g PLA #fdfdfd + 0.6 g PETG #ff6f1e per plate.\n',
+      'Queued job J-0001: 1 × first-aid-sign, 3.41 g PLA White + 0.6 g PETG Orange per plate.\n',
     );
     expect(await cli('files delete first-aid-sign.gcode')).toEqual(failure(1, /J-0001/));
     await ok('jobs cancel J-0001');
