@@ -1,5 +1,6 @@
 /** The lines of the order form and the product form. */
 import { X } from 'lucide-react';
+import { useEffect, useEffectEvent } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { inColour } from '#shared/domain/orders/choices.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
@@ -25,6 +26,7 @@ import {
   lineTexts,
   type LineTexts,
   removeLine,
+  removeRepeats,
   storedIdOf,
 } from './lines.ts';
 import { useSetValues } from './use-set-values.ts';
@@ -42,11 +44,20 @@ export function LineRows(props: LineRowsProps) {
   const values = useWatch<Values>();
   const shop = useCatalogue();
   const keys = lineKeys(values);
+  const parts = keys.map((key) => choiceIn(shop, lineTexts(values, key)).part);
+  const setValues = useSetValues();
+  const keepOneLine = useEffectEvent(() => {
+    const change = removeRepeats(shop, values, props.inProduct);
+    // Without a field to set, every error would be cleared.
+    if ('added' in change) setValues(() => change);
+  });
+  const partIds = parts.join();
+  useEffect(() => keepOneLine(), [partIds]);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;
   const openColour = props.inProduct && values.colours ? t('products.ownColour') : undefined;
   return (
     <div className="order-lines">
-      <Suggestions about={keys.map((key) => choiceIn(shop, lineTexts(values, key)).part)} />
+      <Suggestions about={parts} />
       {keys.map((key) => (
         <LineRow key={key} line={key} texts={lineTexts(values, key)} openColour={openColour} {...props} />
       ))}

@@ -3,6 +3,7 @@
  * lists the keys of new lines and `removed` those of stored ones, so that a draft still fits after someone else has
  * edited the order.
  */
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { formatPlateRef, missingFromPlate, parsePlateRef } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
@@ -12,6 +13,7 @@ import { formatPriceInput } from '../../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { partOfPlate } from '../../files/parts.ts';
+import { type Catalogue, requiredBy } from '../colours.ts';
 
 export type Library = Pick<Shop, 'parts' | 'files'>;
 
@@ -131,4 +133,28 @@ export function removeLine(values: Partial<Values>, key: string): Values {
           .join(),
       }
     : { removed: [...removedKeys(values), key].join() };
+}
+
+/**
+ * Returns the form values that leave one line where several files turn out to be one part in one material and colour.
+ * A line in which somebody has typed stays.
+ */
+export function removeRepeats(shop: Catalogue, values: Partial<Values>, inProduct = false): Values {
+  const lines = splitKeys(values.added).map((key) => {
+    const texts = lineTexts(values, key);
+    const choice = choiceIn(shop, texts);
+    const dropped = inProduct ? 1 : (defaultPlate(shop, choice)?.plate.partCount ?? 1);
+    const isEdited = LINE_INPUTS.some((name) => texts[name] !== (name === 'quantity' ? String(dropped) : ''));
+    const asked = [choice.part, requiredBy(shop, { ...choice, material: null, colour: null })];
+    return { key, isEdited, asked, plate: choice.part && texts.plate };
+  });
+  const isRepeat = (line: (typeof lines)[number], position: number) =>
+    lines.some(
+      ({ plate, asked, isEdited }, n) =>
+        plate !== '' && plate !== line.plate && isSameValue(asked, line.asked) && (isEdited || n < position),
+    );
+  const kept = lines.filter(
+    (line, position) => line.isEdited || line.plate === '' || !isRepeat(line, position),
+  );
+  return kept.length === lines.length ? {} : { added: kept.map(({ key }) => key).join() };
 }
