@@ -66,7 +66,7 @@ it('says what happened to the plates of a part, also in a batch', () => {
     plateFile('a'),
     plateFile('b'),
   );
-  const plateOf = (id: string) => ({ fileId: shop.state.parts.get(id)!.plates[0]!.fileId });
+  const plateOf = (id: string) => ({ fileId: shop.parts.get(id)!.plates[0]!.fileId });
   const old = plateOf('clip');
   const revision = plateOf('newer');
   const describe = (...commands: CommandInput[]) => {

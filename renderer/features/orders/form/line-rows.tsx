@@ -46,11 +46,9 @@ export function LineRows(props: LineRowsProps) {
   const keys = lineKeys(values);
   const parts = keys.map((key) => choiceIn(shop, lineTexts(values, key)).part);
   const setValues = useSetValues();
-  const keepOneLine = useEffectEvent(() => {
-    const change = removeRepeats(shop, values, props.inProduct);
-    // Without a field to set, every error would be cleared.
-    if ('added' in change) setValues(() => change);
-  });
+  const keepOneLine = useEffectEvent(() =>
+    setValues((current) => removeRepeats(shop, current, props.inProduct)),
+  );
   const partIds = parts.join();
   useEffect(() => keepOneLine(), [partIds]);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;

@@ -13,16 +13,16 @@ it('keeps one line for the files of one part, and those in which somebody has ty
   const dropped = (...names: string[]) =>
     addLines(
       {},
-      names.flatMap((name) => linesForFile(shop.state.files.get(fileId(name))!)),
+      names.flatMap((name) => linesForFile(shop.files.get(fileId(name))!)),
     );
   const values = dropped('a', 'b', 'c');
-  expect(removeRepeats(shop.state, values)).toEqual({});
+  expect(removeRepeats(shop, values)).toEqual({});
 
   shop.do({ type: 'part.create', name: 'Clip', plates: [{ fileId: fileId('a') }, { fileId: fileId('b') }] });
-  expect(removeRepeats(shop.state, values)).toEqual({ added: 'n1,n3' });
+  expect(removeRepeats(shop, values)).toEqual({ added: 'n1,n3' });
   const typed = { ...values, [lineField('n2', 'quantity')]: '40' };
-  expect(removeRepeats(shop.state, typed)).toEqual({ added: 'n2,n3' });
-  expect(removeRepeats(shop.state, { ...typed, [lineField('n1', 'colour')]: 'Red' })).toEqual({});
+  expect(removeRepeats(shop, typed)).toEqual({ added: 'n2,n3' });
+  expect(removeRepeats(shop, { ...typed, [lineField('n1', 'colour')]: 'Red' })).toEqual({});
   // The same file is dropped twice to order it in two colours.
-  expect(removeRepeats(shop.state, dropped('a', 'a'))).toEqual({});
+  expect(removeRepeats(shop, dropped('a', 'a'))).toEqual({});
 });
