@@ -15,14 +15,21 @@ it('keeps one line for the files of one part, and those in which somebody has ty
       {},
       names.flatMap((name) => linesForFile(shop.files.get(fileId(name))!)),
     );
+  // The fixture changes its tables in place, and lookups are cached by table.
+  const tables = () => ({
+    parts: new Map(shop.parts),
+    files: shop.files,
+    products: shop.products,
+    settings: shop.settings,
+  });
   const values = dropped('a', 'b', 'c');
-  expect(removeRepeats(shop, values)).toEqual({});
+  expect(removeRepeats(tables(), values)).toEqual({});
 
   shop.do({ type: 'part.create', name: 'Clip', plates: [{ fileId: fileId('a') }, { fileId: fileId('b') }] });
-  expect(removeRepeats(shop, values)).toEqual({ added: 'n1,n3' });
+  expect(removeRepeats(tables(), values)).toEqual({ added: 'n1,n3' });
   const typed = { ...values, [lineField('n2', 'quantity')]: '40' };
-  expect(removeRepeats(shop, typed)).toEqual({ added: 'n2,n3' });
-  expect(removeRepeats(shop, { ...typed, [lineField('n1', 'colour')]: 'Red' })).toEqual({});
+  expect(removeRepeats(tables(), typed)).toEqual({ added: 'n2,n3' });
+  expect(removeRepeats(tables(), { ...typed, [lineField('n1', 'colour')]: 'Red' })).toEqual({});
   // The same file is dropped twice to order it in two colours.
-  expect(removeRepeats(shop, dropped('a', 'a'))).toEqual({});
+  expect(removeRepeats(tables(), dropped('a', 'a'))).toEqual({});
 });
