@@ -107,7 +107,7 @@ it('takes the figures from the plate for the chosen material', async () => {
   await fill(form, { Part: 'mixed' });
   await expectText(form, 'are for the Creality K1C');
   await fill(form, { Material: 'PETG' });
-  await expectText(form, 'are for the MK4S');
+  await expectText(form, 'are for the Original Prusa MK4S');
   const grams = Number(await form.locator('[name=weightMg]').inputValue());
   await submit(form, 'Create job');
   expect(await (await fetchAsOwner(`${url}/api/v2/jobs?part=mixed`)).json()).toMatchObject({
