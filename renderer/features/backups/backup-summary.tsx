@@ -15,7 +15,7 @@ export function BackupSummary({ backup }: SummaryProps) {
         <dd>{dateAndTime(backup.createdAt)}</dd>
         <dt>{t('shell.screens.jobs')}</dt>
         <dd>{number(backup.jobs)}</dd>
-        <dt>{t('shell.screens.files')}</dt>
+        <dt>{t('backups.summary.files')}</dt>
         <dd>{number(backup.files)}</dd>
       </dl>
       <MissingFiles backup={backup} />

@@ -32,6 +32,7 @@ export const backups: Translation<typeof english> = {
   summary: {
     shop: 'Werkstatt',
     created: 'Erstellt',
+    files: 'Dateien',
     included: 'Druckerschlüssel sind enthalten und durch die Passphrase geschützt.',
     omitted: 'Druckerschlüssel sind nicht enthalten. Nach dem Wiederherstellen neu eingeben.',
     missing_one: 'Eine Datei war nicht erreichbar und fehlt in dieser Sicherung',

@@ -27,6 +27,7 @@ export const backups = {
   summary: {
     shop: 'Shop',
     created: 'Created',
+    files: 'Files',
     included: 'Printer keys are included, protected by the passphrase.',
     omitted: 'Printer keys are not included. Enter them again after restoring.',
     missing_one: 'One file could not be fetched and is not in this backup',
