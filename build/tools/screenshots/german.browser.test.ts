@@ -74,6 +74,7 @@ const USER_TEXTS = [
   'Wall bracket for the label printer, left and right, 0.20 mm Strength',
   'Exported plates for PrintRaft',
   'Parts box with lid',
+  'Reinforced corner bracket for the shelves of the design workshop',
   'Articulated dragon with folding wings',
   'Shelf kit with four reinforced corner brackets and a dozen cable clips, black',
   'St Brendan’s Secondary School, Department of Design and Technology',

@@ -489,7 +489,7 @@ const FORMS: {
       await dialog.waitFor();
       return dialog;
     },
-    refused: { row0_usedMg: '-1', row0_spool: 'S-2', duration: '1:05' },
+    refused: { row0_usedMg: '-1', row0_spool: 'S-2', duration: '1:05', outcome: 'failed' },
     expectedError: /must be a number like 120/,
   },
   'job.decline': {
