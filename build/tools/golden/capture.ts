@@ -35,7 +35,8 @@ export async function captureLogs(): Promise<CommandLog[]> {
       config: false,
       watch: false,
       include: SOURCES,
-      exclude: ['**/*.property.test.ts'],
+      // The export test mocks a module, which fails in a shared process.
+      exclude: ['**/*.property.test.ts', 'shared/transfer/orders/export.test.ts'],
       setupFiles: ['build/tools/test/seed-setup.ts', 'build/tools/golden/capture-setup.ts'],
       env: { PRINTRAFT_CAPTURE: output },
       isolate: false,
