@@ -360,7 +360,7 @@ describe('invariants after every command', () => {
         // The Spoolman API deletes vendors, which no other record refers to by id. A file takes its parts along.
         for (const table of TABLES.filter((name) => !['vendors', 'files', 'parts'].includes(name))) {
           for (const entity of shop[table].values()) {
-            const createdAt = 'createdAt' in entity ? Number(entity.createdAt) : 0;
+            const createdAt = 'createdAt' in entity ? entity.createdAt : 0;
             const key = `${table}/${entity.id}`;
             expect(known.get(key) ?? createdAt).toBe(createdAt);
             known.set(key, createdAt);

@@ -13,7 +13,7 @@ beforeEach(async () => {
   onTestFinished(() => served.http.close());
   const pla = spool('S1', {}, { priceCents: 2_000, netMg: 1_000_000 });
   for (const command of [{ type: 'settings.edit', staffedHours: [] }, printer('P1'), pla, file('hook')])
-    expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });
+    expect(await served.solo.execute(command)).toMatchObject({ ok: true });
 });
 
 const hooks = (quantity: number) => [{ fileId: fileId('hook'), quantity, priceCents: 500 }];

@@ -85,12 +85,12 @@ export function resolveChoice(
 export function wantedBy(library: Library, choice: PartChoice, anyColour: boolean): readonly Wanted[] {
   const stated = inMainMaterial(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
   if (stated.length > 1) return stated;
-  const [{ material = null, colour = null, colourRequired = false } = {}] = stated;
+  const [only] = stated;
   return [
     {
-      material: choice.material ?? material,
-      colour: choice.colour ?? colour,
-      colourRequired: choice.colour !== null || colourRequired,
+      material: choice.material ?? only?.material ?? null,
+      colour: choice.colour ?? only?.colour ?? null,
+      colourRequired: choice.colour !== null || only?.colourRequired === true,
       weightMg: null,
     },
   ];
