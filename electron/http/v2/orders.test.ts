@@ -13,7 +13,7 @@ beforeEach(async () => {
   onTestFinished(() => served.http.close());
   const pla = spool('S1', {}, { priceCents: 2_000, netMg: 1_000_000 });
   for (const command of [{ type: 'settings.edit', staffedHours: [] }, printer('P1'), pla, file('hook')])
-    expect(await served.solo.execute(command)).toMatchObject({ ok: true });
+    expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });
 });
 
 const hooks = (quantity: number) => [{ fileId: fileId('hook'), quantity, priceCents: 500 }];
@@ -46,8 +46,7 @@ it('estimates an order without saving it, and reads the same figures right after
 });
 
 it('names the idle models that lack a plate, in an estimate and in a late order', async () => {
-  for (const command of [printer('P2', { model: 'MINI' }), spool('S2')])
-    await served.solo.execute(command as never);
+  for (const command of [printer('P2', { model: 'MINI' }), spool('S2')]) await served.solo.execute(command);
   const order = { customer: 'Ada', lines: hooks(4), dueAt: Date.now() + 3 * HOUR_MS };
   const missingPlates = { models: ['Prusa MINI'], parts: [{ name: 'hook' }] };
   expect((await estimate('/orders', order)).body).toMatchObject({ missingPlates });

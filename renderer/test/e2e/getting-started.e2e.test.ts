@@ -57,7 +57,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await goTo(office, 'Printers');
   const card = await openPanel(office, 'Trial');
   await submit(
-    await openByButton(card, 'Plate is clear, start', 'Start test.gcode'),
+    await openByButton(card, 'Plate is clear, start', 'Start test'),
     'Plate is clear and spool is loaded, start',
   );
   await goTo(office, 'Today');
@@ -73,7 +73,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await office.getByRole('main').getByText('Healthy').waitFor(SLOW);
 
   await goTo(office, 'Jobs');
-  await button(office, 'More actions for test.gcode').click();
+  await button(office, 'More actions for test').click();
   await office.getByRole('menuitem', { name: 'Print again' }).click();
   await submit(dialogOf(office, 'Print again'), 'Add to queue');
   await goTo(office, 'Today');
