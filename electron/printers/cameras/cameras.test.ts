@@ -215,7 +215,8 @@ describe('Cameras', () => {
 describe('an RTSP camera', () => {
   async function watch(...script: Parameters<typeof serveRtsp>) {
     const camera = await serveRtsp(...script);
-    const shop = await setUp(() => undefined, { idleMs: 200, retryMs: 60_000 });
+    // A viewer asks again only after `freshMs`, so that must be well below `idleMs`, as it is by default.
+    const shop = await setUp(() => undefined, { freshMs: 10, idleMs: 200, retryMs: 60_000 });
     shop.routes.owner = {
       key: '1',
       source: { kind: 'snapshot', url: camera.url },
