@@ -6,7 +6,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { Bridge } from '#shared/contract/bridge.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
-import { fetchAsOwner, seedAsOwner } from '../support/owner.ts';
+import { seedAsOwner } from '../support/owner.ts';
+import { connectPrinter } from '#renderer/test/support/connected-printers.ts';
 import { openSettings } from '#renderer/test/support/pages.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
@@ -134,14 +135,9 @@ it("saves a printer's recording", async () => {
   onTestFinished(() => server.close());
   const url = `http://${victim.args[victim.args.indexOf('--http') + 1]}`;
   await seedAsOwner(url, [{ type: 'printer.create', id: 'R', maker: 'Voron', model: '2.4' }]);
-  await fetchAsOwner(`${url}/api/v2/printers/R/connection`, {
-    method: 'PUT',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify({ kind: 'moonraker', url: server.url, secret: server.secret }),
-  });
+  await connectPrinter(url, 'R', 'moonraker', server);
   await goTo('Printers');
   const card = page.getByRole('article', { name: 'Printer R' });
-  await card.getByText('Plate to clear', { exact: true }).waitFor();
   await card.getByRole('button', { name: 'More actions for R' }).click();
   await page.getByRole('menuitem', { name: 'Record this printer' }).click();
   await stubSaveDialog('mine');
