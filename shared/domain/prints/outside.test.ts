@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import type { InternalCommand } from '../commands.ts';
 import { usedSecondsOf } from '../maintenance/due.ts';
-import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
-import { ShopFixture } from '../testing/shop-fixture.ts';
+import { connect, CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
+import { printer as newPrinter, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { RECENT_OUTSIDE_PRINTS } from './outside.ts';
 
 const G = 1_000;
@@ -103,6 +103,62 @@ it('books a run once although its printer was out of reach for longer than print
     shop.advance(2 * HOUR_MS).do(entry(`${n}`, shop.now, { printer: 'P2', reading: readingOf(1, 'S2') }));
   end(shop, { endedAt }).do(entry('new', endedAt));
   expect([left(shop), shop.printer('P1').printedSeconds]).toEqual([900, 3_600]);
+});
+
+describe('after more outside prints than stay unarchived', () => {
+  /** Connected printers with a history, each with a spool of 5 kg named after it. */
+  function farm(size: number) {
+    const printers = Array.from({ length: size }, (_, n) => `K${n}`);
+    const shop = new ShopFixture().advance(100 * HOUR_MS);
+    for (const printer of printers) {
+      shop.do(newPrinter(printer), spool(printer, { totalMg: 5_000 * G, remainingMg: 5_000 * G }));
+      shop.do({ type: 'spool.move', id: printer, printer }, connect(printer));
+      const generation = shop.printer(printer).connection?.generation ?? 0;
+      shop.do({ type: 'printer.markHistory', printer, generation, baseline: [] });
+      shop.do(reportsOf(shop, printer).run(false, { run: '', file: null }));
+    }
+    return { shop: shop.advance(30 * DAY_MS), printers };
+  }
+  /** The `n`th of `count` runs, which have ended two hours apart. */
+  const runOf = (shop: ShopFixture, printer: string, n: number, count: number) => {
+    const endedAt = shop.now - 2 * (count - n) * HOUR_MS;
+    const reading = readingOf(10, printer);
+    return { printer, file: `${n}.gcode`, runId: `${n}`, reading, startedAt: endedAt - HOUR_MS, endedAt };
+  };
+  function readHistories(shop: ShopFixture, printers: readonly string[], count: number) {
+    for (let n = 0; n < count; n++)
+      for (const printer of printers) shop.do(entry(`${n}`, 0, runOf(shop, printer, n, count)));
+  }
+  const usedGrams = (shop: ShopFixture, printers: readonly string[]) =>
+    printers.map((printer) => 5_000 - shop.spool(printer).remainingMg / G);
+
+  it.each([
+    [50, 6],
+    [1, 250],
+  ])('books once the result that each of %i printers shows after %i runs', (size, count) => {
+    const { shop, printers } = farm(size);
+    for (const printer of printers) {
+      const { file, runId, reading } = runOf(shop, printer, count - 1, count);
+      const result = { run: `${runId}\n${file}`, file, runId, reading, seen: 'result', outcome: 'done' };
+      shop.do(reportsOf(shop, printer).run(false, result));
+    }
+    readHistories(shop, printers, count);
+    expect(usedGrams(shop, printers)).toEqual(printers.map(() => 10 * count));
+  });
+
+  it('books once the runs that a workstation watched without a majority', () => {
+    const { shop, printers } = farm(50);
+    for (const printer of printers)
+      for (let n = 0; n < 6; n++) shop.do(entry('', 0, { ...runOf(shop, printer, n, 6), historyKey: null }));
+    readHistories(shop, printers, 6);
+    expect(usedGrams(shop, printers)).toEqual(printers.map(() => 60));
+  });
+
+  it('archives runs that a history never lists', () => {
+    const { shop } = farm(1);
+    for (let n = 0; n < 300; n++) shop.do(entry('', 0, { ...runOf(shop, 'K0', n, 300), historyKey: null }));
+    expect(shop.prints.size).toBe(RECENT_OUTSIDE_PRINTS);
+  });
 });
 
 it('cannot return to a cancelled job by an undo once it has ended', () => {

@@ -1,6 +1,7 @@
 /** Prints that PrintRaft did not start: from a slicer, the printer's own web page or its panel. */
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
+import { groupBy } from '../../lib/maps.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
@@ -29,6 +30,8 @@ import { FileDetails, hasRun, mayBeRunOf, printOfRun, Sighting } from './sightin
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
+/** The most prints of one printer that stay live beyond those, until its history lists them. */
+const MAX_UNLISTED_PRINTS = 50;
 /** Two sightings of one run may differ by this much about when it ended. */
 const SAME_TIME_MS = 60_000;
 
@@ -358,7 +361,13 @@ const archiveOrder = ({ outside, run, endedAt }: Print) =>
 function archiveOldPrints(draft: Draft): void {
   const ended = [...draft.printsOf(null)].filter(({ outcome }) => outcome !== 'running');
   const oldestFirst = ended.sort((a, b) => archiveOrder(a) - archiveOrder(b) || byId(a.id, b.id));
-  for (const { id } of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS)) draft.archive('prints', id);
+  // Once a print is archived, its entry in the history would be taken for another run.
+  const isUnlisted = ({ printer, run }: Print) =>
+    !run?.historyKey && Boolean(draft.get('printers', printer)?.connection?.history.keys);
+  const unlisted = groupBy(oldestFirst.filter(isUnlisted), ({ printer }) => printer);
+  const kept = new Set([...unlisted.values()].flatMap((prints) => prints.slice(-MAX_UNLISTED_PRINTS)));
+  for (const print of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS))
+    if (!kept.has(print)) draft.archive('prints', print.id);
 }
 
 /** Whether a print is still charged exactly as its owner's incomplete reading said, with no correction by a person. */
