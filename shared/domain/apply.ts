@@ -19,7 +19,7 @@ import { type CommandDefinition, forbidden, refuse } from './handler.ts';
 import { drain } from './steps.ts';
 import type { Id } from './text.ts';
 import { MAX_UNDO_RECORDS } from './undo/undo.ts';
-import { checkPrinterToken, guardPrinters, isBookkeeping } from './bookkeeping/guard.ts';
+import { checkPrinterToken, guardPrinters, isBookkeeping, releaseLoadedSpools } from './bookkeeping/guard.ts';
 import { missingPermission } from './command-access.ts';
 import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
@@ -126,6 +126,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   rememberFirstPrices(draft, isUndo);
   logActivity(draft, command, meta);
   withdrawSpareUploads(draft);
+  releaseLoadedSpools(draft);
   adoptPlates(draft);
   const parts = changedParts(draft);
   followParts(draft, parts);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { CommandInput, InternalCommand } from '../commands.ts';
-import { fileJob } from '../testing/connected.ts';
+import { connect, fileJob } from '../testing/connected.ts';
 import { automaticShop, dispatch } from '../testing/dispatch.ts';
 import { token } from '../testing/people.ts';
 import { job, printer, type ShopFixture, spool } from '../testing/shop-fixture.ts';
@@ -114,14 +114,6 @@ describe('stock that a job waits for', () => {
     expect(starts(fixture.as(OWNER).do({ type: 'dispatch.pause', paused: false }))).toBe(true);
   });
 
-  it('is not freed by /api/v1 cancelling its reservation', () => {
-    const fixture = shop()
-      .as(V1_CLIENT)
-      .do(job('V', { spool: 'S1', weightMg: 950 * G }));
-    fixture.as(OWNER).do(fileJob('J')).as(V1_CLIENT);
-    expect(fixture.refusal({ type: 'job.cancel', id: 'V' })).toEqual(WOULD_START);
-  });
-
   it('can be added if the job would not start anyway', () => {
     for (const edit of [
       { type: 'job.hold', id: 'J', held: true },
@@ -144,6 +136,41 @@ describe.each([V1_CLIENT, viaV1(OWNER)])('/api/v1 as $kind', (client) => {
     const fixture = shop().do(fileJob('J'));
     expect(starts(fixture)).toBe(true);
     expect(queued(fixture).refusal(start)).toEqual(IN_P1);
+  });
+
+  describe('does not hold up a connected printer', () => {
+    const large = (id: string, spool: string) => job(id, { printer: 'Manual', spool, weightMg: 950 * G });
+
+    it('with a job for the spool that the printer holds', () => {
+      const fixture = shop().as(client).do(large('V', 'S1'));
+      expect(starts(fixture.as(OWNER).do(fileJob('J')))).toBe(true);
+    });
+
+    it('with a job for a spool that is loaded later', () => {
+      const fixture = shop().do(spool('New')).as(client).do(large('V', 'New'));
+      expect(fixture.spool('New').reservedMg).toBe(950 * G);
+      fixture.as(OWNER).do({ type: 'spool.link', id: 'New', printer: 'P1' }, fileJob('J'));
+      expect(starts(fixture)).toBe(true);
+    });
+
+    it('with a job for the spool of a printer that is connected later', () => {
+      const fixture = shop().do(printer('Later'), spool('New'));
+      fixture.do({ type: 'spool.move', id: 'New', printer: 'Later' }).as(client).do(large('V', 'New'));
+      expect(fixture.as().do(connect('Later')).spool('New').reservedMg).toBe(0);
+    });
+
+    it('and can cancel such a job while the printer has work', () => {
+      const fixture = shop().as(client).do(large('V', 'S1'));
+      fixture.as(OWNER).do(fileJob('J')).as(client).do({ type: 'job.cancel', id: 'V' });
+      expect(fixture.spool('S1').reservedMg).toBe(0);
+    });
+
+    it('but is still told what its own jobs leave on the spool', () => {
+      expect(shop().as(client).do(large('V', 'S1')).refusal(large('W', 'S1'))).toEqual({
+        code: 'insufficientFilament',
+        params: { spool: 'S1', availableMg: 50 * G, requiredMg: 950 * G },
+      });
+    });
   });
 
   it('keeps its records beside a printer that waits for work', () => {

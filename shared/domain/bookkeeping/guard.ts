@@ -11,6 +11,7 @@ import { isSameValue } from '../canonical.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { isFromV1, printerOfToken } from '../access/actor.ts';
+import { releaseWaiting, waitingReservations } from '../jobs/reservations.ts';
 import { waitingCopies } from '../jobs/schema.ts';
 import { asIfOn, isOnStandby } from '../machines/power.ts';
 import { factsIn, type ShopFacts } from '../preflight/facts.ts';
@@ -92,6 +93,30 @@ function doubtRefunds(draft: Draft, { at }: Meta): null {
   for (const { id } of refunded) edit(draft, 'spools', id, { doubt: 'edited' });
   draft.event = null;
   return null;
+}
+
+/**
+ * Call after each command. A job from `/api/v1` gives up its reservation once its spool is in a connected printer,
+ * where it would keep other jobs from starting.
+ */
+export function releaseLoadedSpools(draft: Draft): void {
+  if (!draft.touched().some((change) => mayReachPrinter(draft, change))) return;
+  const isLoaded = (spool: Id) =>
+    isConnected(draft.get('printers', draft.get('spools', spool)?.printer ?? ''));
+  const jobs = [...draft.openJobs()].filter(
+    (job) => job.recordOnly && !job.unreserved && [...waitingReservations(job).keys()].some(isLoaded),
+  );
+  for (const job of jobs.sort(inIdOrder)) {
+    releaseWaiting(draft, job);
+    edit(draft, 'jobs', job.id, { unreserved: true });
+  }
+}
+
+/** Whether a change may bring a reservation of `/api/v1` into a connected printer. */
+function mayReachPrinter(draft: Draft, { table, id, before }: Touched): boolean {
+  if (table === 'jobs') return draft.get(table, id)?.recordOnly ?? false;
+  if (table === 'spools') return draft.get(table, id)?.printer !== before?.printer;
+  return table === 'printers' && !isConnected(before) && isConnected(draft.get(table, id));
 }
 
 /** The tables that decide how much filament each job can have. */

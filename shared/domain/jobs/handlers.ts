@@ -19,7 +19,7 @@ import {
 } from '../fields.ts';
 import { holdFields, isOwned, jobFields, waitingCopies } from './schema.ts';
 import type { Job, JobStatus, Spool } from '../model.ts';
-import { assignedMg, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
+import { copyMgOn, availableOn, releaseWaiting, tryReserve, waitingReservations } from './reservations.ts';
 import { type MaterialFields, MaterialsInput, resolveMaterials, withMaterials } from './materials.ts';
 import { Copies, Parts, Timestamp } from '../quantities.ts';
 import {
@@ -218,7 +218,7 @@ export function unassignSpools(
     job.materials.map((entry) => {
       const spool = entry.spool === null ? undefined : draft.get('spools', entry.spool);
       const filament = spool && draft.get('filaments', spool.filament);
-      if (!spool || !filament || !isUnusable(spool, assignedMg(job, spool.id))) return entry;
+      if (!spool || !filament || !isUnusable(spool, copyMgOn(job, spool.id))) return entry;
       return {
         ...entry,
         spool: null,

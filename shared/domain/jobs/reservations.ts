@@ -22,7 +22,10 @@ export const inventoryOf = (draft: Draft): Inventory => ({
 });
 
 /** What one copy of a job reserves on a spool. */
-export const assignedMg = ({ materials }: Job, spool: Id) =>
+export const assignedMg = (job: Job, spool: Id) => (job.unreserved ? 0 : copyMgOn(job, spool));
+
+/** What one copy of a job takes from a spool. */
+export const copyMgOn = ({ materials }: Job, spool: Id) =>
   sumBy(materials, (entry) => (entry.spool === spool ? entry.weightMg : 0));
 
 /** What a job's waiting copies reserve, by spool. Empty while it awaits approval and once it is over. */
@@ -93,9 +96,13 @@ export function availableOn(draft: Draft, spool: Spool, job: Job): number {
   const ahead = [...draft.jobsToAllocate()].filter(
     (other) => other.id !== job.id && inQueueOrder(other, job) < 0,
   );
-  if (ahead.length === 0) return freeOn(spool);
+  // `/api/v1` counts all of its jobs on a spool, as the original system does.
+  const unreserved = job.recordOnly ? [...draft.openJobs()].filter((other) => other.unreserved) : [];
+  const freeMg =
+    freeOn(spool) - sumBy(unreserved, (other) => waitingCopies(other) * copyMgOn(other, spool.id));
+  if (ahead.length === 0) return freeMg;
   const allocation = new Allocation({ ...inventoryOf(draft), jobs: ahead });
-  return Math.min(freeOn(spool), allocation.spareMg(spool.filament));
+  return Math.min(freeMg, allocation.spareMg(spool.filament));
 }
 
 export function insufficient(spool: Id, availableMg: number, requiredMg: number): CommandResult {

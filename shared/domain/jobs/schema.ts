@@ -182,6 +182,11 @@ export const jobFields = {
       'The job came from /api/v1. It can never have a library file, so it is never sent to a printer.',
     csv: ['Record only'],
   }),
+  unreserved: managed(z.boolean().default(false), {
+    description: 'A job from /api/v1 reserves nothing once its spool has been in a connected printer.',
+    derived: true,
+    since: 1,
+  }),
 
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
   heldBy: managed(z.string().nullable().default(null), {

@@ -23,7 +23,7 @@ export function recount(shop: Shop): Recount {
   for (const job of shop.jobs.values()) {
     if (job.status !== 'Queued' && job.status !== 'Running') continue;
     for (const { spool, weightMg } of job.materials)
-      if (spool !== null && job.approval !== 'pending')
+      if (spool !== null && job.approval !== 'pending' && !job.unreserved)
         add(reservedMg, spool, (job.copies - job.done - job.running) * weightMg);
     if (job.printer !== null) add(openJobs, job.printer, 1);
   }
