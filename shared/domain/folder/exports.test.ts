@@ -158,11 +158,14 @@ describe('an overwritten file', () => {
     },
   );
 
-  it.each(['A', 'B'])('for another printer model is more work (%s)', (thing) => {
-    save('v1', 'A');
-    save('v2', thing, { printerModel: 'XL' });
-    expect([queue(), partCount()]).toEqual([['v1', 'v2'], 2]);
-  });
+  it.each(['A', 'B'])(
+    'for another printer model holds the old job, since it may be a correction (%s)',
+    (thing) => {
+      save('v1', 'A');
+      save('v2', thing, { printerModel: 'XL' });
+      expect([queue(), partCount()]).toEqual([['v1 (held)', 'v2'], 2]);
+    },
+  );
 
   it('is not one under another name, or in the folder of another workstation', () => {
     save('v1', 'A');
@@ -198,13 +201,28 @@ describe('an overwritten file', () => {
     expect(openJobs().map(({ approval }) => approval)).toEqual(['pending', 'pending', 'pending']);
   });
 
-  it.each([[PEOPLE], [[{ type: 'settings.edit', approvalRequired: true } as const]]])(
-    'leaves orders and products to an operator in a shop that has people or approval (%#)',
-    (commands) => {
+  it('also replaces the copies of orders and stock in a shop that has people', () => {
+    save('v1', 'A');
+    useForOrderAndStock().do(...PEOPLE);
+    save('v2', 'B');
+    expect(queue()).toEqual(['v2', 'v2', 'v2']);
+  });
+
+  it('leaves orders and products to an operator in a shop that requires approval', () => {
+    save('v1', 'A');
+    useForOrderAndStock().do({ type: 'settings.edit', approvalRequired: true });
+    save('v2', 'B');
+    expect(queue()).toEqual(['v1 (held)', 'v1', 'v1', 'v2']);
+  });
+
+  it.each(['failed', 'cancelled'] as const)(
+    'is not printed twice if the faulty copy has %s since',
+    (outcome) => {
       save('v1', 'A');
-      useForOrderAndStock().do(...commands);
+      start('P1').do(reportsOf(shop, 'P1').advance('starting'));
       save('v2', 'B');
-      expect(queue()).toEqual(['v1 (held)', 'v1', 'v1', 'v2']);
+      shop.do(reportsOf(shop, 'P1').end(outcome, { progress: 0.3 }));
+      expect(queue()).toEqual(['v2 (held)', 'v2']);
     },
   );
 

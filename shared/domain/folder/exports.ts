@@ -1,5 +1,4 @@
 /** Decides, plate by plate, whether a file in a watched folder is new work, a correction or the same again. */
-import { hasPeople } from '../access/permissions.ts';
 import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';
@@ -58,7 +57,7 @@ export function takeExport(draft: Draft, key: Id, file: LibraryFile): number[] {
   const work: number[] = [];
   for (const plate of plates) {
     const same = known.find((old) => isUnchanged(old, plate));
-    const old = missing.find((one) => one.plateIndex === plate.plateIndex && isForSameModel(one, plate));
+    const old = missing.find((one) => one.plateIndex === plate.plateIndex);
     if (same) fileUnder(draft, same, plate);
     else if (old ? correct(draft, old, plate, isSeen) : !isSeen) work.push(plate.plateIndex);
   }
@@ -83,30 +82,36 @@ function correct(draft: Draft, overwritten: OwnedPlate, plate: OwnedPlate, isSee
   if (isSeen && !isBack) return false;
   const jobs = draft.find('jobs', byPart(old.part.id));
   const waiting = jobs.filter((job) => waitsFor(draft, job, old));
-  if (!mayRevise(draft, old, plate)) {
-    for (const { id } of waiting.filter((job) => job.submittedBy === null && !isOwned(job)))
-      edit(draft, 'jobs', id, holdFields(true));
-    return !isSeen;
-  }
+  const isRevision = mayRevise(draft, old, plate);
+  // The new plate then gets a job of its own, so the folder's old one must neither start nor repeat a print that fails.
+  if (!isRevision || waiting.length === 0)
+    for (const job of jobs.filter((one) => isFromFolder(one) && usesPlate(draft, one, old)))
+      edit(draft, 'jobs', job.id, holdFields(true));
+  if (!isRevision) return !isSeen;
   revise(draft, old.part.id, old, plate.entry);
   markQueued(draft, old);
   if (draft.settings.approvalRequired) for (const { id } of jobs) askForApproval(draft, id);
   return waiting.length === 0;
 }
 
-const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
+const isFromFolder = (job: Job) => job.submittedBy === null && !isOwned(job);
+
+const usesPlate = (draft: Draft, job: Job, plate: PlateRef) =>
   job.completedAt === null &&
-  (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading)) &&
   variantsOf(libraryOf(draft), job).some((variant) => isSamePlate(variant, plate));
 
+const waitsFor = (draft: Draft, job: Job, plate: PlateRef) =>
+  usesPlate(draft, job, plate) && (waitingCopies(job) > 0 || [...draft.printsOf(job.id)].some(isUploading));
+
 /**
- * The folder's own jobs take any correction. Orders, products and stock do so only in a shop that trusts everyone, and only
- * if nothing suggests that the plate is another thing.
+ * The folder's own jobs take any correction for their printer model. Other work does so only in a shop that prints the
+ * folder's files without approval, and only if nothing suggests that the plate is another thing.
  */
 function mayRevise(draft: Draft, old: OwnedPlate, plate: OwnedPlate): boolean {
-  const isTrusted = !hasPeople(draft.access) && !draft.settings.approvalRequired;
+  const isTrusted = !draft.settings.approvalRequired;
   const isAlike = isSameSetup(old, plate) && old.file.plates.length === plate.file.plates.length;
   return (
+    isForSameModel(old, plate) &&
     (plate.part.id === old.part.id || isUnused(draft, plate)) &&
     ((isTrusted && isAlike) || !isShared(draft, old.part, null))
   );
