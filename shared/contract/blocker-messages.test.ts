@@ -15,6 +15,7 @@ const WITH_VALUES: readonly Blocker[] = [
   { code: 'model', wants: ['MK4IS'], has: 'P1S' },
   { code: 'format', wants: ['3mf'], has: 'gcode' },
   { code: 'mayBeCut', fileId: 'abc' },
+  { code: 'slicedMaterial', wants: 'PETG', has: 'PLA' },
   { code: 'changer', wants: 'MMU3' },
   { code: 'missingTool', tool: 2, slots: 1 },
   { code: 'unlistedTool', tool: 2 },

@@ -58,6 +58,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       return t('blockers.unlistedTool', { tool: blocker.tool + 1 });
     case 'slots':
     case 'plateType':
+    case 'slicedMaterial':
       return t(`blockers.${blocker.code}`, { wants: blocker.wants, has: blocker.has });
     case 'nozzle': {
       const has = `${blocker.hasUm.map((um) => number(um / 1_000)).join(', ')} mm`;
@@ -156,7 +157,8 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
         wants: millimetres(blocker.wantsUm),
       });
     case 'plateType':
-      return t('blockers.fixes.plateType', { wants: blocker.wants });
+    case 'slicedMaterial':
+      return t(`blockers.fixes.${blocker.code}`, { wants: blocker.wants });
     case 'material':
     case 'colour':
       return blocker.spare && blocker.slot

@@ -3,6 +3,7 @@ import { drain } from '../domain/steps.ts';
 import { clearPlate, fileJob, nozzle, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
+import { plateFile } from '../domain/testing/parts.ts';
 import { job, type ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
@@ -39,6 +40,12 @@ beforeEach(() => {
   now = 0;
   wait(MONDAY + 9 * HOUR_MS);
 });
+
+/** A job with a file that is sliced for this material. */
+const jobIn = (id: string, material: string) => [
+  plateFile(material, { material }),
+  fileJob(id, { fileId: fileId(material) }),
+];
 
 describe('planDispatch', () => {
   it('starts a file that took its colour from the tray, whose spool describes it in another way', () => {
@@ -197,8 +204,8 @@ describe('planDispatch', () => {
       { type: 'job.hold', id: 'held', held: true },
       fileJob('noPrinter', { printer: 'P2' }),
       fileJob('unknownModel', { fileId: fileId('b') }),
-      fileJob('shortfall', { material: 'ASA' }),
-      fileJob('notLoaded', { material: 'PETG' }),
+      ...jobIn('shortfall', 'ASA'),
+      ...jobIn('notLoaded', 'PETG'),
       fileJob('noFreePrinter', { copies: 2 }),
     );
     expect([...plan().jobs]).toMatchObject([...shop.jobs.keys()].map((code) => [code, { code }]));
@@ -279,13 +286,15 @@ describe('forecast', () => {
       shop.do(
         job('Held', { dueAt: now + DAY_MS }),
         { type: 'job.hold', id: 'Held', held: true },
-        fileJob('Short', { material: 'ASA' }),
+        ...jobIn('Short', 'ASA'),
+        fileJob('Sliced', { material: 'PETG' }),
         job('Tag', { tags: ['enclosed'] }),
         fileJob('Offline', { printer: 'P1' }),
       );
       statuses.set('P1', { ...IDLE, state: 'offline' });
       expect([reason('Held'), lateness('Held')]).toEqual(['On hold', 'At risk']);
       expect(reason('Short')).toMatch(/short of ASA/);
+      expect(reason('Sliced')).toBe('Sliced for PLA, not PETG');
       expect(reason('Tag')).toBe('Needs tag "enclosed"');
       expect(reason('Offline')).toBe('P1: offline');
     });

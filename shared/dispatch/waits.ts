@@ -191,6 +191,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   otherPrinter: JOB,
   fileDeleted: JOB,
   format: JOB,
+  slicedMaterial: JOB,
   changer: JOB,
   missingTool: JOB,
   unlistedTool: JOB,

@@ -97,7 +97,14 @@ export const needsLoading = ({ code }: Blocker): boolean => code === 'notLoaded'
 export const toolsToLink = (blockers: readonly Blocker[]): number[] =>
   blockers.flatMap((blocker) => (blocker.code === 'notLoaded' && blocker.link ? blocker.tool : []));
 
-const SLICED_IN: ReadonlySet<BlockerCode> = new Set(['model', 'format', 'changer', 'missingTool', 'volume']);
+const SLICED_IN: ReadonlySet<BlockerCode> = new Set([
+  'model',
+  'format',
+  'slicedMaterial',
+  'changer',
+  'missingTool',
+  'volume',
+]);
 
 /** Whether only another file would remove the blocker. */
 export const needsSlicing = ({ code }: Blocker): boolean => SLICED_IN.has(code);

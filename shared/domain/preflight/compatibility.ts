@@ -1,6 +1,7 @@
 /** Whether a plate suits a printer, whatever it is doing and whatever is loaded. A fact that either side leaves unstated blocks nothing. */
 import { distinct } from '../../lib/arrays.ts';
 import { ejectionObstacle, heightOf } from '../ejection/rules.ts';
+import { compareMaterials } from '../filaments/materials.ts';
 import type { Variant } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
 import { fitsModel, fitsNozzle, uploadFormat } from '../machines/sliced-for.ts';
@@ -35,6 +36,7 @@ export function compatibilityBlockers(
   const blockers = [
     ...fileBlockers(requirements, variants, printer),
     ...contentBlockers(requirements),
+    ...materialBlockers(requirements),
     ...toolBlockers(requirements, slotCount(printer, machine)),
     ...nozzleBlockers(requirements, printer, machine),
     ...volumeBlockers(requirements, job, printer),
@@ -78,6 +80,14 @@ function contentBlockers({ file, plate, isSent }: Requirements): Blocker[] {
   if (plate.mayBeCut && !file.acceptedAsWhole) return [{ code: 'mayBeCut', fileId: file.id }];
   return isSent && plate.scan === undefined ? [{ code: 'unscanned' }] : [];
 }
+
+/** No spool would do for such a job, because a file is never sent for another polymer. */
+const materialBlockers = ({ tools, isSent }: Requirements): Blocker[] =>
+  tools.flatMap(({ entry: { material: wants }, stated }) => {
+    const has = stated?.material;
+    const isOther = isSent && wants && has && compareMaterials(has, wants) === 'other';
+    return isOther ? { code: 'slicedMaterial' as const, wants, has } : [];
+  });
 
 /** A snippet is left out for a tall part, but a marked file ejects regardless. */
 function ejectionBlockers(requirements: Requirements, printer: Printer): Blocker[] {

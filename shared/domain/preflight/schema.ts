@@ -52,6 +52,8 @@ export const Blocker = z.discriminatedUnion('code', [
   /** Nothing proves that the file is complete, and nobody has said so. */
   of('mayBeCut', { fileId: text }),
   of('format', { wants: z.array(text).readonly(), has: text }),
+  /** The job asks for another polymer than its plate is sliced for. */
+  of('slicedMaterial', { wants: text, has: text }),
   of('changer', { wants: text }),
   of('missingTool', { tool: number, slots: number }),
   /** The file uses a tool that the job's materials leave out. */

@@ -10,6 +10,7 @@ export const blockers: Translation<typeof english> = {
   nozzle: 'Düse {{wants}} verlangt, hat {{has}}',
   noSuchModel: 'geslict für {{wants}}, kein Drucker passt dazu',
   model: 'geslict für {{wants}}, nicht für {{has}}',
+  slicedMaterial: 'für {{has}} geslict, nicht für {{wants}}',
   plateType: 'Platte {{wants}} verlangt, hat {{has}}',
   volume: {
     width: 'Breite {{wants}} mm verlangt, hat {{has}} mm',
@@ -91,6 +92,7 @@ export const blockers: Translation<typeof english> = {
     ejectHeight: 'Ohne Auswurf slicen',
     editJob: 'Den Auftrag bearbeiten',
     slice: 'Für diesen Drucker slicen',
+    slicedMaterial: 'Für {{wants}} slicen und die Datei dem Teil hinzufügen',
     sliceForShop: 'Für einen der eigenen Drucker slicen',
     superseded: 'Einen Arbeitsplatz der wiederhergestellten Werkstatt verwenden',
     noCopies: 'Ein Exemplar hinzufügen oder den Auftrag erneut drucken',

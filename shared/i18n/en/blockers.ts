@@ -8,6 +8,7 @@ export const blockers = {
   nozzle: 'needs a {{wants}} nozzle, has {{has}}',
   noSuchModel: 'sliced for {{wants}}, which no printer matches',
   model: 'sliced for {{wants}}, not {{has}}',
+  slicedMaterial: 'sliced for {{has}}, not {{wants}}',
   plateType: 'needs {{wants}} plate, has {{has}}',
   volume: {
     width: 'needs {{wants}} mm width, has {{has}} mm',
@@ -89,6 +90,7 @@ export const blockers = {
     ejectHeight: 'Slice it without ejection',
     editJob: 'Edit the job',
     slice: 'Slice it for this printer',
+    slicedMaterial: 'Slice it for {{wants}} and add the file to its part',
     sliceForShop: 'Slice it for one of your printers',
     superseded: 'Use a workstation of the recovered shop',
     noCopies: 'Add a copy, or print the job again',
