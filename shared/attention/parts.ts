@@ -18,13 +18,16 @@ export function partItems(shop: Shop): AttentionItem[] {
   return [...suggestionItems(shop).filter(({ affectsWork }) => affectsWork), ...quantityItems(shop)];
 }
 
-/** Returns an item for each part of an open order or a product that has a plate with a guessed quantity. */
+/** Returns an item for each part with a guessed quantity that matters: to an open order, a product or a job's choice of plates. */
 function quantityItems(shop: Shop): AttentionItem[] {
   const ordered = [...shop.orders.values()].flatMap((order) =>
     order.state === 'open' ? order.items.filter((item) => neededParts(order, item) > 0) : [],
   );
   const sold = [...shop.products.values()].flatMap(({ retired, parts }) => (retired ? [] : parts));
-  const parts = distinct([...ordered, ...sold].flatMap(({ part }) => findPart(shop, part) ?? []));
+  const hasChoice = ({ part }: Job) =>
+    distinct(platesOf(shop, findPart(shop, part)).map(({ quantity }) => quantity)).length > 1;
+  const queued = [...shop.jobs.values()].filter((job) => isWaiting(job) && hasChoice(job));
+  const parts = distinct([...ordered, ...sold, ...queued].flatMap(({ part }) => findPart(shop, part) ?? []));
   return parts.flatMap((part) => {
     const guessed = platesOf(shop, part).find(({ quantityFrom }) => quantityFrom === 'guess');
     if (guessed === undefined) return [];

@@ -8,7 +8,7 @@ import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingParts } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
-import { filamentSuits, suitsByTray, trayColour } from '../domain/jobs/suitability.ts';
+import { filamentSuits, suitsByTray, trayColour, wantedKey } from '../domain/jobs/suitability.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import type { Job, JobMaterial, Print, Printer } from '../domain/model.ts';
@@ -231,7 +231,7 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
 
   const byEntry = new WeakMap<JobMaterial, Requirement>();
   function requirementOf(entry: JobMaterial): Requirement {
-    const key = JSON.stringify(entry.spool ?? [entry.material, entry.colour, entry.colourRequired]);
+    const key = entry.spool === null ? wantedKey(entry) : JSON.stringify(entry.spool);
     const requirement = requirements.get(key) ?? resolve(entry);
     requirements.set(key, requirement);
     byEntry.set(entry, requirement);

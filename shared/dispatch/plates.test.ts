@@ -1,12 +1,14 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { partItems } from '../attention/parts.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import { CommandSchema } from '../domain/commands.ts';
 import type { FileMetadata } from '../domain/files/schema.ts';
 import { drain } from '../domain/steps.ts';
 import { clearPlate, connect, reportsOf } from '../domain/testing/connected.ts';
 import { file, fileId, plate } from '../domain/testing/files.ts';
-import { part } from '../domain/testing/parts.ts';
+import { order, product } from '../domain/testing/orders.ts';
+import { part, plateFile } from '../domain/testing/parts.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { sum } from '../lib/arrays.ts';
 import { HOUR_MS } from '../lib/time.ts';
@@ -216,4 +218,78 @@ describe('several plates for one model', () => {
     queue(3, { fileId: fileId('bad') });
     expect(dispatchAll()).toEqual(['MK4S 2']);
   });
+});
+
+describe('a job that counts copies', () => {
+  beforeEach(() => {
+    setUp(['MK4S', 'MINI']);
+    shop.do(
+      ...part('clip', MK4S_12),
+      file('mini', { printerModel: 'MINI', plates: [plate({ objectCount: null })] }),
+    );
+    shop.do({ type: 'part.setPlate', id: 'clip', fileId: fileId('mini') });
+  });
+
+  it.each([
+    ['clip-MK4S', { MK4S: [3, 3], MINI: [] }],
+    ['mini', { MK4S: [], MINI: [1, 1] }],
+  ])('of %s is not converted by a guessed quantity', (name, hours) => {
+    shop.do({ type: 'job.create', id: 'J', fileId: fileId(name), copies: 2 });
+    expect(forecastHours()).toEqual(hours);
+  });
+
+  it('uses the other plate once Today has asked for its quantity', () => {
+    shop.do({ type: 'job.create', id: 'J', fileId: fileId('clip-MK4S'), copies: 2 });
+    expect(partItems(shop)).toMatchObject([{ kind: 'quantity', source: { name: 'mini' } }]);
+    shop.do({ type: 'part.setPlate', id: 'clip', fileId: fileId('mini'), quantity: 6 });
+    expect(dispatchAll().sort()).toEqual(['MINI 6', 'MK4S 12']);
+  });
+});
+
+describe('an order that no printer could make', () => {
+  const orderOf = (line: object = {}) => order('O', [{ part: 'clip', quantity: 1, ...line }]);
+
+  it('in a material without a plate says so, and starts once it has one', () => {
+    setUp(['MK4S']);
+    shop.do(...part('clip', {}), spool('PETG', {}, { material: 'PETG' }), orderOf({ material: 'PETG' }));
+    expect(drain(forecast(input())).jobs.get('J-0001')).toMatchObject({
+      finishAt: null,
+      obstacle: { blockers: [{ code: 'slicedMaterial', wants: 'PETG', has: 'PLA' }] },
+    });
+    shop.do(plateFile('petg', { material: 'PETG' }), {
+      type: 'part.setPlate',
+      id: 'clip',
+      fileId: fileId('petg'),
+    });
+    shop.do({ type: 'spool.link', id: 'PETG', printer: 'MK4S' });
+    expect(dispatchAll()).toEqual(['MK4S 1']);
+  });
+
+  it('does not come from deleting the only plate for the fitted nozzle', () => {
+    setUp(['MK4S']);
+    shop.do({ type: 'printer.edit', id: 'MK4S', nozzlesUm: [400] }, ...part('clip', {}), orderOf());
+    shop.do(file('coarse', { nozzleUm: 800 }), {
+      type: 'part.setPlate',
+      id: 'clip',
+      fileId: fileId('coarse'),
+    });
+    expect(shop.refusal({ type: 'file.delete', id: fileId('clip-MK4S') })).toMatchObject({
+      code: 'fileInUse',
+    });
+  });
+});
+
+it('plans a spool change rather than print Black in Galaxy Black, if both are sold', () => {
+  setUp(['MK4S']);
+  shop.do(...part('clip', {}), spool('Galaxy', {}, { colour: 'Galaxy Black' }), {
+    type: 'spool.link',
+    id: 'Galaxy',
+    printer: 'MK4S',
+  });
+  shop.do(product({ colours: ['Black', 'Galaxy Black'], parts: [{ part: 'clip', quantity: 1 }] }));
+  shop.do(order('O', [{ sku: 'LID', quantity: 1, colour: 'Black' }]));
+  expect(plan().starts).toEqual([]);
+  expect(drain(agenda(input())).spoolChanges).toMatchObject([
+    { loads: [{ spool: 'MK4S', replaces: 'Galaxy' }] },
+  ]);
 });

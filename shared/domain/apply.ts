@@ -31,6 +31,7 @@ import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { settle } from './orders/settle.ts';
+import { excludeOtherColours } from './orders/stock.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
 import { withdrawSpareUploads } from './prints/correction.ts';
 import { reviewFailures } from './prints/trouble.ts';
@@ -132,6 +133,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   followParts(draft, parts);
   followPlates(draft, parts, meta, isUndo);
   settle(draft, parts, meta, isUndo);
+  excludeOtherColours(draft);
   return answer;
 }
 

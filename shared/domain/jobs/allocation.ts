@@ -6,7 +6,7 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
-import { filamentSuits, suitsByTray, trayColour } from './suitability.ts';
+import { filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
 import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
@@ -141,7 +141,7 @@ export class Allocation {
 
   #requirementOf(entry: JobMaterial, material: string): Requirement {
     const colour = entry.colourRequired ? entry.colour : null;
-    const key = `${material}\n${colour ?? ''}`;
+    const key = wantedKey({ ...entry, colour, colourRequired: true });
     const suits = (filament: Filament) =>
       filamentSuits(entry, filament) ||
       [...(this.#trayColours.get(filament.id) ?? [])].some((hex) => suitsByTray(entry, filament, hex));

@@ -21,12 +21,12 @@ import {
   libraryOf,
   type LibraryPlate,
   lookUpPart,
+  mainFilament,
   mainMaterial,
   materialOf,
   partOf,
 } from '../parts/plates.ts';
 import { isSamePlate, type Part, type PlateRef, refOf } from '../parts/schema.ts';
-import { madeOf } from '../parts/stock.ts';
 import { MAX_COPIES } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -43,6 +43,7 @@ import {
   type Variant,
   bestFor,
   chooseVariant,
+  statedColour,
   variantOf,
   variantsOf,
 } from './variants.ts';
@@ -250,12 +251,15 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
-  const isOrderedColour = isOwned(job) && madeOf(job.materials).colours.length === 1;
-  const variant = variantOf(
-    job,
-    inOwnMaterial(library, job, plate),
-    isRevision && !isOrderedColour ? hasOwnColour(draft, job) : undefined,
-  );
+  const isOwnColour = hasOwnColour(draft, job);
+  // As in `followChoice`, an order or a product keeps its main colour.
+  const isOrdered = (one: JobMaterial) =>
+    isOwned(job) &&
+    one.colourRequired &&
+    one.tool === mainFilament(job.materials)?.tool &&
+    !plate.filaments.map(statedColour).includes(one.colour);
+  const keepsColour = (one: JobMaterial) => !isRevision || isOrdered(one) || isOwnColour(one);
+  const variant = variantOf(job, inOwnMaterial(library, job, plate), keepsColour);
   return withPrintersPlate(
     draft,
     withVariant(draft, isRevision ? job : countingFor(draft, job, variant), variant),

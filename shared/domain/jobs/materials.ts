@@ -45,19 +45,26 @@ export const MaterialsInput = perTool(
 const SHORTHAND = ['weightMg', 'material', 'colour', 'spool'] as const;
 type Shorthand = Pick<Job, (typeof SHORTHAND)[number]>;
 export type MaterialFields = Shorthand & Pick<Job, 'materials'>;
-export type GivenMaterials = readonly z.output<typeof MaterialsInput>[number][];
+export type GivenMaterials = readonly (z.output<typeof MaterialsInput>[number] &
+  Pick<JobMaterial, 'otherColours'>)[];
 
 /** Returns the normalised list, in tool order, with the job fields that summarise it. */
 export function withMaterials(given: GivenMaterials): MaterialFields {
   const materials = given
-    .map(({ tool, material, colour = null, colourRequired = true, weightMg, spool }, position) => ({
-      tool: tool ?? position,
-      material,
-      colour,
-      colourRequired: colourRequired && colour !== null,
-      weightMg,
-      spool,
-    }))
+    .map(
+      (
+        { tool, material, colour = null, colourRequired = true, otherColours, weightMg, spool },
+        position,
+      ) => ({
+        tool: tool ?? position,
+        material,
+        colour,
+        colourRequired: colourRequired && colour !== null,
+        ...(otherColours && { otherColours }),
+        weightMg,
+        spool,
+      }),
+    )
     .sort((a, b) => a.tool - b.tool);
   const { material = null, colour = null, spool = null } = materials[0] ?? {};
   return { materials, weightMg: sumBy(materials, 'weightMg'), material, colour, spool };
@@ -94,7 +101,7 @@ function expand(body: Partial<Shorthand>, job?: MaterialFields): GivenMaterials 
   } = body;
   if (weightMg === undefined) return null;
   const colourRequired = colour === old?.colour ? old.colourRequired : true;
-  return [{ tool: old?.tool, material, colour, colourRequired, weightMg, spool }];
+  return [{ ...old, material, colour, colourRequired, weightMg, spool }];
 }
 
 /** Whether the shorthand can fully represent these materials. */

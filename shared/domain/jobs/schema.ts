@@ -26,6 +26,9 @@ export const JobMaterial = z.strictObject({
   material: z.string().nullable(),
   colour: z.string().nullable().meta({ description: 'A name or #rrggbb.' }),
   colourRequired: z.boolean().meta({ description: 'If false, the colour is only a preference.' }),
+  otherColours: z.array(z.string()).readonly().optional().meta({
+    description: 'Similar colours that will not do, because the part is also sold in them.',
+  }),
   weightMg: Count.meta({ description: 'Needed for one copy.' }),
   spool: z.string().nullable().meta({ description: 'The assigned spool. Null accepts any that matches.' }),
 });

@@ -1,16 +1,29 @@
 /** Whether a filament has the material and colour that a job asks for. */
-import { colourMatches, materialFamily } from '../filaments/matching.ts';
+import { colourMatches, materialFamily, normalizeColour } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Filament, JobMaterial, Printer } from '../model.ts';
 import { type Content, contradicts, type SpoolWithFilament } from '../machines/slot-states.ts';
 
-type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>;
+type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired' | 'otherColours'>;
+
+/** A key that is equal for entries that the same filaments suit. */
+export const wantedKey = ({ material, colour, colourRequired, otherColours }: Wanted): string =>
+  JSON.stringify([material, colour, colourRequired, otherColours]);
+
+/** Checks the colour if the job requires one. */
+export const colourSuits = (
+  { colour, colourRequired, otherColours }: Wanted,
+  has: Pick<Content, 'colour' | 'hex'>,
+): boolean =>
+  !colourRequired ||
+  colour === null ||
+  (hasColour(colour, has) && !otherColours?.includes(normalizeColour(has.colour ?? '')));
 
 /** Checks the material family, and the colour if the job requires one. */
-export const filamentSuits = ({ material, colour, colourRequired }: Wanted, filament: Filament): boolean =>
-  (material === null || materialFamily(material) === familyOf(filament)) &&
-  (!colourRequired || colour === null || colourMatches(colour, filament));
+export const filamentSuits = (wanted: Wanted, filament: Filament): boolean =>
+  (wanted.material === null || materialFamily(wanted.material) === familyOf(filament)) &&
+  colourSuits(wanted, filament);
 
 /** The colour by which a printer describes one of its spools, unless that contradicts the spool. */
 export function trayColour(
@@ -31,5 +44,5 @@ export const suitsByTray = (
   reported === lowerCase(colour) &&
   filamentSuits({ material, colour, colourRequired: false }, filament);
 
-export const hasColour = (wanted: string, { colour, hex }: Content): boolean =>
+export const hasColour = (wanted: string, { colour, hex }: Pick<Content, 'colour' | 'hex'>): boolean =>
   colour === null || colourMatches(wanted, { colour, hex });

@@ -16,7 +16,7 @@ import {
   platesOf,
   withFile,
 } from '../parts/plates.ts';
-import { isSamePlate, type PlateRef } from '../parts/schema.ts';
+import { isSamePlate, type PartPlate, type PlateRef } from '../parts/schema.ts';
 import { madeOf, suiting } from '../parts/stock.ts';
 import type { Printer } from '../printers/schema.ts';
 import type { Id } from '../text.ts';
@@ -35,11 +35,20 @@ export type Variant = Pick<
 /** A material as far as a file describes it. */
 export type PartialMaterial = Omit<JobMaterial, 'weightMg'> & Readonly<{ weightMg: number | null }>;
 
-/** The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour. */
+/**
+ * The job, and each other plate of its part in its material. For an order or stock, a plate must not add or lack a colour.
+ * Copies of one plate are never converted to another's by a guessed quantity.
+ */
 export function variantsOf(library: Library, job: Job): Variant[] {
   const material = mainMaterial(job.materials) ?? materialOf(library, job);
-  const others = platesOf(library, findPart(library, job.part)).filter(
-    (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material),
+  const part = findPart(library, job.part);
+  const isGuess = (plate?: PartPlate) => plate?.quantityFrom === 'guess';
+  const isConvertible = (plate: PartPlate) =>
+    job.parts !== null ||
+    plate.quantity === job.partsPerPlate ||
+    !(isGuess(plate) || isGuess(entryOf(part, job)));
+  const others = platesOf(library, part).filter(
+    (plate) => !isSamePlate(plate, job) && isInMaterial(plate, material) && isConvertible(plate),
   );
   const hasSameColours = ({ materials }: Variant) =>
     materials.length + job.materials.length === 2 || suiting(job.materials)(madeOf(materials));
@@ -189,6 +198,7 @@ export function materialsOf(
       material,
       colour,
       colourRequired: kept?.colourRequired ?? (colour !== null && spool === null && !anyColour),
+      ...(kept?.otherColours && { otherColours: kept.otherColours }),
       weightMg: weightOf(filament, material) ?? counterpart?.weightMg ?? null,
       spool,
     };

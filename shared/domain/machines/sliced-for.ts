@@ -13,15 +13,17 @@ export const fitsNozzle = (wantsUm: number | null, hasUm: readonly number[]): bo
 /** A wrong model is worse than a wrong nozzle, which is worse than a generic profile. */
 const PENALTY = { same: 0, accepted: 1, nozzle: 2, other: 4 };
 
+type Setup = Pick<FileMetadata, 'printerModel' | 'nozzleUm'>;
+
 /** Ranks a part's plates for a printer, lowest first. Any of its nozzles counts, since the tools are not known yet. */
-export function filePenalty(
-  { printerModel, nozzleUm }: Pick<FileMetadata, 'printerModel' | 'nozzleUm'>,
-  printer: Printer,
-): number {
+export function filePenalty({ printerModel, nozzleUm }: Setup, printer: Printer): number {
   const reported = printer.connection?.machine.nozzles.flatMap(({ diameterUm }) => diameterUm ?? []) ?? [];
   const hasNozzle = fitsNozzle(nozzleUm, reported.length > 0 ? reported : printer.nozzlesUm);
   return PENALTY[matchModel(printerModel, printer)] + (hasNozzle ? 0 : PENALTY.nozzle);
 }
+
+/** Whether a file suits the printer's model and one of its nozzles. */
+export const fitsFile = (file: Setup, printer: Printer) => filePenalty(file, printer) < PENALTY.nozzle;
 
 type Format = FileMetadata['format'];
 

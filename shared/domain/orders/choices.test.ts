@@ -206,3 +206,132 @@ describe('in a shop that requires approval, a part to which a submitter has adde
     expect(shop.job('J').approval).toBe('pending');
   });
 });
+
+const [BLACK, WHITE, RED, BLUE] = ['#000000', '#ffffff', '#ff0000', '#0000ff'];
+const lettered = (name: string, colourHex: string) =>
+  fileOf(name, { colourHex }, { colourHex: WHITE, weightMg: 5_000 });
+const clips = (overrides: object = {}) =>
+  product({ sku: 'CLIP', parts: [{ part: 'clip', quantity: 1 }], ...overrides });
+const revise = (from: string, to: string): CommandInput => ({
+  type: 'part.setPlate',
+  id: 'clip',
+  fileId: fileId(to),
+  replaces: { fileId: fileId(from) },
+});
+const queued = () =>
+  shop.openJobs().map(({ file, materials }) => [file, ...materials.map(({ colour }) => colour)].join(' '));
+
+describe('what was left to the plate', () => {
+  beforeEach(() => {
+    shop.do(fileOf('black', {}), fileOf('red', { colourHex: RED }), fileOf('petg', { material: 'PETG' }));
+    shop.do(
+      partOfFiles('clip', 'black', 'petg', 'red'),
+      fileOf('black2', {}),
+      fileOf('blue', { colourHex: BLUE }),
+    );
+  });
+
+  it.each<[string, CommandInput]>([
+    ['a revision', revise('black', 'black2')],
+    ['a revision in another colour', revise('black', 'blue')],
+    ['a deletion', { type: 'file.delete', id: fileId('black') }],
+    ['a split', partOfFiles('other', 'black')],
+  ])('stays the same for orders and products after %s', (_, change) => {
+    shop.do({ type: 'part.count', id: 'clip', stock: 9, material: 'PETG' }, count('clip', 9, RED));
+    shop.do(
+      clips(),
+      order('O', [{ part: 'clip', quantity: 3 }]),
+      change,
+      order('N', [{ sku: 'CLIP', quantity: 2 }]),
+    );
+    expect(shop.openJobs().map(({ material, colour, parts }) => [material, colour, parts])).toEqual([
+      ['PLA', BLACK, 3],
+      ['PLA', BLACK, 2],
+    ]);
+  });
+
+  it('comes from the revision of the first plate in a new order', () => {
+    shop.do(revise('black', 'blue'), order('O', [{ part: 'clip', quantity: 1 }]));
+    expect(printed()).toEqual([`blue PLA ${BLUE}`]);
+  });
+
+  it('is still open to a line if the product is sold in several colours', () => {
+    const parts = ['clip', 'PT-0001'].map((id) => ({ part: id, quantity: 1 }));
+    shop.do(clips({ parts, colours: ['Green'] }), revise('black', 'blue'));
+    shop.do(order('O', [{ sku: 'CLIP', quantity: 1, colour: 'Green' }]));
+    expect(queued()).toEqual(['blue Green', 'lid Green']);
+  });
+
+  it('changes if a line is edited to a plate in another filament', () => {
+    shop.do(order('O', [{ fileId: fileId('black'), quantity: 2 }]));
+    shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, fileId: fileId('petg'), quantity: 2 }] });
+    expect(printed()).toEqual([`petg PETG ${BLACK}`]);
+  });
+});
+
+it("keeps a line's colour when only its part is edited", () => {
+  shop.do(order('O', [{ part: 'PT-0001', quantity: 2, colour: 'Red' }]));
+  shop.do({ type: 'order.edit', id: 'O', lines: [{ id: 1, part: 'PT-0002', quantity: 2 }] });
+  expect(printed()).toEqual(['box PLA Red']);
+});
+
+describe('a part with lettering in a second colour', () => {
+  beforeEach(() => void shop.do(lettered('red', RED), partOfFiles('clip', 'red')));
+
+  it.each([{ sku: 'CLIP' }, { part: 'clip' }])("has the line's colour for its body: %j", (line) => {
+    shop.do(clips({ colours: ['Red', 'Blue'] }), { type: 'part.count', id: 'clip', stock: 2 });
+    shop.do(order('O', [{ ...line, quantity: 2, colour: 'Blue' }]));
+    expect(queued()).toEqual([`red Blue ${WHITE}`]);
+  });
+
+  it('keeps the colour that was ordered when it is revised in another', () => {
+    shop.do(order('O', [{ part: 'clip', quantity: 2 }]), lettered('blue', BLUE), revise('red', 'blue'));
+    expect(queued()).toEqual([`blue ${RED} ${WHITE}`]);
+  });
+
+  it('cannot be deleted from an order in favour of a plain plate', () => {
+    shop.do({ type: 'part.setPlate', id: 'clip', fileId: BOX }, order('O', [{ part: 'clip', quantity: 1 }]));
+    expect(shop.refusal({ type: 'file.delete', id: fileId('red') })).toMatchObject({ code: 'fileInUse' });
+  });
+});
+
+describe('a part that is sold in Black and in Galaxy Black', () => {
+  const inBoth = product({ colours: ['Black', 'Galaxy Black'] });
+  const inColour = (sku: string, colour: string) =>
+    product({ id: sku, sku, parts: [{ fileId: LID, quantity: 1, colour }] });
+  const black = order('O', [{ fileId: LID, quantity: 4, colour: 'Black' }]);
+  beforeEach(() => void shop.do(spool('Galaxy', {}, { colour: 'Galaxy Black' })));
+
+  it.each([
+    ['as one product', [inBoth, black]],
+    ['as two products', [inColour('A', 'Black'), inColour('B', 'Galaxy Black'), black]],
+    ['since the order came', [black, inBoth]],
+    [
+      'after an edit of the job',
+      [inBoth, black, { type: 'job.edit', id: 'J-0001', weightMg: 90_000 } as const],
+    ],
+  ])('keeps them apart, %s', (_, commands) => {
+    const start = { type: 'job.start', id: 'J-0001', printer: 'P1', spool: 'Galaxy' } as const;
+    expect(shop.do(...commands).refusal(start)).toMatchObject({ params: { reasons: [{ code: 'colour' }] } });
+    shop.printPlates('J-0001', 1, { spool: 'Galaxy' });
+    expect([shop.order('O').state, shop.stockByColour()]).toEqual(['open', { 'PLA/black galaxy': 4 }]);
+  });
+
+  it('takes either for Black once only that is sold', () => {
+    shop.do(inBoth, black, { type: 'product.edit', id: 'PD', colours: ['Black'] });
+    expect(shop.printPlates('J-0001', 1, { spool: 'Galaxy', anyway: false }).order('O').state).toBe('ready');
+  });
+});
+
+it.each([
+  [105_000, 'person'],
+  [25_000, 'guess'],
+])('gives a revision of %i mg the quantity of its 100 g plate, as a %s', (weightMg, quantityFrom) => {
+  const unlabelled = (name: string, mg: number) =>
+    file(name, {
+      plates: [plate({ objectCount: null, filaments: [{ ...plate().filaments[0]!, weightMg: mg }] })],
+    });
+  shop.do(unlabelled('old', 100_000), unlabelled('new', weightMg), partOfFiles('clip', 'old'));
+  shop.do({ type: 'part.setPlate', id: 'clip', fileId: fileId('old'), quantity: 4 }, revise('old', 'new'));
+  expect(shop.parts.get('clip')?.plates.at(-1)).toMatchObject({ quantity: 4, quantityFrom });
+});

@@ -1,5 +1,6 @@
 /** The part, material and colour that a line or a product asks for. */
 import { z } from 'zod';
+import { lowestBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { edit } from '../handler.ts';
@@ -16,6 +17,8 @@ import {
   type Library,
   libraryOf,
   lookUpPart,
+  mainFilament,
+  mainMaterial,
   partOf,
 } from '../parts/plates.ts';
 import { choiceOf, type PartChoice, refOf } from '../parts/schema.ts';
@@ -44,13 +47,14 @@ export function jobInputsOf(draft: Draft, choice: PartChoice) {
   const { fileId = null, plateIndex = null, filaments = [] } = defaultPlate(libraryOf(draft), choice) ?? {};
   const inputs = { part, fileId, plateIndex, material };
   const stated = materialsOf(filaments, draft.settings).filter(isComplete);
-  const [own, ...others] = inMainMaterial(stated);
-  if (colour === null || stated.length < 2 || others.length > 0) return { ...inputs, colour };
-  // The supports keep their colour.
+  if (stated.length < 2) return { ...inputs, colour };
+  const main = mainFilament(stated);
   return {
     ...inputs,
-    material: canBeSame(material, own?.material ?? null) ? null : material,
-    materials: stated.map((one) => (one === own ? { ...one, colour, colourRequired: true } : one)),
+    material: canBeSame(material, main?.material ?? null) ? null : material,
+    ...(colour !== null && {
+      materials: stated.map((one) => (one === main ? { ...one, colour, colourRequired: true } : one)),
+    }),
   };
 }
 
@@ -79,35 +83,33 @@ export function resolveChoice(
 }
 
 /**
- * The filaments that a choice asks for, without those of its supports.
+ * The filaments that a choice asks for, without those of its supports. Its material and colour are for the main one, which
+ * comes first.
  * @param anyColour whether the plate's colours are only preferences
  */
 export function wantedBy(library: Library, choice: PartChoice, anyColour: boolean): readonly Wanted[] {
   const stated = inMainMaterial(materialsOf(defaultPlate(library, choice)?.filaments ?? [], { anyColour }));
-  if (stated.length > 1) return stated;
-  const [only] = stated;
-  return [
-    {
-      material: choice.material ?? only?.material ?? null,
-      colour: choice.colour ?? only?.colour ?? null,
-      colourRequired: choice.colour !== null || only?.colourRequired === true,
-      weightMg: null,
-    },
-  ];
+  const main = mainFilament(stated);
+  const chosen = {
+    material: choice.material ?? main?.material ?? null,
+    colour: choice.colour ?? main?.colour ?? null,
+    colourRequired: choice.colour !== null || main?.colourRequired === true,
+    weightMg: main?.weightMg ?? null,
+  };
+  return [chosen, ...stated.filter((one) => one !== main)];
 }
 
 /**
  * A product's parts in the colour in which it is sold. That colour goes to the parts without one of their own, or to all
- * if each has one. A part in several colours keeps its plate's.
+ * if each has one. Beside plain parts, one in several colours keeps its plate's.
  */
 export function inColour<T extends PartChoice>(
   library: Library,
   parts: readonly T[],
   colour: string | null,
 ): T[] {
-  const plain = parts.filter((choice) => wantedBy(library, choice, false).length === 1);
-  const open = plain.filter((choice) => choice.colour === null);
-  const coloured = colour === null ? [] : open.length > 0 ? open : plain;
+  const plain = lowestBy(parts, (choice) => Number(wantedBy(library, choice, false).length > 1));
+  const coloured = colour === null ? [] : lowestBy(plain, (choice) => Number(choice.colour !== null));
   return parts.map((choice) => (coloured.includes(choice) ? { ...choice, colour } : choice));
 }
 
@@ -146,22 +148,37 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
     : next;
 }
 
-/** Like `followPlate`. It keeps the colour that was ordered, and takes the part's new name unless it has its own. */
+/** Like `followPlate`. A material or colour that was left to the plate is written down if the plate now has another. */
+function followChoice<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
+  const { anyColour } = draft.settings;
+  const [asked] = wantedBy(before, choice, anyColour);
+  const { material = null, colour = null, colourRequired = false } = asked ?? {};
+  const wantedNow = (one: PartChoice) => wantedBy(libraryOf(draft), one, anyColour);
+  const moved = followPlate(draft, before, choice);
+  // The material decides the plate, and so which colour that has.
+  const next = canBeSame(material, mainMaterial(wantedNow(moved))) ? moved : { ...moved, material };
+  const isRecoloured = colourRequired && !wantedNow(next).some((one) => one.colour === colour);
+  return isRecoloured ? { ...next, colour } : next;
+}
+
+/** Like `followChoice`. It also takes the part's new name, unless it has its own. */
 function followOrdered<T extends OrderItem | OrderLine>(draft: Draft, before: Library, record: T): T {
   if (record.part === null) return record;
-  const choice = { ...record, part: record.part };
-  const next = followPlate(draft, before, choice);
-  const [ordered] = wantedBy(before, choice, draft.settings.anyColour);
-  const [current, ...others] = wantedBy(libraryOf(draft), next, draft.settings.anyColour);
-  const isRecoloured = ordered?.colourRequired && others.length === 0 && ordered.colour !== current?.colour;
+  const next = followChoice(draft, before, { ...record, part: record.part });
   const hasOwnName = record.name !== before.parts.get(record.part)?.name;
   return {
     ...record,
     ...choiceOf(next),
-    colour: isRecoloured ? ordered.colour : record.colour,
     name: hasOwnName ? record.name : (draft.get('parts', next.part)?.name ?? record.name),
   };
 }
+
+/** A product that is sold in several colours leaves its parts' colours open, so that each line can choose. */
+const followSold = (draft: Draft, before: Library, { parts, colours }: Product) =>
+  parts.map((one) => ({
+    ...followChoice(draft, before, one),
+    ...(colours.length > 0 && { colour: one.colour }),
+  }));
 
 /**
  * Moves orders, their jobs and products along when parts are merged, split or renamed.
@@ -172,9 +189,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   const before = libraryBefore(draft);
   for (const key of [...parts].map(byPart)) {
     for (const product of draft.find('products', key))
-      edit(draft, 'products', product.id, {
-        parts: product.parts.map((one) => followPlate(draft, before, one)),
-      });
+      edit(draft, 'products', product.id, { parts: followSold(draft, before, product) });
     // A closed order's job may be printing still, or be reopened.
     const owners = draft.find('jobs', key).flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
     for (const order of new Set([...draft.find('orders', key), ...owners])) {

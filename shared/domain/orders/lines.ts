@@ -7,8 +7,9 @@ import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { sameText } from '../text.ts';
 import { findPart, libraryOf, lookUpPart } from '../parts/plates.ts';
-import { choiceOf, Name } from '../parts/schema.ts';
-import { ChoiceInput, fillInWeight, inColour, resolveChoice } from './choices.ts';
+import { choiceOf, type FilePlate, Name, type PartChoice, refOf } from '../parts/schema.ts';
+import { madeOf, stockKey } from '../parts/stock.ts';
+import { ChoiceInput, fillInWeight, inColour, resolveChoice, wantedBy } from './choices.ts';
 import { bySku } from '../state/keys.ts';
 import { hasUnknownSku, MAX_ORDER_LINES, type Order, type OrderItem, type OrderLine, Sku } from './schema.ts';
 
@@ -100,6 +101,12 @@ const changes = (old: OrderLine, given: LineInput, fields: readonly (keyof LineI
     (field) => given[field] !== undefined && !sameText(String(given[field] ?? ''), String(old[field] ?? '')),
   );
 
+/** Whether naming another plate of the part would ask for another material or colour. */
+function changesFilament(draft: Draft, choice: PartChoice, plate: FilePlate | undefined): boolean {
+  const keyOf = (one: PartChoice) => stockKey(madeOf(wantedBy(libraryOf(draft), one, false)));
+  return plate !== undefined && keyOf({ ...choice, ...refOf(plate) }) !== keyOf(choice);
+}
+
 /** A line that asks for something else is replaced, so that the parts printed so far do not count for it. */
 function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput): Expanded | Refusal {
   const { quantity, name = old.name, priceCents = old.priceCents } = given;
@@ -108,13 +115,15 @@ function editLine(draft: Draft, old: OrderLine, nextId: number, given: LineInput
     fileId: given.fileId ?? (given.plateIndex ? old.fileId : null),
   });
   const keepsPart =
-    'code' in found ? !changes(old, given, ['part', 'fileId', 'plateIndex']) : found.part.id === old.part;
+    'code' in found
+      ? !changes(old, given, ['part', 'fileId', 'plateIndex'])
+      : found.part.id === old.part && !changesFilament(draft, { ...old, part: old.part }, found.entry);
   const isSameThing = keepsPart && !changes(old, given, ['sku']);
   if (isSameThing && !changes(old, given, ['material', 'colour'])) {
     if (old.part !== null) fillInWeight(draft, { ...old, part: old.part }, given.weightMg);
     return { line: { ...old, quantity, name, priceCents }, items: [] };
   }
-  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null };
+  const base = isSameThing ? old : { fileId: given.plateIndex ? old.fileId : null, colour: old.colour };
   return newLine(draft, nextId, { ...base, ...omitUndefined(given), quantity });
 }
 

@@ -22,15 +22,16 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { wantedBy } from './choices.ts';
 import { findOwnedJob } from './cost.ts';
-import { minimumsIn } from './stock.ts';
+import { minimumsIn, usableIn } from './stock.ts';
 
 /** Whether such parts will do for the job's order or minimum stock. An operator may have allowed any colour. */
 function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
   const choice =
     draft.get('orders', job.order ?? '')?.items.find(({ jobs }) => jobs.includes(job.id)) ??
     minimumsIn(draft, job.part ?? '').get(job.stockKey ?? '')?.choice;
-  const wanted = choice ? wantedBy(libraryOf(draft), choice, job.anyColour) : job.materials;
   const isWaived = job.anyColour && job.ownColourRule;
+  if (choice && !isWaived) return usableIn(draft, choice, job.anyColour)(made);
+  const wanted = choice ? wantedBy(libraryOf(draft), choice, job.anyColour) : job.materials;
   return suiting(wanted.map((entry) => (isWaived ? { ...entry, colourRequired: false } : entry)))(made);
 }
 

@@ -1,10 +1,13 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { groupBy } from '../../lib/maps.ts';
-import { isHex, normalizeColour } from '../filaments/matching.ts';
+import { isSameValue } from '../canonical.ts';
+import { colourHex, colourMatches, isHex, normalizeColour } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { isOwned } from '../jobs/schema.ts';
 import { getPart, type Library, libraryOf } from '../parts/plates.ts';
 import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
 import {
@@ -48,7 +51,23 @@ export function minimumsOf(library: Library, part: Id, products: Iterable<Produc
   return minimums;
 }
 
-/** Accepts the parts that a choice can use. Galaxy Black will do for Black, unless a product of the part is sold in both. */
+/**
+ * The normalised names of the colours that would pass for `colour`, but in which the part is sold separately. Galaxy Black
+ * will do for Black, unless the part is sold in both.
+ */
+function otherColoursOf(part: Id, colour: string | null, products: Iterable<Product>): string[] {
+  if (colour === null) return [];
+  const sold = [...products].flatMap(({ retired, parts, colours }) =>
+    parts.flatMap((one) => (retired || one.part !== part ? [] : [...colours, one.colour ?? []].flat())),
+  );
+  const names = distinct(sold.map(normalizeColour)).sort();
+  const own = normalizeColour(colour);
+  const isSimilar = (name: string) =>
+    name !== own && colourMatches(colour, { colour: name, hex: colourHex(name) });
+  return names.includes(own) ? names.filter(isSimilar) : [];
+}
+
+/** Accepts the parts that a choice can use. */
 export function usableBy(
   library: Library,
   choice: PartChoice,
@@ -56,14 +75,28 @@ export function usableBy(
   products: Iterable<Product>,
 ): Filter {
   const suits = suiting(wantedBy(library, choice, anyColour));
-  if (choice.colour === null) return suits;
-  const own = normalizeColour(choice.colour);
-  const others = [...products]
-    .filter(({ retired, parts }) => !retired && parts.some(({ part }) => part === choice.part))
-    .map(({ colours }) => colours.map(normalizeColour))
-    .flatMap((colours) => (colours.includes(own) ? colours.filter((one) => one !== own) : []));
+  const others = otherColoursOf(choice.part, choice.colour, products);
   return (made) =>
     suits(made) && !made.colours.some(({ colour }) => others.includes(normalizeColour(colour)));
+}
+
+/** Call after `settle`. It keeps the jobs of orders and stock off the spools of a similar colour that is sold separately. */
+export function excludeOtherColours(draft: Draft): void {
+  const changed = draft.touched().flatMap(({ table, id, before }) => {
+    if (table === 'jobs') return draft.get(table, id) ?? [];
+    const parts =
+      table === 'products' ? [before, draft.get(table, id)].flatMap((one) => one?.parts ?? []) : [];
+    return parts.flatMap(({ part }) => draft.find('jobs', byPart(part)));
+  });
+  for (const job of distinct(changed)) {
+    if (job.part === null || !isOwned(job) || job.completedAt !== null) continue;
+    const { part } = job;
+    const materials = job.materials.map(({ otherColours: _, ...entry }) => {
+      const otherColours = otherColoursOf(part, entry.colour, draft.find('products', byPart(part)));
+      return otherColours.length > 0 ? { ...entry, otherColours } : entry;
+    });
+    if (!isSameValue(materials, job.materials)) edit(draft, 'jobs', job.id, { materials });
+  }
 }
 
 export const usableIn = (draft: Draft, choice: PartChoice, anyColour = draft.settings.anyColour): Filter =>

@@ -2,7 +2,8 @@
 import { newRecord } from '../fields.ts';
 import type { LibraryFile, Plate } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
-import { fitsModel } from '../machines/sliced-for.ts';
+import { materialsOf } from '../jobs/variants.ts';
+import { fitsFile } from '../machines/sliced-for.ts';
 import type { Entities } from '../model.ts';
 import { isActive } from '../orders/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
@@ -13,15 +14,18 @@ import type { Id } from '../text.ts';
 import { putPlate } from './handlers.ts';
 import { partName } from './name.ts';
 import {
+  defaultPlate,
   entryOf,
   latestRevision,
   type Library,
   libraryOf,
+  type LibraryPlate,
   mainMaterial,
   partOf,
   platesFor,
 } from './plates.ts';
 import { type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
+import { inMainMaterial } from './stock.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
 const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
@@ -112,9 +116,11 @@ export function checkDeletable(
 ): Refusal | null {
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const needsFile = (choice: Partial<PartChoice>, printer: Id | null = null) => {
-    const plates = platesFor(library, choice);
+    const colourCount = (plate?: LibraryPlate) => inMainMaterial(materialsOf(plate?.filaments ?? [])).length;
+    const wantedCount = colourCount(defaultPlate(library, choice));
+    const plates = platesFor(library, choice).filter((plate) => colourCount(plate) === wantedCount);
     const fitting = plates.filter(({ file }) =>
-      active.some((one) => one.id === (printer ?? one.id) && fitsModel(file.printerModel, one)),
+      active.some((one) => one.id === (printer ?? one.id) && fitsFile(file, one)),
     );
     const files = (fitting.length > 0 ? fitting : plates).map(({ fileId }) => fileId);
     return files.includes(id) && files.every((one) => one === id || others.includes(one));

@@ -1,6 +1,8 @@
 /** Command handlers that say which plates make which part. Jobs, orders and products follow after the command. */
 import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
+import { weightOf } from '../files/weight.ts';
 import { accept, ById, command, duplicateId, edit, isResult, notFound, refuse } from '../handler.ts';
 import { addCost } from '../prints/usage-schema.ts';
 import { Parts, PlateIndex, PositiveMg } from '../quantities.ts';
@@ -12,10 +14,12 @@ import {
   entryOf,
   getPart,
   latestRevision,
+  type Library,
   libraryOf,
   lookUpPart,
   materialOf,
   partOf,
+  withFile,
 } from './plates.ts';
 import {
   isSamePlate,
@@ -176,17 +180,35 @@ export const setPlate = command(
 
 /**
  * Replaces a plate of a part, or its latest revision. The new one usually has the same layout, so it inherits the figures
- * that a person gave and that its file lacks.
+ * that a person gave and that its file lacks. If its weight suggests another layout, the quantity is a guess again.
  */
 export function revise(draft: Draft, id: Id, old: PlateRef, revision: PartPlate): void {
   const part = draft.get('parts', id);
   const replaced = entryOf(part, latestRevision(part, old));
   if (replaced === undefined || isSamePlate(replaced, revision)) return;
-  const { quantity, quantityFrom } =
-    revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person' ? replaced : revision;
+  const inherits = revision.quantityFrom === 'guess' && replaced.quantityFrom === 'person';
+  const { quantity, quantityFrom } = inherits ? replaced : revision;
+  const isInDoubt = inherits && !weighAlike(libraryOf(draft), replaced, revision);
   const weightMg = revision.weightMg ?? replaced.weightMg;
-  putPlate(draft, id, { ...revision, quantity, quantityFrom, weightMg, replacedBy: null });
+  putPlate(draft, id, {
+    ...revision,
+    quantity,
+    quantityFrom: isInDoubt ? 'guess' : quantityFrom,
+    weightMg,
+    replacedBy: null,
+  });
   putPlate(draft, id, { ...replaced, replacedBy: refOf(revision) });
+}
+
+/** A plate that is this many times as heavy as another probably holds more parts. */
+const OTHER_LAYOUT = 1.25;
+
+/** True if either weight is unknown. */
+function weighAlike(library: Library, ...plates: readonly PartPlate[]): boolean {
+  const weights = plates.map((one) =>
+    sumBy(withFile(library, one)?.filaments ?? [], (filament) => weightOf(filament, 'PLA') ?? 0),
+  );
+  return weights.includes(0) || Math.max(...weights) < OTHER_LAYOUT * Math.min(...weights);
 }
 
 export const mergeParts = command(

@@ -1,4 +1,5 @@
 /** Looks up a part's plates, and a plate's part. */
+import { distinct } from '../../lib/arrays.ts';
 import { materialFamily } from '../filaments/matching.ts';
 import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
@@ -71,9 +72,11 @@ export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | un
 export const partOf = (draft: Draft, plate: PlateRef): Part | undefined =>
   draft.find('parts', byFile(plate.fileId ?? '')).find((part) => entryOf(part, plate));
 
-/** The plates that can be printed: those in the library that no revision has replaced. */
-export const platesOf = (library: Library, part: Part | undefined): LibraryPlate[] =>
-  part?.plates.flatMap((entry) => (entry.replacedBy ? [] : (withFile(library, entry) ?? []))) ?? [];
+/** The plates that can be printed: those in the library that no revision has replaced. A revision takes its plate's place. */
+export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
+  const latest = part?.plates.map((one) => (one.replacedBy ? entryOf(part, latestRevision(part, one)) : one));
+  return distinct(latest ?? []).flatMap((entry) => (entry && withFile(library, entry)) ?? []);
+}
 
 /** The plate itself, unless a revision has replaced it. */
 export function latestRevision<T extends PlateRef>(part: Part | undefined, plate: T): T | FilePlate {
@@ -83,12 +86,14 @@ export function latestRevision<T extends PlateRef>(part: Part | undefined, plate
 
 type Amount = Pick<PlateFilament, 'material' | 'weightMg'> & Partial<PlateFilament>;
 
-/** The material of the filament that is used most, which is the part's own and not that of its supports. */
-export function mainMaterial(filaments: readonly Amount[]): string | null {
+/** The filament that is used most, which is the part's own and not that of its supports or lettering. */
+export function mainFilament<T extends Amount>(filaments: readonly T[]): T | undefined {
   const weight = (filament: Amount) => weightOf({ lengthMm: null, ...filament }, 'PLA') ?? 0;
   const sorted = filaments.length > 1 ? filaments.toSorted((a, b) => weight(b) - weight(a)) : filaments;
-  return sorted[0]?.material ?? null;
+  return sorted[0];
 }
+
+export const mainMaterial = (filaments: readonly Amount[]) => mainFilament(filaments)?.material ?? null;
 
 /** The main material of a library plate, or null if that is not known. */
 export function materialOf({ files }: Library, { fileId, plateIndex }: PlateRef): string | null {

@@ -5,7 +5,7 @@ import type { Filament, Printer, Spool } from '../model.ts';
 import { type Content, reportedContent, type SlotState } from '../machines/slot-states.ts';
 import type { BlockerOf } from './schema.ts';
 import { canFeed, type ToolNeed } from './requirements.ts';
-import { hasColour } from '../jobs/suitability.ts';
+import { colourSuits } from '../jobs/suitability.ts';
 
 /**
  * Compares a tool with a filament.
@@ -24,7 +24,7 @@ export function contentBlockers(
     const wants = isOtherPolymer ? sliced : (entry.material ?? sliced);
     if (wants !== null && materialFamily(wants) !== has) blockers.push({ code: 'material', wants, has });
   }
-  if (entry.colourRequired && entry.colour !== null && !hasColour(entry.colour, content))
+  if (entry.colour !== null && !colourSuits(entry, content))
     blockers.push({ code: 'colour', wants: entry.colour, has: content.colour ?? '' });
   return blockers;
 }

@@ -3,7 +3,7 @@ import { colourDistance, colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import type { Inventory } from '../jobs/allocation.ts';
 import { isAllowed } from './filament.ts';
-import { filamentSuits, suitsByTray, trayColour } from '../jobs/suitability.ts';
+import { filamentSuits, suitsByTray, trayColour, wantedKey } from '../jobs/suitability.ts';
 import type { SpoolWithFilament } from '../machines/slot-states.ts';
 import type { Filament, JobMaterial, Printer } from '../model.ts';
 import { freeOn } from '../spools/schema.ts';
@@ -97,7 +97,7 @@ export class SpoolFinder {
   #resultsFor(entry: JobMaterial) {
     let results = this.#byEntry.get(entry);
     if (results === undefined) {
-      const key = JSON.stringify([entry.material, entry.colour, entry.colourRequired]);
+      const key = wantedKey(entry);
       results = { matches: this.#matches.get(key) ?? { byPrinter: new Map() } };
       this.#matches.set(key, results.matches);
       this.#byEntry.set(entry, results);
