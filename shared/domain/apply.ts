@@ -25,7 +25,7 @@ import { reviewTrials } from './dispatch/trial.ts';
 import { reviewEjections } from './ejection/handlers.ts';
 import { enqueue, eventsIn } from './notifications/outbox.ts';
 import { followParts } from './orders/choices.ts';
-import { checkOwnedEdit, reviewOutput } from './orders/output.ts';
+import { checkOwnedEdit, followChoices, reviewOutput } from './orders/output.ts';
 import { guardParts } from './parts/access.ts';
 import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
@@ -132,6 +132,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   const parts = changedParts(draft);
   followParts(draft, parts);
   followPlates(draft, parts, meta, isUndo);
+  followChoices(draft, parts);
   settle(draft, parts, meta, isUndo);
   excludeOtherColours(draft);
   return answer;

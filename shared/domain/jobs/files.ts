@@ -21,7 +21,6 @@ import {
   libraryOf,
   type LibraryPlate,
   lookUpPart,
-  mainFilament,
   mainMaterial,
   materialOf,
   partOf,
@@ -43,7 +42,6 @@ import {
   type Variant,
   bestFor,
   chooseVariant,
-  statedColour,
   variantOf,
   variantsOf,
 } from './variants.ts';
@@ -198,7 +196,7 @@ function hasOwnColour(draft: Draft, job: Job): (entry: JobMaterial) => boolean {
 }
 
 /** Makes a variant the job's own plate. */
-function withVariant(draft: Draft, job: Job, variant: Variant): Job {
+export function withVariant(draft: Draft, job: Job, variant: Variant): Job {
   const { jobTools: _, materials, ...fields } = variant;
   const tools = jobToolsOf(variant);
   const file = draft.get('files', variant.fileId ?? '');
@@ -251,14 +249,8 @@ export function withCurrentPlate(draft: Draft, given: Job): Job {
   if (plate === undefined) return { ...job, fileId: null, plateIndex: null };
   if (isSamePlate(plate, job)) return withPrintersPlate(draft, { ...job, partsPerPlate: plate.quantity });
   const isRevision = isSamePlate(plate, latestRevision(part, preferred));
-  const isOwnColour = hasOwnColour(draft, job);
-  // As in `followChoice`, an order or a product keeps its main colour.
-  const isOrdered = (one: JobMaterial) =>
-    isOwned(job) &&
-    one.colourRequired &&
-    one.tool === mainFilament(job.materials)?.tool &&
-    !plate.filaments.map(statedColour).includes(one.colour);
-  const keepsColour = (one: JobMaterial) => !isRevision || isOrdered(one) || isOwnColour(one);
+  // The colours of an order or of stock follow what was asked for, in `followChoices`.
+  const keepsColour = isRevision && !isOwned(job) ? hasOwnColour(draft, job) : undefined;
   const variant = variantOf(job, inOwnMaterial(library, job, plate), keepsColour);
   return withPrintersPlate(
     draft,

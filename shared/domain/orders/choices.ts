@@ -1,11 +1,12 @@
 /** The part, material and colour that a line or a product asks for. */
 import { z } from 'zod';
-import { lowestBy } from '../../lib/arrays.ts';
+import { distinct, lowestBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { edit } from '../handler.ts';
 import { missingFromPlate, resolveFiles } from '../jobs/files.ts';
 import { resolveMaterials } from '../jobs/materials.ts';
+import type { JobMaterial } from '../jobs/schema.ts';
 import { isComplete, materialsOf } from '../jobs/variants.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
@@ -22,7 +23,7 @@ import {
   partOf,
 } from '../parts/plates.ts';
 import { choiceOf, type PartChoice, refOf } from '../parts/schema.ts';
-import { inMainMaterial, type Wanted } from '../parts/stock.ts';
+import { inMainMaterial, madeOf, sameAs, type Wanted } from '../parts/stock.ts';
 import { PlateIndex, PositiveMg } from '../quantities.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -48,14 +49,17 @@ export function jobInputsOf(draft: Draft, choice: PartChoice) {
   const inputs = { part, fileId, plateIndex, material };
   const stated = materialsOf(filaments, draft.settings).filter(isComplete);
   if (stated.length < 2) return { ...inputs, colour };
-  const main = mainFilament(stated);
   return {
     ...inputs,
-    material: canBeSame(material, main?.material ?? null) ? null : material,
-    ...(colour !== null && {
-      materials: stated.map((one) => (one === main ? { ...one, colour, colourRequired: true } : one)),
-    }),
+    material: canBeSame(material, mainMaterial(stated)) ? null : material,
+    ...(colour !== null && { materials: withColour(stated, colour) }),
   };
+}
+
+/** Gives the main filament a choice's colour, if it names one. */
+export function withColour(materials: readonly JobMaterial[], colour: string | null): JobMaterial[] {
+  const main = colour === null ? undefined : mainFilament(materials);
+  return materials.map((one) => (one === main ? { ...one, colour, colourRequired: true } : one));
 }
 
 /** Stores the weight of a choice's default plate, unless that is known already. */
@@ -151,14 +155,16 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
 /** Like `followPlate`. A material or colour that was left to the plate is written down if the plate now has another. */
 function followChoice<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const { anyColour } = draft.settings;
-  const [asked] = wantedBy(before, choice, anyColour);
-  const { material = null, colour = null, colourRequired = false } = asked ?? {};
+  const asked = wantedBy(before, choice, anyColour);
+  const { material = null, colour = null, colourRequired = false } = asked[0] ?? {};
   const wantedNow = (one: PartChoice) => wantedBy(libraryOf(draft), one, anyColour);
   const moved = followPlate(draft, before, choice);
   // The material decides the plate, and so which colour that has.
   const next = canBeSame(material, mainMaterial(wantedNow(moved))) ? moved : { ...moved, material };
-  const isRecoloured = colourRequired && !wantedNow(next).some((one) => one.colour === colour);
-  return isRecoloured ? { ...next, colour } : next;
+  const current = wantedNow(next);
+  // Another of the same colours may be the main one on a plate that has about as much of each.
+  const isSame = current[0]?.colour === colour || sameAs(madeOf(asked))(madeOf(current));
+  return colourRequired && !isSame ? { ...next, colour } : next;
 }
 
 /** Like `followChoice`. It also takes the part's new name, unless it has its own. */
@@ -187,19 +193,20 @@ const followSold = (draft: Draft, before: Library, { parts, colours }: Product) 
 export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   if (parts.size === 0) return;
   const before = libraryBefore(draft);
-  for (const key of [...parts].map(byPart)) {
-    for (const product of draft.find('products', key))
-      edit(draft, 'products', product.id, { parts: followSold(draft, before, product) });
-    // A closed order's job may be printing still, or be reopened.
-    const owners = draft.find('jobs', key).flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
-    for (const order of new Set([...draft.find('orders', key), ...owners])) {
-      const items = order.items.map((item) => followOrdered(draft, before, item));
-      if (isSameValue(items, order.items)) continue;
-      edit(draft, 'orders', order.id, {
-        items,
-        lines: order.lines.map((line) => followOrdered(draft, before, line)),
-      });
-      for (const { jobs, part } of items) for (const job of jobs) edit(draft, 'jobs', job, { part });
-    }
+  // Each record is followed once, since `before` says nothing about the part that it has moved to.
+  const findAll = <T extends 'products' | 'orders' | 'jobs'>(table: T) =>
+    distinct([...parts].flatMap((part) => draft.find(table, byPart(part))));
+  for (const product of findAll('products'))
+    edit(draft, 'products', product.id, { parts: followSold(draft, before, product) });
+  // A closed order's job may be printing still, or be reopened.
+  const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
+  for (const order of distinct([...findAll('orders'), ...owners])) {
+    const items = order.items.map((item) => followOrdered(draft, before, item));
+    if (isSameValue(items, order.items)) continue;
+    edit(draft, 'orders', order.id, {
+      items,
+      lines: order.lines.map((line) => followOrdered(draft, before, line)),
+    });
+    for (const { jobs, part } of items) for (const job of jobs) edit(draft, 'jobs', job, { part });
   }
 }
