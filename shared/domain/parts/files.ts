@@ -1,8 +1,7 @@
 /** Keeps parts in step with the library: every sliced plate belongs to one, from its upload until its file is deleted. */
 import { newRecord } from '../fields.ts';
-import type { LibraryFile, Plate } from '../files/schema.ts';
+import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
-import { materialsOf } from '../jobs/variants.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Entities } from '../model.ts';
 import { isActive } from '../orders/schema.ts';
@@ -19,7 +18,6 @@ import {
   latestRevision,
   type Library,
   libraryOf,
-  type LibraryPlate,
   mainMaterial,
   partOf,
   platesFor,
@@ -97,6 +95,9 @@ function removePlates(draft: Draft, part: Part, fileId: Id): void {
     putPlate(draft, part.id, { ...last, replacedBy: null });
 }
 
+/** Supports in another material do not count. */
+const colourCount = (filaments: readonly PlateFilament[] = []) => inMainMaterial(filaments).length;
+
 /** The records that may need a file. A `Shop` qualifies. */
 type Work = {
   readonly [T in 'jobs' | 'prints' | 'orders' | 'products' | 'printers']: {
@@ -116,9 +117,10 @@ export function checkDeletable(
 ): Refusal | null {
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const needsFile = (choice: Partial<PartChoice>, printer: Id | null = null) => {
-    const colourCount = (plate?: LibraryPlate) => inMainMaterial(materialsOf(plate?.filaments ?? [])).length;
-    const wantedCount = colourCount(defaultPlate(library, choice));
-    const plates = platesFor(library, choice).filter((plate) => colourCount(plate) === wantedCount);
+    const wantedCount = colourCount(defaultPlate(library, choice)?.filaments);
+    const plates = platesFor(library, choice).filter(
+      ({ filaments }) => colourCount(filaments) === wantedCount,
+    );
     const fitting = plates.filter(({ file }) =>
       active.some((one) => one.id === (printer ?? one.id) && fitsFile(file, one)),
     );

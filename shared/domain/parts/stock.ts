@@ -12,7 +12,7 @@ export type Wanted = Pick<JobMaterial, 'material' | 'colour' | 'colourRequired'>
 type Used = Omit<Wanted, 'colourRequired'> & Readonly<{ hex?: string | null }>;
 
 /** Leaves out the filaments of supports and inlays. */
-export function inMainMaterial<T extends Used>(filaments: readonly T[]): T[] {
+export function inMainMaterial<T extends Pick<Used, 'material' | 'weightMg'>>(filaments: readonly T[]): T[] {
   const main = mainMaterial(filaments);
   return filaments.filter(({ material }) => canBeSame(material, main));
 }
