@@ -80,7 +80,7 @@ function withPlates(shop: Records, gaps: readonly Readonly<{ job: Job; printer: 
   return { ...shop, files, parts };
 }
 
-const modelOf = ({ maker, model }: Printer) => `${maker} ${model}`;
+export const modelOf = ({ maker, model }: Printer) => `${maker} ${model}`;
 
 const slicedFor = (file: LibraryFile, printer: Printer): LibraryFile => ({
   ...file,

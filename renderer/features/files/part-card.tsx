@@ -2,7 +2,6 @@ import { HardDrive, TriangleAlert } from 'lucide-react';
 import { memo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { LibraryFile } from '#shared/domain/model.ts';
-import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct, sum } from '#shared/lib/arrays.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -11,7 +10,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { partHref } from './parts.ts';
-import { describeHolders, modelsOf, type PartRow } from './selectors.ts';
+import { describeHolders, modelsFor, type PartRow } from './selectors.ts';
 import { PartThumbnail } from './thumbnail.tsx';
 
 export type RowProps = Readonly<{ row: PartRow }>;
@@ -47,16 +46,18 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
   );
 });
 
-/** The shop's printer models that can print the plates. A plate that fits none shows the model that it is sliced for. */
+/** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */
 export function Models({ plates }: Pick<PartRow, 'plates'>) {
   const { t, modelName } = useTranslator();
-  const models = modelsOf(useTable('printers'));
-  const names = plates.flatMap(({ file: { printerModel } }) => {
-    if (printerModel === null) return t('files.anyPrinter');
-    const fitting = models.filter(({ printer }) => fitsModel(printerModel, printer));
-    return fitting.length > 0 ? fitting.map(({ name }) => name) : modelName(printerModel);
+  const printers = useTable('printers');
+  const names = plates.flatMap((plate) => {
+    const { printerModel } = plate.file;
+    const models = modelsFor(printers, plate);
+    const usable = models.filter(({ blockers }) => blockers.length === 0).map(({ name }) => name);
+    if (printerModel === null) return usable.length === models.length ? t('files.anyPrinter') : usable;
+    return models.length > 0 ? usable : modelName(printerModel);
   });
-  const text = distinct(names).join(', ');
+  const text = distinct(names).join(', ') || t('files.noPrinter');
   return (
     <span className="truncate" title={text}>
       {text}

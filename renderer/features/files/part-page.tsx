@@ -3,7 +3,6 @@ import { useMemo } from 'react';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
-import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
@@ -25,7 +24,7 @@ import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
 import { useLibrary, useMayChange, useShownPart } from './parts.ts';
 import { PlateDetails } from './plate-details.tsx';
-import { historyOf, modelsOf, type PartRow, rowOf } from './selectors.ts';
+import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors.ts';
 import { Suggestions } from './suggestions.tsx';
 import { PartThumbnail } from './thumbnail.tsx';
 import { PickFilesButton } from './uploads/file-picker.tsx';
@@ -110,9 +109,11 @@ export function PartPage() {
 
 function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
   const { t, andList } = useTranslator();
-  const lacking = modelsOf(useTable('printers'))
-    .filter(({ printer }) => !plates.some(({ file }) => fitsModel(file.printerModel, printer)))
-    .map(({ name }) => name);
+  const printers = useTable('printers');
+  const models = plates.flatMap((plate) => modelsFor(printers, plate));
+  const lacking = [...modelsOf(printers).keys()].filter(
+    (model) => !models.some(({ name, blockers }) => name === model && blockers.length === 0),
+  );
   return (
     <p className="muted">{lacking.length > 0 && t('files.page.lacking', { models: andList(lacking) })}</p>
   );

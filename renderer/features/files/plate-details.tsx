@@ -1,3 +1,5 @@
+import { TriangleAlert } from 'lucide-react';
+import { formatBlockers } from '#shared/contract/blocker-messages.ts';
 import { mayBeCut, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
@@ -5,16 +7,18 @@ import { latestRevision, type LibraryPlate } from '#shared/domain/parts/plates.t
 import { isSameSetup } from '#shared/domain/parts/suggestions.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { groupBy } from '#shared/lib/maps.ts';
 import { Fact } from '../../components/fact.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { Runs } from '../today/buttons.tsx';
 import { AcceptFile, PlateMenu } from './file-actions.tsx';
 import { Holders, Tags } from './part-card.tsx';
 import { useMayChange } from './parts.ts';
 import { PlateQuantity } from './plate-quantity.tsx';
-import type { PartRow } from './selectors.ts';
+import { modelsFor, type PartRow } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
@@ -51,6 +55,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <summary className="muted truncate">{name}</summary>
           <FileDetails file={file} />
         </details>
+        {plate.replacedBy === null && <PlateBlockers plate={plate} />}
         {!file.acceptedAsWhole && mayBeCut(file) && <AcceptFile file={file} />}
         <InlineNotice scope={`file:${file.id}`} />
       </div>
@@ -60,6 +65,21 @@ export function PlateDetails({ row, plate }: PlateProps) {
         <PlateMenu row={row} plate={plate} />
       </div>
     </section>
+  );
+}
+
+/** Why models that the plate is sliced for cannot print it, and what to do about that. */
+function PlateBlockers({ plate }: Pick<PlateProps, 'plate'>) {
+  const translator = useTranslator();
+  const { t, andList } = translator;
+  const blocked = modelsFor(useTable('printers'), plate).filter(({ blockers }) => blockers.length > 0);
+  return [...groupBy(blocked, ({ blockers }) => formatBlockers(translator, blockers))].map(
+    ([reason, models]) => (
+      <p key={reason} className="printer-alert">
+        <TriangleAlert size={14} />
+        {t('files.page.blocked', { models: andList(models.map(({ name }) => name)), reason })}
+      </p>
+    ),
   );
 }
 

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
-import { part, plateFile } from '#shared/domain/testing/parts.ts';
+import { platesOf } from '#shared/domain/parts/plates.ts';
+import { connect } from '#shared/domain/testing/connected.ts';
+import { file, fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
+import { part, partOfFiles, plateFile } from '#shared/domain/testing/parts.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
-import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
+import { printer, ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import {
   describeHolders,
@@ -10,6 +12,7 @@ import {
   findParts,
   foldersOf,
   historyOf,
+  modelsFor,
   openFolder,
   rowsOf,
 } from './selectors.ts';
@@ -45,6 +48,30 @@ it('lists each part once, and finds it by any of its files', () => {
   expect(find({ tag: 'Acme' })).toEqual(['clip 2']);
   expect(find({ folder: 'Cables' })).toEqual(['clip 2']);
   expect(find({ folder: '' })).toEqual(['clip 10', 'Box', 'clip 2']);
+});
+
+it.each([
+  ['nothing', {}, []],
+  ['its format', { format: 'bgcode' as const }, ['format']],
+  ['its nozzle', { nozzleUm: 800 }, ['nozzle']],
+  ['nothing if one printer has its nozzle', { nozzleUm: 600 }, []],
+  [
+    'its size',
+    { plates: [plate({ requiredVolume: { widthMm: 9, depthMm: 9, heightMm: 300 } })] },
+    ['volume'],
+  ],
+])("keeps a plate from its model's printers for %s", (_, fields, codes) => {
+  const shop = new ShopFixture().do(
+    printer('P1', { model: 'MK4S', nozzlesUm: [400], heightMm: 220 }),
+    printer('P2', { model: 'MK4S', nozzlesUm: [600], heightMm: 220 }),
+    printer('P3', { model: 'MINI' }),
+    connect('P1'),
+    connect('P2'),
+    file('clip', { printerModel: 'MK4S', ...fields }),
+    partOfFiles('clip', 'clip'),
+  );
+  const models = platesOf(shop, shop.parts.get('clip')).flatMap((one) => modelsFor(shop.printers, one));
+  expect(models).toMatchObject([{ name: 'MK4S', blockers: codes.map((code) => ({ code })) }]);
 });
 
 it('lists folders, and leaves one that has lost its last file', () => {

@@ -1,13 +1,21 @@
 /** Searches and sorts the parts in the library. A part has the folders and tags of its files. */
 import type { Health } from '#shared/contract/health.ts';
+import { newRecord } from '#shared/domain/fields.ts';
+import { jobFields } from '#shared/domain/jobs/schema.ts';
 import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
+import { materialsOf } from '#shared/domain/jobs/variants.ts';
 import { ownModelName } from '#shared/domain/machines/models.ts';
-import type { Job, LibraryFile, Shop } from '#shared/domain/model.ts';
+import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
+import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
+import type { Job, LibraryFile, Printer, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
 import { isListed, type Part } from '#shared/domain/parts/schema.ts';
 import { countOf } from '#shared/domain/parts/stock.ts';
+import { needsSlicing } from '#shared/domain/preflight/blockers.ts';
+import { compatibilityBlockers } from '#shared/domain/preflight/compatibility.ts';
+import { requirementsOf } from '#shared/domain/preflight/requirements.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
-import { distinct, distinctBy } from '#shared/lib/arrays.ts';
+import { distinct, lowestBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
@@ -95,15 +103,41 @@ export function findParts(
   return sortRows(found, (row) => sortKeys(row)[order.column], order.descending, collator.compare);
 }
 
-/** One printer of each model in the shop, with the model's name. */
+/** The shop's printers, by the name of their model. */
 export const modelsOf = weakMemo((printers: Shop['printers']) =>
-  distinctBy(
-    [...printers.values()]
-      .filter(({ retired, model }) => !retired && model !== '')
-      .map((printer) => ({ printer, name: ownModelName(printer) })),
-    ({ name }) => name,
+  groupBy(
+    [...printers.values()].filter(({ retired, model }) => !retired && model !== ''),
+    ownModelName,
   ),
 );
+
+/** The models that a plate is sliced for. Each has no blockers if one of its printers can print the plate. */
+export function modelsFor(printers: Shop['printers'], { file, plateIndex, filaments }: LibraryPlate) {
+  // Preflight judges jobs, so this one asks for nothing but the plate.
+  const job = newRecord(jobFields, {
+    id: '',
+    file: file.name,
+    fileId: file.id,
+    plateIndex,
+    printerModel: file.printerModel,
+    nozzleUm: file.nozzleUm,
+    materials: materialsOf(filaments).map((entry) => ({ ...entry, weightMg: 0 })),
+    weightMg: 0,
+    rank: 0,
+    createdAt: 0,
+  });
+  const check = (printer: Printer) => {
+    const machine = printer.connection?.machine ?? UNKNOWN_MACHINE;
+    const requirements = requirementsOf(job, file, printer, machine);
+    const all = compatibilityBlockers(requirements, job, printer, machine, [job]);
+    const blockers = all.filter((blocker) => needsSlicing(blocker) || blocker.code === 'nozzle');
+    return { name: ownModelName(printer), printer, blockers };
+  };
+  return [...modelsOf(printers).values()].flatMap((ofModel) => {
+    const checked = ofModel.filter((printer) => fitsModel(file.printerModel, printer)).map(check);
+    return lowestBy(checked, ({ blockers }) => blockers.length).slice(0, 1);
+  });
+}
 
 /** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */
 export const foldersOf = weakMemo(

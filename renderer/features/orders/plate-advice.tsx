@@ -2,20 +2,37 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
-import { missingPlates } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates, modelOf } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useTable } from '../../store/replica/replica-store.ts';
 import { forecastStore } from '../dispatch/plan-store.ts';
+import { partHref, useLibrary } from '../files/parts.ts';
+import { modelsFor } from '../files/selectors.ts';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
 export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates; now: number }>) {
   const translator = useTranslator();
+  const library = useLibrary();
+  const printers = useTable('printers');
+  const hasBlockedPlate = (part: string) =>
+    platesOf(library, findPart(library, part))
+      .flatMap((plate) => modelsFor(printers, plate))
+      .some(({ printer, blockers }) => blockers.length > 0 && missing.models.includes(modelOf(printer)));
   return (
     <div className="button-row plate-advice">
       <p className="hint">
         {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
       </p>
+      {missing.parts
+        .filter(({ id }) => hasBlockedPlate(id))
+        .map(({ id, name }) => (
+          <a key={id} href={partHref(id)}>
+            {translator.t('estimate.blockedPlate', { name })}
+          </a>
+        ))}
       {missing.parts.map(({ id, name }) => (
         <PickFilesButton
           key={id}

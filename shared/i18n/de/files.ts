@@ -59,6 +59,7 @@ export const files: Translation<typeof english> = {
   },
   inStock: '{{number}} auf Lager',
   anyPrinter: 'Jeder Drucker',
+  noPrinter: 'Kein Drucker',
   rename: 'Umbenennen',
   split: 'Als eigenes Teil abtrennen',
   merge: {
@@ -113,7 +114,8 @@ export const files: Translation<typeof english> = {
     repeats: 'insgesamt {{objects}} in {{times}} Durchgängen',
     missing: 'Nicht gefunden',
     file: 'Datei',
-    lacking: 'Noch keine Platte für {{models}}.',
+    lacking: 'Noch keine nutzbare Platte für {{models}}.',
+    blocked: 'Nicht druckbar auf {{models}}: {{reason}}',
     revisions_one: '1 frühere Version',
     revisions_other: '{{count}} frühere Versionen',
     useAgain: 'Wieder verwenden',

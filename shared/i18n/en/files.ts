@@ -55,6 +55,7 @@ export const files = {
   },
   inStock: '{{number}} in stock',
   anyPrinter: 'Any printer',
+  noPrinter: 'No printer',
   rename: 'Rename',
   split: 'Split off as its own part',
   merge: {
@@ -105,7 +106,8 @@ export const files = {
     repeats: '{{objects}} in total, over {{times}} rounds',
     missing: 'Not found',
     file: 'File',
-    lacking: 'No plate yet for {{models}}.',
+    lacking: 'No usable plate yet for {{models}}.',
+    blocked: 'Cannot be printed on {{models}}: {{reason}}',
     revisions_one: '1 earlier revision',
     revisions_other: '{{count}} earlier revisions',
     useAgain: 'Use this again',
