@@ -1,4 +1,4 @@
-/** Short labels for a job's copies, materials, weight and priority. */
+/** Short labels for a job's copies, materials and priority. */
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { JobMaterial } from '#shared/domain/jobs/schema.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
@@ -27,14 +27,6 @@ export function formatJobProgress(translator: Translator, job: Job): string {
     ...(failed > 0 && rejectedParts === 0 ? [t('parts.failed', { count: failed })] : []),
   ].join(', ');
 }
-
-/** How many of the job's own plate it takes. `copies` also counts other printers' plates, which have other sizes. */
-export const plateCount = ({ copies, parts, rejectedParts, partsPerPlate }: Job): number =>
-  parts === null ? copies : Math.ceil((parts + rejectedParts) / partsPerPlate);
-
-/** Returns the rounded weight of all copies. */
-export const formatJobWeight = ({ roundedWeight }: Translator, job: Job): string =>
-  roundedWeight(plateCount(job) * job.weightMg);
 
 /** Returns `80 g PLA Red`, noting if the colour is only preferred, or `80 g from S-0001`. */
 export function formatMaterialNeed(translator: Translator, need: Partial<JobMaterial>): string {

@@ -2,6 +2,7 @@
  * What the planner expects, and what it asks of people. Both cover printers that are started by hand too, and yield
  * often so that the caller can run them in time slices. Times are epoch milliseconds.
  */
+import type { Variant } from '../domain/jobs/variants.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Printer } from '../domain/model.ts';
 import { reportsFilament } from '../domain/preflight/filament.ts';
@@ -58,6 +59,8 @@ export type TimelineEntry = Readonly<{
 export type Forecast = Readonly<{
   /** Each printer's running and planned prints in order of time, by printer id. */
   timelines: ReadonlyMap<Id, readonly TimelineEntry[]>;
+  /** The plate of each planned print, by job id. */
+  plates: ReadonlyMap<Id, readonly Variant[]>;
   /** The outlook of each open job, by job id. Every screen and the API take expected finish and lateness from here. */
   jobs: ReadonlyMap<Id, Outlook>;
   /** The jobs that are late, earliest due date first. */
@@ -218,6 +221,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   const awaited = yield* awaitingSpool(model);
   const quiet = periodsOf(settings.quietHours, settings.timeZone, now, CALENDAR_DAYS);
   const timelines = new Map<Id, TimelineEntry[]>();
+  const plates = new Map<Id, Variant[]>();
   const freeAt = new Map<PrinterState, number>();
   const schedule = (state: PrinterState, at: number) =>
     freeAt.set(state, isAutomatic(state.printer) ? nextOutside(quiet, at) : at);
@@ -262,6 +266,9 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
         byHand: !automatic,
         loads,
       });
+      const ofJob = plates.get(job.id) ?? [];
+      ofJob.push(variant);
+      plates.set(job.id, ofJob);
       schedule(match.printer, match.printer.freeAt);
       idle.delete(match.printer);
       prints += 1;
@@ -279,7 +286,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
   for (;;) {
     const at = Math.min(now + HORIZON_MS, ...freeAt.values());
     if (at === now + HORIZON_MS || prints >= MAX_PRINTS)
-      return { timelines, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
+      return { timelines, plates, ...(yield* summarise(model, timelines, { horizon: at, inService, idle })) };
     const free = model.printers.filter((state) => freeAt.get(state) === at);
     // A printer that gets no job tries again, since another may be using the spool that it needs.
     const retryAt = nextWithin(staffed, isWithin(staffed, at) ? at + DAY_MS / 4 : at);

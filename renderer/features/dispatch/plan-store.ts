@@ -5,12 +5,14 @@ import { dispatchHalt } from '#shared/contract/health-messages.ts';
 import { type Agenda, agenda, forecast } from '#shared/dispatch/forecast.ts';
 import { planDispatch, shopWait } from '#shared/dispatch/planner.ts';
 import { previewStarts } from '#shared/dispatch/preview.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { createSlicedStore, type SlicedStore } from '../../lib/sliced-store.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { getLiveShop, subscribeToLiveShop } from '../../store/live/use-live-shop.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { totalsOf } from '../jobs/totals.ts';
 import { availabilityKey, countAutomatic, type ShopInput, toPlanInput } from './selectors.ts';
 
 const getHalt = () => dispatchHalt(useReplica.getState().health);
@@ -93,6 +95,12 @@ export const usePlan = <T>(select: (plan: NonNullable<ReturnType<typeof planStor
 
 /** A job's expected finish and lateness. Null until the forecast knows it, and once it has ended. */
 export const useOutlook = (job: string) => useSelection(forecastStore, ({ jobs }) => jobs.get(job) ?? null);
+
+/** A job's plates, weight and print time. They are from the records that the forecast saw, so that no print counts twice. */
+export const useTotals = (job: Job) =>
+  useSelection(forecastStore, ({ input: { shop }, plates }) =>
+    totalsOf(shop.jobs.get(job.id) ?? job, shop.prints, plates),
+  );
 
 /** Selects plain data from the spool changes, starts and next jobs. Null until they have been computed. */
 export const useAgenda = <T>(select: (agenda: Agenda) => T): T | null => useSelection(agendaStore, select);

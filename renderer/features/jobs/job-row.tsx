@@ -9,18 +9,19 @@ import { OneLine } from '../../components/one-line.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
-import { formatJobWeight, formatPriority } from '../../lib/format-job.ts';
+import { formatPriority } from '../../lib/format-job.ts';
 import { routeHref } from '../../shell/route.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
+import { useTotals } from '../dispatch/plan-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { formatOwner } from '../orders/job-owner.tsx';
 import { reportedProgressOf } from '../printers/progress-selectors.ts';
 import { useSubmitter } from './approval.tsx';
 import { JobFinish, JobLateness } from './job-times.tsx';
-import { type JobColumn, partsOf, printTimeOf } from './list-selectors.ts';
+import { type JobColumn, partsOf } from './list-selectors.ts';
 import { MaterialChips } from './material-chips.tsx';
 import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
 import { useWaiting } from './use-waiting.ts';
@@ -32,11 +33,10 @@ export type JobProps = Readonly<{ job: Job }>;
  * @param hasEnded whether the table lists closed jobs, which have an end instead of an expected finish
  */
 export function jobColumns(
-  translator: Translator,
+  { t }: Translator,
   hasEnded: boolean,
   Actions: ComponentType<JobProps>,
 ): Column<Job, JobColumn>[] {
-  const { t, printTime } = translator;
   const header = (id: Exclude<JobColumn, 'customer'>) => ({
     id,
     sortKey: id,
@@ -67,18 +67,13 @@ export function jobColumns(
       cell: (job) => (
         <>
           <JobMaterials job={job} />
-          <p className="job-detail">{formatJobWeight(translator, job)}</p>
+          <p className="job-detail">
+            <JobWeight job={job} />
+          </p>
         </>
       ),
     },
-    {
-      ...header('time'),
-      width: '5.8rem',
-      cell(job) {
-        const time = printTimeOf(job);
-        return time !== null && printTime(time);
-      },
-    },
+    { ...header('time'), width: '5.8rem', cell: (job) => <PrintTime job={job} /> },
     {
       ...header('finish'),
       label: finishLabel(hasEnded),
@@ -132,6 +127,18 @@ function Parts({ job }: JobProps) {
       </p>
     </>
   );
+}
+
+export function JobWeight({ job }: JobProps) {
+  const { roundedWeight } = useTranslator();
+  const totals = useTotals(job);
+  return totals && roundedWeight(totals.weightMg);
+}
+
+function PrintTime({ job }: JobProps) {
+  const { printTime } = useTranslator();
+  const ms = useTotals(job)?.ms ?? null;
+  return ms !== null && printTime(ms);
 }
 
 function Byline({ job }: JobProps) {

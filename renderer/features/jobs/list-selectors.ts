@@ -5,8 +5,8 @@ import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { plateCount } from '../../lib/format-job.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
+import { totalsOf } from './totals.ts';
 
 export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
@@ -37,7 +37,10 @@ export type JobOrder = SortOrder<JobColumn>;
 
 /** `forecast` is null until it has been computed. `self` is the id of the person who is signed in. */
 export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
-  Readonly<{ forecast: Pick<Forecast, 'jobs' | 'timelines'> | null; self: string | null | undefined }>;
+  Readonly<{
+    forecast: Pick<Forecast, 'jobs' | 'timelines' | 'plates'> | null;
+    self: string | null | undefined;
+  }>;
 
 /** Only this many jobs in trouble go first, so that the head of the queue stays in view. The filters show them all. */
 const MAX_RAISED = 5;
@@ -93,10 +96,6 @@ export function matchingJobs(
 /** The good parts that a job is to give. */
 export const partsOf = ({ parts, copies, partsPerPlate }: Job): number => parts ?? copies * partsPerPlate;
 
-/** The print time of all copies in milliseconds, or null if it is not known. */
-export const printTimeOf = (job: Job): number | null =>
-  job.estimateSeconds === null ? null : job.estimateSeconds * plateCount(job) * 1_000;
-
 function sortValue(job: Job, column: JobColumn, context: ListContext): number | string | null {
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
   switch (column) {
@@ -113,7 +112,7 @@ function sortValue(job: Job, column: JobColumn, context: ListContext): number | 
     case 'filament':
       return `${materialsOf(job, context).join()} ${job.colour ?? ''}`;
     case 'time':
-      return printTimeOf(job);
+      return totalsOf(job, context.prints, context.forecast?.plates)?.ms ?? null;
     case 'finish':
       return job.completedAt ?? outlook?.finishAt ?? null;
     case 'due':

@@ -17,19 +17,13 @@ import { FileName } from '../../../components/file-name.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Deadline, Timestamp, useNow } from '../../../components/time.tsx';
-import {
-  formatJobProgress,
-  formatJobWeight,
-  formatPriority,
-  formatRunOut,
-  plateCount,
-} from '../../../lib/format-job.ts';
+import { formatJobProgress, formatPriority, formatRunOut } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { openDialog } from '../../../store/ui-store.ts';
-import { useOutlook, usePlan } from '../../dispatch/plan-store.ts';
+import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { PickFilesButton } from '../../files/uploads/file-picker.tsx';
@@ -41,9 +35,9 @@ import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
 import { JobActions } from '../job-actions.tsx';
 import { AnyColourButton, ColourNote } from '../job-colour.tsx';
-import { JobMaterials } from '../job-row.tsx';
+import { JobMaterials, JobWeight } from '../job-row.tsx';
 import { JobFinish, JobLateness } from '../job-times.tsx';
-import { partsOf, printTimeOf } from '../list-selectors.ts';
+import { partsOf } from '../list-selectors.ts';
 import { bestStart } from '../queue-selectors.ts';
 import { useQueue } from '../queue-store.ts';
 import { isOpen, queuedJobs } from '../selectors.ts';
@@ -110,7 +104,7 @@ function Overview({ job }: JobProps) {
   const done = job.goodParts;
   const wanted = partsOf(job);
   const progress = formatJobProgress(translator, { ...job, parts: wanted });
-  const time = printTimeOf(job);
+  const time = useTotals(job)?.ms ?? null;
   const open = isOpen(job.status);
   return (
     <section className="card job-overview" aria-label={t('jobs.columns.status')}>
@@ -239,7 +233,9 @@ function Details({ job }: JobProps) {
   const models = variantsOf(library, job).flatMap(({ printerModel }) => printerModel ?? []);
   const place = useReplica(({ tables }) => queuedJobs(tables.jobs).indexOf(job) + 1);
   const { estimateSeconds, nozzleUm, printer } = job;
-  const plates = plateCount(job);
+  const { plates = 0, weightMg, ms } = useTotals(job) ?? {};
+  const areAlike =
+    weightMg === plates * job.weightMg && (ms ?? 0) === plates * (estimateSeconds ?? 0) * 1_000;
   const perPlate = [roundedWeight(job.weightMg), estimateSeconds && printTime(estimateSeconds * 1_000)];
   return (
     <section className="card page-part" aria-labelledby="job-details">
@@ -247,10 +243,10 @@ function Details({ job }: JobProps) {
       <dl className="job-list">
         <Fact name={t('jobFiles.part')}>{part && <a href={partHref(part.id)}>{part.name}</a>}</Fact>
         <Fact name={t('jobs.columns.filament')}>
-          <JobMaterials job={job} /> {formatJobWeight(translator, job)} <ColourNote job={job} />
+          <JobMaterials job={job} /> <JobWeight job={job} /> <ColourNote job={job} />
         </Fact>
         <Fact name={t('parts.plates')}>
-          {plates > 1 ? `${number(plates)} × ${perPlate.filter(Boolean).join(', ')}` : ''}
+          {plates > 1 ? number(plates) + (areAlike ? ` × ${perPlate.filter(Boolean).join(', ')}` : '') : ''}
         </Fact>
         <Fact name={t('forms.fields.file')}>{job.file !== job.name && <FileName file={job.file} />}</Fact>
         <Fact name={t('forms.fields.printer')}>
