@@ -35,7 +35,7 @@ export const OrderFigures = z.object({
   ...outlook,
   missingPlates: MissingPlates.nullish().meta({
     description:
-      'Null if no plate would help. Only in an estimate, and in a late order that is read by its ID.',
+      'Null if no plate would help. Only in an estimate, and in a late or blocked order that is read by its ID.',
   }),
   wantedParts: z.int(),
   goodParts: z.int().meta({ description: 'Printed or taken from stock.' }),

@@ -11,10 +11,14 @@ import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
 import { type Forecast, forecast, type TimelineEntry } from './forecast.ts';
 import type { PlanInput, Records } from './model.ts';
-import { awaitedJobs, orderOutlook } from './order-outlook.ts';
+import { awaitedJobs, type OrderOutlook, orderOutlook } from './order-outlook.ts';
 
 /** For an order without an expected finish, a printer counts as idle if it runs out of work this soon. */
 const IDLE_WITHIN_MS = 7 * DAY_MS;
+
+/** Whether a saved order is worth the second forecast that `missingPlates` takes. */
+export const needsAdvice = (outlook: OrderOutlook | null): boolean =>
+  outlook !== null && (outlook.late || outlook.obstacle?.code === 'blocked');
 
 /**
  * Repeats the forecast as if the order's parts were also sliced for the printers that stand idle before it is done. Only

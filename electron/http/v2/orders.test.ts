@@ -56,6 +56,15 @@ it('names the idle models that lack a plate, in an estimate and in a late order'
   expect(saved.missingPlates?.expectedAt).toBeLessThan(order.dueAt);
 });
 
+it('names them in an order that no printer has a plate for, although it is not late', async () => {
+  await served.solo.execute({ type: 'printer.edit', id: 'P1', model: 'MINI' });
+  await write(served, 'POST', '/orders', { customer: 'Ada', lines: hooks(1) });
+  expect(await get('/orders/O-0001')).toMatchObject({
+    late: false,
+    missingPlates: { models: ['Prusa MINI'] },
+  });
+});
+
 it('says why an order has no expected finish', async () => {
   await write(served, 'POST', '/orders', { customer: 'Ada', lines: [{ sku: 'MUG', quantity: 1 }] });
   expect(await get('/orders/O-0001')).toMatchObject({

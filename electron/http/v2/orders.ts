@@ -5,7 +5,7 @@ import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts'
 import { toReason } from '#shared/contract/preflight.ts';
 import { type Forecast, forecast } from '#shared/dispatch/forecast.ts';
 import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
-import { missingPlates } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates, needsAdvice } from '#shared/dispatch/missing-plates.ts';
 import { estimateOrder, type OrderChange } from '#shared/dispatch/order-estimate.ts';
 import { type OrderOutlook, orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { COMMANDS } from '#shared/domain/commands.ts';
@@ -82,7 +82,8 @@ export const readOrder = (workstation: Workstation, id: string): Promise<string>
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
     const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
     const shown = present(input, planned, order);
-    const missing = planned && shown.late ? await runInSlices(missingPlates(input, order, planned)) : null;
+    const isWanted = planned && needsAdvice(orderOutlook(input.shop, order, { ...planned, now: input.now }));
+    const missing = isWanted ? await runInSlices(missingPlates(input, order, planned)) : null;
     return JSON.stringify({ ...shown, missingPlates: missing });
   });
 

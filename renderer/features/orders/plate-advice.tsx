@@ -2,7 +2,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
-import { missingPlates, modelOf } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates, modelOf, needsAdvice } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
@@ -44,17 +44,21 @@ export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates;
   );
 }
 
-function* adviceIfLate(id: string) {
+function* adviceFor(id: string) {
   const forecast = forecastStore.get();
   const order = forecast?.input.shop.orders.get(id);
-  if (!forecast || order?.state !== 'open' || !orderOutlook(forecast.input.shop, order, forecast)?.late)
+  if (
+    !forecast ||
+    order?.state !== 'open' ||
+    !needsAdvice(orderOutlook(forecast.input.shop, order, forecast))
+  )
     return null;
   const missing = yield* missingPlates(forecast.input, order, forecast);
   return missing && { missing, now: forecast.now };
 }
 
-export function LateOrderAdvice({ order }: Readonly<{ order: string }>) {
-  const store = useMemo(() => createSlicedStore(() => adviceIfLate(order), forecastStore.subscribe), [order]);
+export function OrderAdvice({ order }: Readonly<{ order: string }>) {
+  const store = useMemo(() => createSlicedStore(() => adviceFor(order), forecastStore.subscribe), [order]);
   const advice = useSyncExternalStore(store.subscribe, store.get);
   return advice && <PlateAdvice {...advice} />;
 }

@@ -14,7 +14,7 @@ import { JobList } from '../../jobs/job-table.tsx';
 import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
-import { LateOrderAdvice } from '../plate-advice.tsx';
+import { OrderAdvice } from '../plate-advice.tsx';
 import { useSummary } from '../use-summary.ts';
 import { OrderLines } from './order-lines.tsx';
 import { Substitutes } from './substitutes.tsx';
@@ -119,7 +119,7 @@ function Overview({ order, summary }: OrderProps & Readonly<{ summary: OrderSumm
             <Money amount={margin} bound="≤" />
           </Fact>
         </dl>
-        <LateOrderAdvice order={order.id} />
+        <OrderAdvice order={order.id} />
         {!expectedCost.complete && <CostGap order={order} summary={summary} />}
         {note !== '' && <p className="job-waits file">{note}</p>}
       </div>
