@@ -85,7 +85,7 @@ export const formatMissingPlates = (
 ): string =>
   t('estimate.missingPlates', {
     models: andList(models),
-    parts: andList(parts.map(({ name }) => name)),
+    parts: andList(distinct(parts.map(({ name }) => name))),
     time,
   });
 

@@ -90,3 +90,10 @@ it('counts a printer as idle while its only job waits for the spool that the ord
   shop.do(job('other', { printer: 'MINI', spool: 'MK4S', priority: -1, estimateSeconds: 3_600 }));
   expect(estimate(6).missingPlates?.models).toEqual(['Prusa MINI']);
 });
+
+it('says a name once, however many parts have it', () => {
+  const parts = ['PT-1', 'PT-2'].map((id) => ({ id, name: 'knob' }));
+  expect(formatMissingPlates(ENGLISH, { models: ['XL'], parts, expectedAt: 0 }, '11:10')).toMatch(
+    /^Slice knob for /,
+  );
+});

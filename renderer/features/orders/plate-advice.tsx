@@ -5,6 +5,7 @@ import { formatMissingPlates } from '#shared/dispatch/messages.ts';
 import { missingPlates, modelOf, needsAdvice } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
+import { distinctBy } from '#shared/lib/arrays.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
@@ -21,19 +22,19 @@ export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates;
     platesOf(library, findPart(library, part))
       .flatMap((plate) => modelsFor(printers, plate))
       .some(({ printer, blockers }) => blockers.length > 0 && missing.models.includes(modelOf(printer)));
+  const byName = ({ name }: MissingPlates['parts'][number]) => name;
+  const blocked = missing.parts.filter(({ id }) => hasBlockedPlate(id));
   return (
     <div className="button-row plate-advice">
       <p className="hint">
         {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
       </p>
-      {missing.parts
-        .filter(({ id }) => hasBlockedPlate(id))
-        .map(({ id, name }) => (
-          <a key={id} href={partHref(id)}>
-            {translator.t('estimate.blockedPlate', { name })}
-          </a>
-        ))}
-      {missing.parts.map(({ id, name }) => (
+      {distinctBy(blocked, byName).map(({ id, name }) => (
+        <a key={id} href={partHref(id)}>
+          {translator.t('estimate.blockedPlate', { name })}
+        </a>
+      ))}
+      {distinctBy(missing.parts, byName).map(({ id, name }) => (
         <PickFilesButton
           key={id}
           target={{ part: id }}

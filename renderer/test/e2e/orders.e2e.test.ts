@@ -1,10 +1,11 @@
 /** An order, from dropped files to its delivery. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
+import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { dropFiles } from '../support/drop-files.ts';
@@ -176,4 +177,22 @@ it('asks once how many a plate makes and what it weighs', async () => {
   await page.keyboard.press('Enter');
   await expectText(line, '4 per plate · 1 plate');
   expect(await line.innerText()).not.toMatch(/How many|Weight/);
+});
+
+it('tells the lines of parts with one name apart, and offers to add plates once', async () => {
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/orders'));
+  const form = await openByButton(page, 'New order', 'New order');
+  const folder = createTempDir();
+  const source = readFileSync(samplePath('cable-clips.gcode'), 'utf8');
+  const paths = ['MINI', 'XL'].map((model) => {
+    const path = join(folder, `knob_0.2mm_PLA_${model}_1h.gcode`);
+    writeFileSync(path, source.replaceAll('MK4S', model));
+    return path;
+  });
+  await dropFiles(page, ...paths);
+  for (const model of ['MINI', 'XL'])
+    await expectText(form.getByRole('group', { name: new RegExp(`^knob .*${model}`) }), model);
+  await expectText(form.getByRole('region', { name: 'Estimate' }), 'Slice knob for the idle');
+  expect(await button(form, 'Add plates to knob').count()).toBe(1);
 });

@@ -8,6 +8,7 @@ import { findPart, platesFor } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -53,11 +54,21 @@ export function LineRows(props: LineRowsProps) {
   useEffect(() => keepOneLine(), [partIds]);
   if (keys.length === 0) return <p className="order-drop muted">{t('orderScreens.form.drop')}</p>;
   const openColour = props.inProduct && values.colours ? t('products.ownColour') : undefined;
+  const nameOf = (part?: string) => findPart(shop, part)?.name;
+  const hasNamesake = (part?: string) =>
+    parts.some((other) => other !== part && nameOf(other) === nameOf(part));
   return (
     <div className="order-lines">
       <Suggestions about={parts} />
-      {keys.map((key) => (
-        <LineRow key={key} line={key} texts={lineTexts(values, key)} openColour={openColour} {...props} />
+      {keys.map((key, position) => (
+        <LineRow
+          key={key}
+          line={key}
+          texts={lineTexts(values, key)}
+          openColour={openColour}
+          hasNamesake={hasNamesake(parts[position])}
+          {...props}
+        />
       ))}
     </div>
   );
@@ -69,10 +80,12 @@ type LineProps = LineRowsProps &
     texts: LineTexts;
     /** What a blank colour means, if not the plate's. */
     openColour: string | undefined;
+    /** Another line's part has the same name, so this one shows its printer models. */
+    hasNamesake: boolean;
   }>;
 
-function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LineProps) {
-  const { t, number } = useTranslator();
+function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProduct }: LineProps) {
+  const { t, number, modelName } = useTranslator();
   const { setFocus } = useFormContext<Values>();
   const setValues = useSetValues();
   const shop = useCatalogue();
@@ -86,6 +99,9 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
   const parts = inColour(shop, uncoloured, texts.colour.trim() || null);
   const name = stored?.name ?? product?.name ?? findPart(shop, choice?.part)?.name ?? t('jobFiles.deleted');
+  const plates = hasNamesake && choice ? platesFor(shop, choice) : [];
+  const models = distinct(plates.flatMap(({ file }) => file.printerModel ?? []).map(modelName)).join(', ');
+  const label = models ? `${name} (${models})` : name;
   const isOpen = !inProduct && !isLocked;
   const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
   // A stored line has taken its stock already.
@@ -95,7 +111,7 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
     setFocus(ADD_FIELD);
   };
   return (
-    <div role="group" className="order-line" aria-label={name}>
+    <div role="group" className="order-line" aria-label={label}>
       <div className="order-line-name">
         <PartThumbnail part={parts[0]?.part} />
         <div>
@@ -103,6 +119,7 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
             {name}
           </p>
           <p className="hint">
+            {models && `${models} · `}
             {choice ? <PlateFacts choice={choice} quantity={toPrint} /> : texts.sku}
             {isOpen &&
               (product || stock > 0) &&
@@ -133,8 +150,8 @@ function LineRow({ line, texts, openColour, order, isLocked, inProduct }: LinePr
           <button
             type="button"
             className="button icon quiet"
-            aria-label={t('orderScreens.form.remove', { name })}
-            title={t('orderScreens.form.remove', { name })}
+            aria-label={t('orderScreens.form.remove', { name: label })}
+            title={t('orderScreens.form.remove', { name: label })}
             onClick={remove}
           >
             <X size={15} />
