@@ -1,4 +1,6 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { file, fileId } from '#shared/domain/testing/files.ts';
+import { spool } from '#shared/domain/testing/shop-fixture.ts';
 import { serveSolo, type TestServer } from '../../test/support/http.ts';
 import { runCli } from '../testing/run-cli.ts';
 
@@ -33,6 +35,19 @@ it("shows the status without the printer's control characters", async () => {
   expect(stdout).toMatch(/Goliath +printing \(stale\) +42% .*lid/);
   expect(stdout).not.toContain('\u001b');
   expect(JSON.parse((await cli('status goliath --json')).stdout)).toMatchObject({ progress: 0.42 });
+});
+
+it('calls a print after its part', async () => {
+  for (const command of [
+    spool('S1'),
+    file('lid_rev12'),
+    { type: 'part.edit', id: 'PT-0001', name: 'Relay cover' },
+    { type: 'job.create', id: 'J1', fileId: fileId('lid_rev12'), printerModel: null },
+    { type: 'job.start', id: 'J1', printer: 'P1', spool: 'S1', anyway: true },
+  ])
+    expect(await served.solo.execute(command as never)).toMatchObject({ ok: true });
+  served.solo.printers.set('P1', { state: 'printing', file: 'lid_rev12.gcode' });
+  expect((await cli('status')).stdout).toMatch(/Goliath +printing .*Relay cover/);
 });
 
 it.each(['pause', 'resume', 'cancel'])(

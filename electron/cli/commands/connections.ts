@@ -16,10 +16,10 @@ import {
   RECORDING_FILE_NAME,
   RecordingStatus,
 } from '#shared/contract/recordings.ts';
-import { Print, Printer } from '#shared/contract/v2.ts';
+import { Job, Print, Printer } from '#shared/contract/v2.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { optionFor, resolveStartOptions } from '#shared/drivers/start-options.ts';
-import { runName } from '#shared/domain/prints/names.ts';
+import { printName, runName } from '#shared/domain/prints/names.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { CliContext } from '../context.ts';
@@ -227,8 +227,15 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
   const rows = [];
   for (const status of statuses) {
     const printer = printers.get(status.printer);
-    if (printer)
-      rows.push({ ...status, name: printer.name, notes: await formatNotes(shop, printer, status) });
+    if (printer === undefined) continue;
+    const shown = await reportedPrint(shop, printer, status);
+    const job = shown?.job ? await shop.get('jobs', Job, shown.job) : undefined;
+    rows.push({
+      ...status,
+      name: printer.name,
+      printing: (shown && printName(shown, job)) || (status.file && runName(status.file)),
+      notes: formatNotes(printer, printer.print === null ? null : shown?.attempt, status),
+    });
   }
   print(
     only === undefined ? statuses : statuses[0],
@@ -237,19 +244,29 @@ async function printStatus({ client, reader, print }: CliContext, only: string |
       STATE: ({ state, stale, plug }) => (plug?.on === false ? 'off' : stale ? `${state} (stale)` : state),
       PROGRESS: ({ progress }) => (progress === null ? NONE : `${Math.round(progress * 100)}%`),
       LEFT: ({ remainingSeconds: left }) => (left ? ENGLISH.duration(left * 1_000) : NONE),
-      PRINT: ({ file }) => file && runName(file),
+      PRINT: 'printing',
       NOTES: ({ notes }) => notes || NONE,
     }),
   );
 }
 
-async function formatNotes(
+/** The running print, or the last one while the printer still names its file. One started at the printer may have no record. */
+async function reportedPrint(
   shop: RecordsApi,
-  { print, connection }: z.output<typeof Printer>,
+  { id, print, connection }: z.output<typeof Printer>,
+  { file }: PrinterStatus,
+) {
+  if (print !== null) return shop.get('prints', Print, print);
+  const [latest] = file ? await shop.list('prints', Print, { printer: id }, 1) : [];
+  return latest?.id === (connection?.external?.print ?? connection?.lastPrint) ? latest : undefined;
+}
+
+function formatNotes(
+  { connection }: z.output<typeof Printer>,
+  attempt: z.output<typeof Print>['attempt'] | undefined,
   status: PrinterStatus,
-): Promise<string> {
+): string {
   const { busyWith, faults } = status;
-  const attempt = print === null ? null : (await shop.get('prints', Print, print)).attempt;
   const notes = [
     ...(connection?.plug?.shutdown ? [] : formatReportedProblems(ENGLISH, status)),
     ...[connection?.failure, attempt?.reason, status.plug?.problem].flatMap((one) =>
