@@ -225,6 +225,7 @@ export const ITEM_SCHEMAS = [
       models: z.array(z.string()).meta({ description: 'The printer models that they are sliced for.' }),
       replaces: z.string().nullable().meta({ description: 'The name of a file that would be replaced.' }),
       copies: z.int().meta({ description: 'Waiting copies that would use a revision.' }),
+      kept: z.int().meta({ description: "The part's plates that no revision would replace." }),
       affectsWork: z.boolean(),
       yes: Commands.meta({ description: 'The batch that accepts the suggestion.' }),
       no: Commands.meta({ description: 'The batch that declines it.' }),

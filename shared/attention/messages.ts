@@ -277,7 +277,7 @@ function formatOrderItem(
 
 function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [string, string] {
   const { t } = translator;
-  const { files, models, replaces, copies, yes } = item;
+  const { files, models, replaces, copies, kept, yes } = item;
   const count = files.length;
   if (replaces === null) {
     const text = t('attention.samePart.plates', { count });
@@ -289,7 +289,12 @@ function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [st
       ? t('attention.samePart.copies', { count: copies })
       : t('attention.samePart.replaces', { count, name: replaces });
   const withdraws = yes.some(({ type }) => type.startsWith('job.'));
-  return [t('attention.titles.revision'), withdraws ? `${text} ${t('attention.samePart.noExtra')}` : text];
+  const sentences = [
+    text,
+    withdraws && t('attention.samePart.noExtra'),
+    kept > 0 && t('attention.samePart.kept', { count: kept }),
+  ];
+  return [t('attention.titles.revision'), sentences.filter(Boolean).join(' ')];
 }
 
 /** Whether a screen must show an item's detail in full, because it is the only place that says what stops a printer, or what an answer does. */

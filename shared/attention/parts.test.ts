@@ -114,6 +114,15 @@ describe('revisions', () => {
     expect(library(shop)).toEqual(['clip: 1']);
   });
 
+  it("says that the part's other plates stay, unless they are replaced too", () => {
+    const shop = answer(new ShopFixture().do(...MODELS.map((model) => add('clip', model))), 'yes');
+    const detail = () => suggestionItems(shop).map((item) => formatItem(ENGLISH, item).detail)[0];
+    shop.advance(1_000).do(add('clip v2'));
+    expect(detail()).toContain('The part’s 5 other plates stay as they are.');
+    shop.do(...MODELS.slice(1).map((model) => add('clip v2', model)));
+    expect(detail()).not.toContain('other plate');
+  });
+
   it('keeps both on request', () => {
     expect(waiting(answer(corrected(), 'no'))).toEqual(['5 × clip', '1 × clip v2']);
   });

@@ -72,6 +72,9 @@ function suggestionItem(
     models: distinct(added.flatMap(({ file }) => file.printerModel ?? [])),
     replaces: first.revisions[0]?.[0]?.file.name ?? null,
     copies,
+    kept: platesOf(shop, first.part).filter(
+      (plate) => !first.revisions.flat().some((one) => isSamePlate(one, plate)),
+    ).length,
     affectsWork: copies > 0 || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
     yes: [...work.flatMap(withdrawals), ...matches.flatMap(mergeCommands)],
     no: others.map(({ id }) => ({ type: 'part.edit', id, distinct: true })),

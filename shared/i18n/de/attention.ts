@@ -155,6 +155,8 @@ export const attention: Translation<typeof english> = {
     copies_one: '1 Exemplar der alten Version wartet.',
     copies_other: '{{count}} Exemplare der alten Version warten.',
     noExtra: 'Beim Ersetzen wird kein zusätzliches Exemplar gedruckt.',
+    kept_one: 'Die andere Platte des Teils bleibt unverändert.',
+    kept_other: 'Die {{count}} anderen Platten des Teils bleiben unverändert.',
     merge: 'Zusammenführen',
     separate: 'Getrennt lassen',
     replace: 'Ersetzen',

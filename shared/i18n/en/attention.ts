@@ -155,6 +155,8 @@ export const attention = {
     copies_one: '1 copy of the old version is waiting.',
     copies_other: '{{count}} copies of the old version are waiting.',
     noExtra: 'If you replace it, no extra copy is printed.',
+    kept_one: 'The part’s other plate stays as it is.',
+    kept_other: 'The part’s {{count}} other plates stay as they are.',
     merge: 'Merge',
     separate: 'Keep separate',
     replace: 'Replace',
