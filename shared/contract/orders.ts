@@ -25,7 +25,9 @@ const outlook = {
 };
 
 const MissingPlates = z.object({
-  models: z.array(z.string()).meta({ description: 'The idle printer models that lack a plate of `parts`.' }),
+  models: z
+    .array(z.string())
+    .meta({ description: 'The idle printer models that lack a plate of `parts`, the most useful first.' }),
   parts: z.array(z.object({ id: z.string(), name: z.string() })),
   expectedAt: z.number().meta({ description: 'When the order would finish if they had one.' }),
 });

@@ -91,6 +91,12 @@ it('counts a printer as idle while its only job waits for the spool that the ord
   expect(estimate(6).missingPlates?.models).toEqual(['Prusa MINI']);
 });
 
+it('names the model that would print the most first', () => {
+  for (const model of ['MK4S', 'MINI']) addPrinter(model);
+  for (const id of ['XL-1', 'XL-2']) addPrinter(id, { model: 'XL' });
+  expect(estimate(8).missingPlates?.models).toEqual(['Prusa XL', 'Prusa MINI']);
+});
+
 it('says a name once, however many parts have it', () => {
   const parts = ['PT-1', 'PT-2'].map((id) => ({ id, name: 'knob' }));
   expect(formatMissingPlates(ENGLISH, { models: ['XL'], parts, expectedAt: 0 }, '11:10')).toMatch(

@@ -6,7 +6,8 @@ import type { Order } from '../domain/orders/schema.ts';
 import { platesOf } from '../domain/parts/plates.ts';
 import { needsSlicing } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
-import { distinct, distinctBy } from '../lib/arrays.ts';
+import { distinctBy } from '../lib/arrays.ts';
+import { groupBy } from '../lib/maps.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
 import { type Forecast, forecast, type TimelineEntry } from './forecast.ts';
@@ -22,7 +23,7 @@ export const needsAdvice = (outlook: OrderOutlook | null): boolean =>
 
 /**
  * Repeats the forecast as if the order's parts were also sliced for the printers that stand idle before it is done. Only
- * the models that would then print them are named.
+ * the models that would then print them are named, those with the most prints first.
  * @param baseline the forecast for `input`
  * @returns null unless the order would finish sooner
  */
@@ -50,12 +51,14 @@ export function* missingPlates(
 
   const { jobs, timelines } = yield* forecast({ ...input, shop: withPlates(shop, gaps) });
   const expectedAt = orderOutlook(shop, order, { jobs, now })?.finishAt ?? Infinity;
-  const used = gaps.filter(({ job, printer }) =>
-    timelines.get(printer.id)?.some((one) => one.job === job.id),
+  // A gap is repeated for each print that it got.
+  const used = gaps.flatMap((gap) =>
+    (timelines.get(gap.printer.id) ?? []).filter(({ job }) => job === gap.job.id).map(() => gap),
   );
   if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
   const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
-  const models = distinct(used.map(({ printer }) => modelOf(printer)));
+  const byModel = [...groupBy(used, ({ printer }) => modelOf(printer))];
+  const models = byModel.sort(([, a], [, b]) => b.length - a.length).map(([model]) => model);
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }
 
