@@ -1,10 +1,12 @@
 import { TriangleAlert } from 'lucide-react';
-import { formatBlockers } from '#shared/contract/blocker-messages.ts';
+import { formatBlocker, formatFix } from '#shared/contract/blocker-messages.ts';
+import { modelOf } from '#shared/dispatch/missing-plates.ts';
 import { mayBeCut, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { latestRevision, type LibraryPlate } from '#shared/domain/parts/plates.ts';
 import { isSameSetup } from '#shared/domain/parts/suggestions.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
@@ -55,7 +57,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <summary className="muted truncate">{name}</summary>
           <FileDetails file={file} />
         </details>
-        {plate.replacedBy === null && <PlateBlockers plate={plate} />}
+        {plate.replacedBy === null && <PlateBlockers plate={plate} name={row.name} />}
         {!file.acceptedAsWhole && mayBeCut(file) && <AcceptFile file={file} />}
         <InlineNotice scope={`file:${file.id}`} />
       </div>
@@ -68,19 +70,29 @@ export function PlateDetails({ row, plate }: PlateProps) {
   );
 }
 
+type BlockersProps = Readonly<{
+  plate: LibraryPlate;
+  /** What to call the plate's part. */
+  name: string;
+  /** Only these models matter, as `MissingPlates` names them. */
+  among?: readonly string[];
+}>;
+
 /** Why models that the plate is sliced for cannot print it, and what to do about that. */
-function PlateBlockers({ plate }: Pick<PlateProps, 'plate'>) {
+export function PlateBlockers({ plate, name, among }: BlockersProps) {
   const translator = useTranslator();
   const { t, andList } = translator;
-  const blocked = modelsFor(useTable('printers'), plate).filter(({ blockers }) => blockers.length > 0);
-  return [...groupBy(blocked, ({ blockers }) => formatBlockers(translator, blockers))].map(
-    ([reason, models]) => (
-      <p key={reason} className="printer-alert">
-        <TriangleAlert size={14} />
-        {t('files.page.blocked', { models: andList(models.map(({ name }) => name)), reason })}
-      </p>
-    ),
+  const explain = (blocker: Blocker) =>
+    `${formatBlocker(translator, blocker)}. ${formatFix(translator, blocker)}.`;
+  const blocked = modelsFor(useTable('printers'), plate).filter(
+    ({ printer, blockers }) => blockers.length > 0 && (among?.includes(modelOf(printer)) ?? true),
   );
+  return [...groupBy(blocked, ({ blockers }) => blockers.map(explain).join(' '))].map(([reason, models]) => (
+    <p key={reason} className="printer-alert">
+      <TriangleAlert size={14} />
+      {t('files.page.blocked', { name, models: andList(models.map((model) => model.name)), reason })}
+    </p>
+  ));
 }
 
 /** Brings an earlier revision back, or makes a plate the revision of an older one for the same printer. */

@@ -2,39 +2,32 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import type { MissingPlates } from '#shared/contract/orders.ts';
 import { formatMissingPlates } from '#shared/dispatch/messages.ts';
-import { missingPlates, modelOf, needsAdvice } from '#shared/dispatch/missing-plates.ts';
+import { missingPlates, needsAdvice } from '#shared/dispatch/missing-plates.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
+import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
 import { createSlicedStore } from '../../lib/sliced-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
 import { forecastStore } from '../dispatch/plan-store.ts';
-import { partHref, useLibrary } from '../files/parts.ts';
-import { modelsFor } from '../files/selectors.ts';
+import { useLibrary } from '../files/parts.ts';
+import { PlateBlockers } from '../files/plate-details.tsx';
 import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 
 export function PlateAdvice({ missing, now }: Readonly<{ missing: MissingPlates; now: number }>) {
   const translator = useTranslator();
   const library = useLibrary();
-  const printers = useTable('printers');
-  const hasBlockedPlate = (part: string) =>
-    platesOf(library, findPart(library, part))
-      .flatMap((plate) => modelsFor(printers, plate))
-      .some(({ printer, blockers }) => blockers.length > 0 && missing.models.includes(modelOf(printer)));
-  const byName = ({ name }: MissingPlates['parts'][number]) => name;
-  const blocked = missing.parts.filter(({ id }) => hasBlockedPlate(id));
   return (
     <div className="button-row plate-advice">
       <p className="hint">
         {formatMissingPlates(translator, missing, translator.upcoming(missing.expectedAt, now))}
       </p>
-      {distinctBy(blocked, byName).map(({ id, name }) => (
-        <a key={id} href={partHref(id)}>
-          {translator.t('estimate.blockedPlate', { name })}
-        </a>
-      ))}
-      {distinctBy(missing.parts, byName).map(({ id, name }) => (
+      {missing.parts.flatMap(({ id, name }) =>
+        platesOf(library, findPart(library, id)).map((plate) => (
+          <PlateBlockers key={formatPlateRef(plate)} plate={plate} name={name} among={missing.models} />
+        )),
+      )}
+      {distinctBy(missing.parts, ({ name }) => name).map(({ id, name }) => (
         <PickFilesButton
           key={id}
           target={{ part: id }}

@@ -183,7 +183,7 @@ it('tells the lines of parts with one name apart, and offers to add plates once'
   const page = await fixture().ui.open(1);
   await page.evaluate(() => (location.hash = '#/orders'));
   const form = await openByButton(page, 'New order', 'New order');
-  const folder = createTempDir();
+  const folder = await createTempDir();
   const source = readFileSync(samplePath('cable-clips.gcode'), 'utf8');
   const paths = ['MINI', 'XL'].map((model) => {
     const path = join(folder, `knob_0.2mm_PLA_${model}_1h.gcode`);
@@ -195,4 +195,34 @@ it('tells the lines of parts with one name apart, and offers to add plates once'
     await expectText(form.getByRole('group', { name: new RegExp(`^knob .*${model}`) }), model);
   await expectText(form.getByRole('region', { name: 'Estimate' }), 'Slice knob for the idle');
   expect(await button(form, 'Add plates to knob').count()).toBe(1);
+});
+
+it('says why a plate is of no use, on its part and on an order that no printer can make', async () => {
+  const { ui, shop } = fixture();
+  const url = shop.url(1);
+  const source = readFileSync(samplePath('cable-clips.gcode'), 'utf8');
+  const plates = [];
+  for (const model of ['MINI', 'MK4S']) {
+    // The comment keeps the library from recognising a file of an earlier test.
+    const body = `${source.replaceAll('MK4S', model)}; clip\n`;
+    const response = await fetchAsOwner(`${url}/api/v2/files?name=${model}.gcode`, { method: 'POST', body });
+    plates.push({ fileId: ((await response.json()) as { id: string }).id });
+  }
+  await seedAsOwner(url, [
+    ...['PETG', 'PLA'].map((id): CommandInput => ({ type: 'printer.edit', id, widthMm: 10 })),
+    { type: 'printer.create', id: 'XL', maker: 'Prusa', model: 'XL' },
+    { type: 'part.create', id: 'clip', name: 'Clip', plates },
+    {
+      type: 'order.create',
+      id: 'O',
+      customer: 'Ada',
+      lines: [{ part: 'clip', quantity: 4, colour: 'Orange' }],
+    },
+  ]);
+  const page = await ui.open(1);
+  await page.evaluate(() => (location.hash = '#/orders/O'));
+  await button(page, 'Add plates to Clip').waitFor();
+  await page.getByRole('table', { name: 'Items' }).getByRole('link', { name: 'Clip' }).click();
+  await expectText(page.getByRole('region', { name: 'MK4S.gcode' }), 'cannot be printed on MK4S', 'Slice it');
+  await expectText(page.getByRole('main'), /No usable plate yet for .*MK4S/);
 });

@@ -9,7 +9,6 @@ export const estimate: Translation<typeof english> = {
   ifSupplied: 'wenn das Filament heute eintrifft',
   missingPlates:
     'Mit Platten von {{parts}} für die freien Drucker vom Modell {{models}} wäre die Bestellung bis {{time}} fertig.',
-  blockedPlate: 'Warum eine Platte von {{name}} nicht druckbar ist',
   addPlates: 'Platten zu {{name}} hinzufügen',
   fromStock_one: '1 Teil aus dem Lager',
   fromStock_other: '{{count}} Teile aus dem Lager',

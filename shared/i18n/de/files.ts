@@ -115,7 +115,7 @@ export const files: Translation<typeof english> = {
     missing: 'Nicht gefunden',
     file: 'Datei',
     lacking: 'Noch keine nutzbare Platte für {{models}}.',
-    blocked: 'Nicht druckbar auf {{models}}: {{reason}}',
+    blocked: 'Eine Platte von {{name}} ist auf {{models}} nicht druckbar: {{reason}}',
     revisions_one: '1 frühere Version',
     revisions_other: '{{count}} frühere Versionen',
     useAgain: 'Wieder verwenden',

@@ -6,7 +6,6 @@ export const estimate = {
   onTime: 'On time',
   ifSupplied: 'if the filament arrives today',
   missingPlates: 'Slice {{parts}} for the idle {{models}} printers, and the order would finish by {{time}}.',
-  blockedPlate: 'See why a plate of {{name}} cannot be printed',
   addPlates: 'Add plates to {{name}}',
   fromStock_one: '1 part from stock',
   fromStock_other: '{{count}} parts from stock',

@@ -107,7 +107,7 @@ export const files = {
     missing: 'Not found',
     file: 'File',
     lacking: 'No usable plate yet for {{models}}.',
-    blocked: 'Cannot be printed on {{models}}: {{reason}}',
+    blocked: 'A plate of {{name}} cannot be printed on {{models}}: {{reason}}',
     revisions_one: '1 earlier revision',
     revisions_other: '{{count}} earlier revisions',
     useAgain: 'Use this again',
