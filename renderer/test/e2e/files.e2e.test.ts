@@ -9,6 +9,7 @@ import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
+import { findOverflow } from '../support/layout.ts';
 import {
   button,
   dialogOf,
@@ -50,6 +51,14 @@ const expectThumbnail = (within: Locator) =>
     0,
   );
 
+async function expectPictureOnPhone(page: Page, within: Locator): Promise<void> {
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await poll(() => page.evaluate(findOverflow)).toEqual([]);
+  expect(await within.locator('.thumbnail').isVisible()).toBe(true);
+  if (size) await page.setViewportSize(size);
+}
+
 it('turns a dropped file into a job, and prints it again from its history', async () => {
   const name = 'corner-bracket';
   const file = `${name}.gcode`;
@@ -57,6 +66,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await dropFiles(page, samplePath(file));
   const printer = printerOf(page, 'MK4S-1');
   await expectThumbnail(printer);
+  await expectPictureOnPhone(page, printer);
   await goTo(page, 'Jobs');
   await expectText(jobsOf(page, name), 'MK4S-1', 'PETG', /\d g/);
   await expectThumbnail(jobsOf(page, name));
@@ -66,6 +76,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   await button(printer, 'Finish').click();
   await goTo(page, 'Library');
   await expectText(partOf(page, name), 'MK4S', 'PETG');
+  await expectPictureOnPhone(page, partOf(page, name));
   await page.getByRole('link', { name }).click();
   const plate = page.getByRole('region', { name: file });
   await plate.locator('summary').click();
