@@ -59,11 +59,11 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
   return [
     {
       ...header('name'),
-      width: '3fr',
+      width: '1fr',
       isRowHeader: true,
       cell: (row) => <Name row={row} showsFolder={showsFolder} />,
     },
-    { ...header('printer'), width: '2fr', cell: ({ plates }) => <Models plates={plates} /> },
+    { ...header('printer'), width: '1fr', cell: ({ plates }) => <Models plates={plates} /> },
     { ...header('filament'), width: '7.8rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
     {
       ...header('time'),
