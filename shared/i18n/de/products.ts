@@ -18,7 +18,7 @@ export const products: Translation<typeof english> = {
     sku: 'SKU',
     name: 'Name',
     price: 'Preis',
-    stock: 'Auf Lager',
+    stock: 'Bestand',
     minimum: 'Minimum',
     coming: 'In Arbeit',
   },

@@ -120,7 +120,7 @@ export const refusals: Translation<typeof english> = {
   otherMaterial:
     'Eine Revision muss aus demselben Material sein. Stattdessen als weitere Platte zu {{name}} hinzufügen.',
   partShared:
-    '{{name}} ist auf Lager oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
+    '{{name}} ist im Bestand oder wird von einem Produkt oder jemand anderem verwendet. Nur ein Bediener kann das Teil ändern.',
   plateQuantity:
     'Diese Platte ergibt {{quantity}} Stück von {{name}}. Falls das nicht stimmt, auf der Seite des Teils korrigieren.',
   ownedFilament:
