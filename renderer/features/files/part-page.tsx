@@ -31,7 +31,7 @@ import { PickFilesButton } from './uploads/file-picker.tsx';
 
 type PartProps = Readonly<{ part: Part }>;
 
-/** The plates, stock and print history of the part that the route names. */
+/** The plates, stock and jobs of the part that the route names. */
 export function PartPage() {
   const { t } = useTranslator();
   const library = useLibrary();
@@ -102,7 +102,7 @@ export function PartPage() {
         </section>
         <Stock part={part} />
       </div>
-      <PrintHistory part={part} />
+      <PartJobs part={part} />
     </div>
   );
 }
@@ -148,19 +148,19 @@ function HistoryActions({ job }: JobProps) {
   return isOpen(job.status) ? <JobActions job={job} /> : <FinishedJobActions job={job} />;
 }
 
-function PrintHistory({ part: { id } }: PartProps) {
+function PartJobs({ part: { id } }: PartProps) {
   const { t } = useTranslator();
   const current = useTable('jobs');
   const query = { text: '', status: null, ...ANY_TIME, part: id };
   const { found, searching, failed, progress, loadMore } = useHistorySearch(query);
   const jobs = useMemo(() => historyOf(id, current, found), [id, current, found]);
   const isComplete = progress !== null && progress.scanned === progress.total;
-  const title = t('files.page.history');
+  const title = t('files.page.jobs');
   return (
     <section aria-label={title}>
       <h2 className="section-title">{title}</h2>
       {jobs.length > 0 && <JobList label={title} jobs={jobs} actions={HistoryActions} />}
-      {jobs.length === 0 && isComplete && <p className="muted">{t('files.page.neverPrinted')}</p>}
+      {jobs.length === 0 && isComplete && <p className="muted">{t('files.page.noJobs')}</p>}
       <LoadMore
         hasMore={failed || (progress !== null && !isComplete)}
         loading={searching}

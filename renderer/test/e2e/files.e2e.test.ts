@@ -81,7 +81,7 @@ it('turns a dropped file into a job, and prints it again from its history', asyn
   const plate = page.getByRole('region', { name: file });
   await plate.locator('summary').click();
   await expectText(plate, '0.4 mm', 'On this computer only');
-  const history = page.getByRole('table', { name: 'Print history' });
+  const history = page.getByRole('table', { name: 'Jobs' });
   await expectText(history, 'Done', 'MK4S-1');
   await button(history, 'Print again').click();
   await submit(dialogOf(page, 'Print again'), 'Add to queue');
@@ -248,7 +248,7 @@ it('offers a corrected file on Today, and can go back to the earlier one', async
 
   // A link to a file leads to its part.
   await page.evaluate((id) => (location.hash = `#/files/${id}`), sha256(await readFile(first)));
-  await expectText(page.getByRole('table', { name: 'Print history' }), 'Cancelled', '0 of 1');
+  await expectText(page.getByRole('table', { name: 'Jobs' }), 'Cancelled', '0 of 1');
   await page.getByText('1 earlier revision').click();
   await button(page, 'Use this again').click();
   await expectText(page.getByRole('region', { name: 'Plates' }).getByRole('region').first(), 'knob_0.4n');
@@ -273,7 +273,7 @@ it('asks on Today how many a plate makes once an order relies on a guess', async
   await waitForDetached(question);
   await page.getByRole('link', { name: 'Library' }).click();
   await page.getByRole('link', { name: 'nut', exact: true }).click();
-  await expectText(page.getByRole('table', { name: 'Print history' }), '0 of 8', '24 min');
+  await expectText(page.getByRole('table', { name: 'Jobs' }), '0 of 8', '24 min');
 });
 
 it('opens the import dialog for a dropped table', async () => {

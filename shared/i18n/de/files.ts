@@ -131,8 +131,8 @@ export const files: Translation<typeof english> = {
     size: 'Größe',
     added: 'Hinzugefügt',
     stored: 'Gespeichert',
-    history: 'Druckverlauf',
-    neverPrinted: 'Noch nicht gedruckt.',
+    jobs: 'Aufträge',
+    noJobs: 'Noch keine Aufträge.',
   },
   pick: { library: 'Dateien hinzufügen', queue: 'Dateien einreihen', part: 'Platte hinzufügen' },
   drop: {

@@ -123,8 +123,8 @@ export const files = {
     size: 'Size',
     added: 'Added',
     stored: 'Stored',
-    history: 'Print history',
-    neverPrinted: 'This has not been printed yet.',
+    jobs: 'Jobs',
+    noJobs: 'No jobs yet.',
   },
   pick: { library: 'Add files', queue: 'Queue files', part: 'Add a plate' },
   drop: {
