@@ -207,7 +207,10 @@ describe('in a shop that requires approval, a part to which a submitter has adde
   });
 });
 
-const [BLACK, WHITE, RED, BLUE] = ['#000000', '#ffffff', '#ff0000', '#0000ff'];
+const BLACK = '#000000';
+const WHITE = '#ffffff';
+const RED = '#ff0000';
+const BLUE = '#0000ff';
 const lettered = (name: string, colourHex: string) =>
   fileOf(name, { colourHex }, { colourHex: WHITE, weightMg: 5_000 });
 const clips = (overrides: object = {}) =>
