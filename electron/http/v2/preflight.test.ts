@@ -82,7 +82,7 @@ it('returns 404 for an unknown job', async () => {
 
 it('forecasts the finish of a job, or says what is in its way', async () => {
   const dueAt = Date.now() + 3_600_000;
-  await execute(fileJob('J', { estimateSeconds: 7_200, dueAt }), fileJob('K', { material: 'ASA' }));
+  await execute(fileJob('J', { estimateSeconds: 7_200, dueAt }), fileJob('K', { colour: 'Red' }));
   const { items } = JobForecasts.parse((await call(served, 'GET', '/api/v2/forecast')).body);
   expect(items).toMatchObject([
     { job: 'J', late: true, obstacle: null },
