@@ -103,6 +103,8 @@ const DOMAIN_ROWS = [
   ['printers'],
   ['spools'],
   ['prints'],
+  ['slots'],
+  ['journal'],
   ['preflight'],
   ['ejection', 'jobs'],
   ['parts'],
@@ -112,21 +114,6 @@ const DOMAIN_ROWS = [
   ['access', 'activity'],
   ['state'],
 ];
-
-/** The only imports that go upwards: for each file, the files below it that may import it. Add none. */
-const DOMAIN_EXCEPTIONS = {
-  'printers/slot-handlers': ['prints/change-spool'],
-  'spools/slots': [
-    'prints/adoption',
-    'prints/allocation',
-    'prints/change-spool',
-    'prints/charge',
-    'prints/handlers',
-    'prints/start',
-  ],
-  'spools/weighed-at': ['prints/booking', 'prints/weighed'],
-  'spools/weighing': ['prints/adoption', 'prints/attribution', 'prints/estimate'],
-};
 
 /** The files directly in shared/domain/ that are above every feature. The others are the foundation, below them all. */
 const DOMAIN_COMPOSITION = ['apply', 'commands', 'command-access', 'command-versions', 'omit-defaults'];
@@ -245,23 +232,9 @@ const rules = [
 
   ...DOMAIN_ROWS.flatMap((row, index) =>
     row.map((feature) =>
-      domainLayer(feature, inDomain([feature]), [
-        feature,
-        ...DOMAIN_ROWS.slice(index + 1).flat(),
-        ...Object.keys(DOMAIN_EXCEPTIONS).filter((file) =>
-          DOMAIN_EXCEPTIONS[file].some((importer) => importer.startsWith(`${feature}/`)),
-        ),
-      ]),
+      domainLayer(feature, inDomain([feature]), [feature, ...DOMAIN_ROWS.slice(index + 1).flat()]),
     ),
   ),
-  ...Object.entries(DOMAIN_EXCEPTIONS).map(([file, importers]) => ({
-    name: `domain-exception:${file}`,
-    from: {
-      path: inDomain(importers.map((importer) => importer.split('/')[0])),
-      pathNot: [TEST_CODE, ...inDomain(importers)],
-    },
-    to: { path: inDomain([file]), dependencyTypesNot: ['type-only'] },
-  })),
   domainLayer('foundation', DOMAIN_FOUNDATION, []),
   domainLayer('schema', DOMAIN_SCHEMA, []),
   {

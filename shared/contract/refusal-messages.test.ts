@@ -53,6 +53,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   notEnded: { code: 'notEnded', params: { print: 'P-0001' } },
   notOutside: { code: 'notOutside', params: { print: 'P-0001' } },
   noSuchFigure: { code: 'noSuchFigure', params: { print: 'P-0001' } },
+  notNextLoad: { code: 'notNextLoad', params: { spool: 'S1', print: 'P-0001' } },
   printArchived: { code: 'printArchived', params: { print: 'P-0001' } },
   noCopyLeft: { code: 'noCopyLeft', params: { job: 'J-1' } },
   tooFewCopies: { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } },

@@ -67,6 +67,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   archived: ({ t }, { job }) => t('refusals.archived', { job }),
   notEnded: ({ t }, params) => t('refusals.notEnded', params),
   notOutside: ({ t }, params) => t('refusals.notOutside', params),
+  notNextLoad: ({ t }, params) => t('refusals.notNextLoad', params),
   noSuchFigure: ({ t }, params) => t('refusals.noSuchFigure', params),
   printArchived: ({ t }, params) => t('refusals.printArchived', params),
   noCopyLeft: ({ t }, params) => t('refusals.noCopyLeft', params),

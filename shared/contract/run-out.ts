@@ -30,7 +30,7 @@ export function feedsOf(shop: Records, printer: Printer, status: Status | undefi
     const slot = index + 1;
     const loaded = printer.loaded[index] ?? null;
     if (print === undefined) return { slot, from: loaded, next: null, isFresh: false };
-    const isFresh = loaded !== null && isUnused(printer, print, status, slot, loaded);
+    const isFresh = loaded !== null && isUnused(shop, print, status, slot, loaded);
     const gone = loaded === null || isFresh ? unrecordedRemoval(shop, print, slot) : undefined;
     if (gone !== undefined) return { slot, from: gone, next: loaded, isFresh: false };
     const next = materials.find(({ spool }) => spool === loaded)?.next[0]?.spool ?? null;
@@ -42,14 +42,8 @@ export function feedsOf(shop: Records, printer: Printer, status: Status | undefi
   return feeds;
 }
 
-function isUnused(
-  printer: Printer,
-  print: Print,
-  status: Status | undefined,
-  slot: number,
-  spool: Id,
-): boolean {
-  const isNew = (printer.connection?.loadedAt?.[spool] ?? 0) > print.startedAt;
+function isUnused(shop: Records, print: Print, status: Status | undefined, slot: number, spool: Id): boolean {
+  const isNew = (shop.spools.get(spool)?.loadedAt ?? 0) > print.startedAt;
   if (!isNew || status === undefined) return false;
   const stretches = print.reading?.track?.stretches ?? [];
   const since = stretches.find(({ spools }) => spools[slot - 1] === spool)?.from.progress ?? Infinity;

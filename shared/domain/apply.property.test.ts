@@ -469,7 +469,7 @@ describe('determinism', () => {
             for (const table of TABLES) {
               for (const entity of [...reversed[table].values()].reverse()) {
                 reversed.commit([
-                  { table, id: entity.id, entity: null },
+                  { table, id: entity.id, entity: null } as Change,
                   { table, id: entity.id, entity } as Change,
                 ]);
               }

@@ -30,6 +30,8 @@ import { guardParts } from './parts/access.ts';
 import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { followPlates } from './prints/follow-plates.ts';
+import { postPrints } from './prints/posting.ts';
+import { trimJournals } from './journal/rows.ts';
 import { settle } from './orders/settle.ts';
 import { excludeOtherColours } from './orders/stock.ts';
 import { carryOutResolutions } from './prints/resolution.ts';
@@ -117,6 +119,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   if (!answer.ok) return answer;
   const isUndo = command.type === 'activity.undo';
   // The features react to what the command has changed, so that its handler need not know them.
+  postPrints(draft);
   reviewOutput(draft);
   applyShopColours(draft);
   followPrinterControl(draft);
@@ -135,6 +138,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   followChoices(draft, parts);
   settle(draft, parts, meta, isUndo);
   excludeOtherColours(draft);
+  trimJournals(draft);
   return answer;
 }
 

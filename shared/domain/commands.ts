@@ -16,7 +16,8 @@ import { confirmIdentity } from './printers/lookalikes.ts';
 import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
 import { assignPrint } from './prints/assignment.ts';
 import { correctPrint } from './prints/correction.ts';
-import { changeSpool } from './prints/change-spool.ts';
+import { backdateLoad } from './spools/backdate.ts';
+import { changeSpool } from './printers/continue-print.ts';
 import { cancelJob, failJob, finishJob } from './prints/handlers.ts';
 import { importHistory, markHistory } from './prints/history.ts';
 import { linkFile, meterPrint, recordPastRun, recordRun } from './prints/outside.ts';
@@ -92,6 +93,7 @@ export const COMMANDS = {
   'spool.create': createSpool,
   'spool.edit': editSpool,
   'spool.weigh': weighSpool,
+  'spool.backdate': backdateLoad,
   'spool.move': moveSpool,
   'spool.link': linkSpool,
   'spool.retire': retireSpool,

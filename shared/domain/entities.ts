@@ -8,6 +8,7 @@ import { filamentFields } from './filaments/schema.ts';
 import { fileFields } from './files/schema.ts';
 import { seenFileFields, watchedFolderFields } from './folder/schema.ts';
 import { jobFields } from './jobs/schema.ts';
+import { journalFields, ledgerFields } from './journal/schema.ts';
 import { orderFields, productFields } from './orders/schema.ts';
 import { partFields } from './parts/schema.ts';
 import { printerFields } from './printers/schema.ts';
@@ -52,6 +53,8 @@ const PRIVATE = {
   outbox: { fields: outboxFields },
   alerts: { fields: alertFields },
   seenFiles: { fields: seenFileFields },
+  journals: { fields: journalFields },
+  ledgers: { fields: ledgerFields },
 };
 
 /** Adds the tables whose changes the activity log does not list. */

@@ -74,6 +74,7 @@ export type Refusal =
   /** Only a print that was started outside PrintRaft can be given a job or an outcome. */
   | RefusalOf<'notOutside', { print: Id }>
   | RefusalOf<'noSuchFigure', { print: Id }>
+  | RefusalOf<'notNextLoad', { spool: Id; print: Id }>
   | RefusalOf<'printArchived', { print: Id }>
   | RefusalOf<'noCopyLeft', { job: Id }>
   | RefusalOf<'tooFewCopies', { job: Id; copies: number }>

@@ -1,6 +1,7 @@
 /** Works out which slot and spool fed each tool in each stretch of a run. Pure. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { colourMatches } from '#shared/domain/filaments/matching.ts';
+import type { Journal, Row } from '#shared/domain/journal/schema.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { type Machine, UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
@@ -34,18 +35,25 @@ export function spoolsIn(slots: readonly SlotState[]): Stretch['spools'] {
 }
 
 /**
- * Returns the spools that fed a run that nobody saw, leaving out those loaded after it. They are `inDoubt` if only
- * timestamps show that a spool was loaded before the run, since a clock may have been changed in between.
- * @param at the earliest time at which the run can have ended, in epoch ms
+ * Returns the spools that were in the slots during a run that nobody saw. They are `inDoubt` if only timestamps show
+ * that one was loaded before the run, since a clock may have been changed in between.
+ * @param at when the run ended or, unless `isTimed`, the earliest time at which it can have. Epoch ms.
  */
 export function spoolsOfUnseenRun(
-  { connection }: Printer,
+  journal: Journal | undefined,
   slots: readonly SlotState[],
-  at: number,
+  { at, isTimed }: Readonly<{ at: number; isTimed: boolean }>,
 ): Readonly<{ spools: Stretch['spools']; inDoubt: boolean }> {
-  const { loadedAt = {}, unorderedLoads = [] } = connection ?? {};
-  const spools = spoolsIn(slots).map((spool) => ((loadedAt[spool ?? ''] ?? -Infinity) > at ? null : spool));
-  return { spools, inDoubt: unorderedLoads.some((spool) => spools.includes(spool)) };
+  const moves = journal?.rows.filter((row) => 'slot' in row) ?? [];
+  const isUnread = ({ position }: Row) => position > (journal?.readUpTo ?? 0);
+  const spools = spoolsIn(slots).map((spool, index) => {
+    const next = moves.find((row) => row.slot === index + 1 && row.at > at);
+    if (next === undefined) return spool;
+    const wasThere = isTimed && next.kind === 'unload' && next.isTimed && isUnread(next);
+    return wasThere ? next.spool : spool === EMPTY ? EMPTY : null;
+  });
+  const inDoubt = moves.some((row) => row.kind === 'load' && isUnread(row) && spools.includes(row.spool));
+  return { spools, inDoubt };
 }
 
 export type Feeds = Readonly<{

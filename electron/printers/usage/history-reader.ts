@@ -1,10 +1,9 @@
 /** Reads a printer's history, and records the runs that were missed and further details of known runs. */
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
-import type { Connection } from '#shared/domain/printers/connection-schema.ts';
+import { unreadUpTo } from '#shared/domain/journal/statement.ts';
 import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import { printOfRun } from '#shared/domain/prints/sightings.ts';
-import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
@@ -66,8 +65,8 @@ export class HistoryReader {
   #wasConfirmed = false;
   /** The entries that have been read and not yet recorded, oldest first. */
   #unrecorded: DatedEntry[] = [];
-  /** The connection's `loadedAt` when the history was last read. Those spool loads precede that read. */
-  #loadsBefore: Connection['loadedAt'];
+  /** The position of the journal's last unread row when the history was last read. */
+  #readUpTo: number | null = null;
 
   constructor(ports: Ports, plans: Plans) {
     this.#ports = ports;
@@ -118,21 +117,25 @@ export class HistoryReader {
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;
     if (entry) this.#task.run(() => this.#record(entry, context));
     else if (this.#ports.now() >= this.#readAt) this.#task.run(() => this.#read(context));
-    else if (mayRecord && printer.connection.unorderedLoads?.length)
-      this.#task.run(() => this.#orderLoads(context));
+    else if (mayRecord && this.#unreadUpTo(printer) !== null) this.#task.run(() => this.#markRead(context));
     else if (mayRecord && printer.connection.history.importSince !== null)
       this.#task.run(() => this.#import(context));
   }
 
+  #unreadUpTo({ id }: ConnectedPrinter): number | null {
+    return unreadUpTo(this.#ports.shop().journals.get(id));
+  }
+
   /**
-   * Commits that the latest spool loads precede all further runs. That is known once the history has been read after
-   * the loads, and has no run left to record.
+   * Commits that the latest loads and weighings precede all further runs. That is known once the history has been read
+   * after them, and has no run left to record.
    */
-  async #orderLoads(context: HistoryContext): Promise<void> {
+  async #markRead(context: HistoryContext): Promise<void> {
     const { id: printer, connection } = context.printer;
-    const { generation, loadedAt } = connection;
-    if (isSameValue(loadedAt, this.#loadsBefore))
-      await this.#task.commit({ type: 'printer.markHistory', printer, generation, loadedAt });
+    const { generation } = connection;
+    const readUpTo = this.#unreadUpTo(context.printer);
+    if (readUpTo !== null && readUpTo === this.#readUpTo)
+      await this.#task.commit({ type: 'printer.markHistory', printer, generation, readUpTo });
     else await this.#read(context);
   }
 
@@ -156,13 +159,13 @@ export class HistoryReader {
   }
 
   async #read({ printer, driver }: HistoryContext): Promise<void> {
-    const { loadedAt, unorderedLoads = [] } = printer.connection;
+    const readUpTo = this.#unreadUpTo(printer);
     this.#readAt = Infinity;
     this.#isReading = true;
     try {
-      if (unorderedLoads.length > 0) await this.#ports.refresh();
+      if (readUpTo !== null) await this.#ports.refresh();
       if (driver.listRuns !== undefined) await this.#readEntries(printer.id, driver);
-      this.#loadsBefore = loadedAt;
+      this.#readUpTo = readUpTo;
       // Another read is due if the connection broke during this one.
       if (this.#ports.now() < this.#readAt) this.#hasGap = false;
     } catch (cause) {
@@ -204,7 +207,10 @@ export class HistoryReader {
     const sighting = sightingOf(entry);
     const isOpen = print === undefined || (print.outside !== null && print.reading === null);
     const slots = slotsOf(shop, printer, reportedMachine(report));
-    const { spools, inDoubt } = spoolsOfUnseenRun(printer, slots, entry.endedAt);
+    const { spools, inDoubt } = spoolsOfUnseenRun(shop.journals.get(printer.id), slots, {
+      at: entry.endedAt,
+      isTimed: true,
+    });
     const stored = print?.reading?.track;
     // If only a run's result was seen, the history tells when it ended, and therefore which spools were loaded.
     const earlier =

@@ -4,6 +4,7 @@
  */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
+import { openShares } from '#shared/domain/journal/statement.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { reportedMachine } from '#shared/domain/machines/status.ts';
@@ -288,8 +289,9 @@ export class UsageRecorder {
     // Another machine may be answering at the printer's address, unless this run began before the doubt arose.
     const isKnownRun = meter.isAttempt || Boolean(meter.track.stretches[0]?.spools.length);
     const isDoubted = printer.connection.identityInDoubt && !isKnownRun;
-    const unseen =
-      isMissed && meter.print === null ? spoolsOfUnseenRun(printer, slots, this.#contactAt) : null;
+    const journal = this.#ports.shop().journals.get(printer.id);
+    const end = { at: this.#contactAt, isTimed: false };
+    const unseen = isMissed && meter.print === null ? spoolsOfUnseenRun(journal, slots, end) : null;
     const spools = isDoubted ? [] : (unseen?.spools ?? untilEmptied(spoolsIn(slots), meter.track, report));
     const isFeeding = report.trays.some(({ feeding }) => feeding && ending === null);
     const hasOneTool = isFeeding && this.#plans.get(this.#subjectOf(meter)).plan.filaments.length === 1;
@@ -394,7 +396,10 @@ export class UsageRecorder {
     const { weights } = detailsOf(this.#plans.get(subject).plan, null);
     const hasDetails =
       print.outside !== null && sumBy(weights, 'weightMg') !== sumBy(print.materials, 'weightMg');
-    this.#checked = isCheckpointDue(meter.track, stored, isBehind || hasDetails) ? null : meter.track;
+    const isWeighed =
+      meter.isContinuous && openShares(this.#ports.shop().journals.get(printer.id), print.id).length > 0;
+    const isDue = isWeighed || isCheckpointDue(meter.track, stored, isBehind || hasDetails);
+    this.#checked = isDue ? null : meter.track;
     if (this.#checked !== null) return;
     this.#checkpoints.run(async () => {
       // Without a majority, this rejects before the checkpoint counts against the budget.

@@ -110,6 +110,7 @@ const CASES: {
   notEnded: [[job, { code: 'notEnded', params: { print: 'P-0001' } }, null]],
   notOutside: [[job, { code: 'notOutside', params: { print: 'P-0001' } }, null]],
   noSuchFigure: [[job, { code: 'noSuchFigure', params: { print: 'P-0001' } }, null]],
+  notNextLoad: [[job, { code: 'notNextLoad', params: { spool: 'S1', print: 'P-0001' } }, null]],
   printArchived: [[job, { code: 'printArchived', params: { print: 'P-0001' } }, null]],
   noCopyLeft: [[new Set(['job']), { code: 'noCopyLeft', params: { job: 'J-1' } }, 'job']],
   tooFewCopies: [[job, { code: 'tooFewCopies', params: { job: 'J-1', copies: 3 } }, null]],

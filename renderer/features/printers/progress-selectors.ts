@@ -1,8 +1,8 @@
 /** A print's progress, filament use and end time: estimated from its job, or reported by its printer. */
 import { ejectingSince, timeLeftMs } from '#shared/domain/ejection/duration.ts';
 import type { Job, Print, PrintMaterial, Shop } from '#shared/domain/model.ts';
-import { expectedUsageMg, weighedMg } from '#shared/domain/prints/usage.ts';
-import { estimatedProgress } from '#shared/domain/spools/weighing.ts';
+import { expectedUsageMg, countedMg } from '#shared/domain/prints/usage.ts';
+import { estimatedProgress } from '#shared/domain/prints/weighing.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { type LivePrinter, runStatusOf } from '../../store/live/live-state.ts';
 
@@ -25,7 +25,7 @@ export function estimateUsedMg(
   reported: number | null = null,
 ): number {
   const estimateSeconds = print.estimateSeconds ?? job.estimateSeconds;
-  const measuredMg = weighedMg(material);
+  const measuredMg = countedMg(material);
   const part =
     reported ?? (estimateSeconds === null ? null : estimatedProgress(now, print.startedAt, estimateSeconds));
   if (part === null) return measuredMg;

@@ -5,7 +5,7 @@ import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
 import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
-import { weighedMg } from '#shared/domain/prints/usage.ts';
+import { countedMg } from '#shared/domain/prints/usage.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../components/forms/parse-input.ts';
@@ -76,7 +76,7 @@ export function changeValues(
   const { wish, ranked } = rank(shop, live, feed, suggested, isRefed);
   const job = shop.jobs.get(print?.job ?? '');
   const usedMg = materials.reduce((sum, material) => {
-    if (material.next.length > 0) return sum + weighedMg(material) + material.plannedMg;
+    if (material.next.length > 0) return sum + countedMg(material) + material.plannedMg;
     return print && job ? sum + estimateUsedMg(material, print, job, now) : sum;
   }, 0);
   return {

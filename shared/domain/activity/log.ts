@@ -18,6 +18,13 @@ export function logActivity(
   // An empty change makes the event appear in the printer's history.
   if (event !== null && !changes.some(({ table }) => table === 'printers'))
     changes.push({ after: {}, before: {}, id: event.printer, table: 'printers' });
+  const id = String(draft.archiveLength('activity') + 1);
+  // An undo finds a ledger's rows through their spool, even if its weight has stayed the same.
+  for (const { table, id: spool } of draft.touched()) {
+    const isNamed = table === 'ledgers' && draft.get(table, spool)?.rows.some((row) => row.activity === id);
+    if (isNamed && !changes.some((one) => one.table === 'spools' && one.id === spool))
+      changes.push({ after: {}, before: {}, id: spool, table: 'spools' });
+  }
   if (changes.length === 0) return;
   draft.appendToArchive({
     archive: 'activity',
@@ -26,7 +33,7 @@ export function logActivity(
       action: event?.action ?? command.type,
       at,
       changes,
-      id: String(draft.archiveLength('activity') + 1),
+      id,
       note: event?.note ?? noteOf(command) ?? orderNameIn(draft, command, changes) ?? nameIn(draft, changes),
       operator: actor.operator,
       ...(actor.principal && { principal: actor.principal }),

@@ -224,13 +224,6 @@ export const Connection = z.strictObject({
   owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
   lastRun: z.string().nullable().meta({ description: 'An opaque key of the last run that was recorded.' }),
   history: History,
-  loadedAt: z.record(z.string(), z.number()).readonly().optional().meta({
-    description: 'By spool, when it was loaded, in epoch milliseconds. Earlier runs are not charged to it.',
-  }),
-  unorderedLoads: z.array(z.string()).readonly().optional().meta({
-    description:
-      "The spools that were loaded since the printer's runs were last read. A run that nobody saw may be older.",
-  }),
   external: ExternalPrint.nullable().meta({
     description: 'A running print that was started at the printer.',
   }),

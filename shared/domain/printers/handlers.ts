@@ -15,7 +15,7 @@ import {
   refuse,
   retired,
 } from '../handler.ts';
-import { unload } from '../spools/slots.ts';
+import { unload } from '../slots/slots.ts';
 import { isAutomatic, needsTrialPrint, newConfirmation } from '../machines/confirmation.ts';
 import type { CommandResult } from '../results.ts';
 import { lastPrintOn } from '../prints/lookup.ts';

@@ -8,7 +8,7 @@ import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
 import { reportedContent } from '../machines/slot-states.ts';
-import { slotOf, spoolIn } from '../spools/slots.ts';
+import { slotOf, spoolIn } from '../slots/slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
 

@@ -19,7 +19,7 @@ import {
   trayOf,
   unload,
   withFilament,
-} from '../spools/slots.ts';
+} from '../slots/slots.ts';
 
 /** `before` is the same tray in the previous report, which may have given it another number. */
 type TrayChange = Readonly<{ before: TrayFacts | undefined; tray: TrayFacts }>;

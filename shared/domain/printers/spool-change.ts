@@ -5,14 +5,14 @@ import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } fro
 import { unassignSpools } from '../jobs/handlers.ts';
 import { releaseWaiting, reserveWaiting, waitingReservations } from '../jobs/reservations.ts';
 import type { Print, Printer, PrintMaterial } from '../model.ts';
-import { continueMaterial, MAX_SPOOL_CHANGES } from '../prints/change-spool.ts';
+import { continueMaterial, MAX_SPOOL_CHANGES } from './continue-print.ts';
 import { split } from '../prints/usage.ts';
 import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { confirmSpool, placeSpool, retireSpool } from '../spools/handlers.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, inIdOrder } from '../text.ts';
-import { slotOf, unload } from '../spools/slots.ts';
+import { slotOf, unload } from '../slots/slots.ts';
 
 const Change = ById.extend({
   slot: Slots.nullable()

@@ -1,9 +1,9 @@
 /** Keeps a running print's materials in step with the links of its printer's slots. */
 import { clamp } from '../../lib/numbers.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
-import { slotsIn } from '../spools/slots.ts';
+import { slotsIn } from '../slots/slots.ts';
 import { freeOn } from '../spools/schema.ts';
-import { setMaterials } from '../spools/weighing.ts';
+import { setMaterials } from './weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 

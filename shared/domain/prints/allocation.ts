@@ -2,15 +2,12 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { slotOf } from '../spools/slots.ts';
+import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import type { Figure, Source } from './usage-schema.ts';
-import { isUncertain, weighedMg, worstSource } from './usage.ts';
+import { countedMg, worstSource } from './usage.ts';
 import { mgOn } from './reports.ts';
-
-/** The source of a figure that a weighing in mid-print has raised. An uncertain figure stays uncertain. */
-const sourceAfterWeighing = (source: Source): Source => (isUncertain(source) ? source : 'weighed');
 
 /** Fills in the amounts of spool changes that nobody gave a figure for from the meter, if it saw each spool once. */
 function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[]): PrintMaterial {
@@ -20,7 +17,7 @@ function withMeteredChanges(material: PrintMaterial, metered: readonly Figure[])
   const earlier = material.earlier.map((one) =>
     one.isMetered ? { ...one, usedMg: mgOn(metered, one.spool || null) } : one,
   );
-  return { ...material, earlier, usedMg: weighedMg(material) + sumBy(earlier, 'usedMg') };
+  return { ...material, earlier, usedMg: countedMg(material) + sumBy(earlier, 'usedMg') };
 }
 
 /** Collects an ending print's figures. Add each material after its reservations have been released. */
@@ -31,16 +28,18 @@ export class Allocation {
   /** The mg that earlier materials have taken, by spool id. */
   readonly #takenMg = new Map<Id, number>();
 
-  constructor(draft: Draft, { printer, reports }: Print) {
+  constructor(draft: Draft, { printer, materials, reports }: Print) {
     this.#draft = draft;
     this.#printer = printer;
-    // Booking gives back what reports have deducted.
-    for (const { spool, deductedMg } of reports.spools) this.#takenMg.set(spool, -deductedMg);
+    // The figures replace what has been counted or reported so far.
+    for (const material of materials) addTo(this.#takenMg, material.spool, -countedMg(material));
+    for (const { spool, deductedMg } of reports.spools)
+      this.#takenMg.set(spool, Math.min(-deductedMg, this.#takenMg.get(spool) ?? 0));
   }
 
   /**
    * Adds an amount from a person or the plan. It takes no more than the spools hold.
-   * @param mg the usage since the last spool change, including what a weighing has deducted
+   * @param mg the usage since the last spool change, including what is counted already
    */
   addStated(material: PrintMaterial, mg: number, source: Source): void {
     this.#spread(material, mg, source, false);
@@ -49,22 +48,10 @@ export class Allocation {
   /** Adds metered figures. The meter knows a tool's total, but not a spool change that the printer did not show. */
   addMetered(planned: PrintMaterial, metered: readonly Figure[]): void {
     const material = withMeteredChanges(planned, metered);
-    const { earlier, usedMg, spool } = material;
-    const isAsPlanned = metered.every((one) => one.spool === (spool || null));
-    if (earlier.length > 0 || isAsPlanned || (usedMg > 0 && !metered.some((one) => one.spool === spool))) {
+    const { earlier, spool } = material;
+    if (earlier.length > 0 || metered.every((one) => one.spool === (spool || null)))
       this.#spread(material, sumBy(metered, 'usedMg') - sumBy(earlier, 'usedMg'), worstSource(metered), true);
-      return;
-    }
-    // A weighing has shown that at least `usedMg` came from the print's own spool.
-    const own = metered.filter((one) => one.spool === spool);
-    const missingMg = Math.max(0, usedMg - sumBy(own, 'usedMg'));
-    this.figures.push(
-      ...metered.map((one) =>
-        one === own[0] && missingMg > 0
-          ? { ...one, usedMg: one.usedMg + missingMg, source: sourceAfterWeighing(one.source) }
-          : one,
-      ),
-    );
+    else this.figures.push(...metered);
   }
 
   /** Takes `mg` from the current spool and, as each runs out, from the next. */
@@ -72,8 +59,9 @@ export class Allocation {
     const { tool, earlier, next } = material;
     for (const { spool, usedMg } of earlier)
       this.figures.push({ tool, slot: null, spool: spool || null, usedMg, source: 'entered' });
-    let leftMg = Math.max(0, mg - weighedMg(material));
-    for (const [n, { spool, plannedMg }] of [material, ...next].entries()) {
+    let leftMg = Math.max(0, mg);
+    const current = { ...material, plannedMg: material.plannedMg + countedMg(material) };
+    for (const [n, { spool, plannedMg }] of [current, ...next].entries()) {
       if (n > 0 && leftMg === 0) break;
       const { remainingMg = Infinity, printingMg = 0 } = this.#draft.get('spools', spool) ?? {};
       const heldMg = Math.max(0, remainingMg - (this.#takenMg.get(spool) ?? 0));
@@ -83,15 +71,7 @@ export class Allocation {
       leftMg -= takenMg;
       addTo(this.#takenMg, spool, takenMg);
       const slot = n === 0 ? material.slot : slotOf(this.#draft, spool, this.#printer);
-      const usedMg = takenMg + (n === 0 ? weighedMg(material) : 0);
-      const isWeighed = n === 0 && weighedMg(material) > Math.max(0, mg);
-      this.figures.push({
-        tool,
-        slot,
-        spool: spool || null,
-        usedMg,
-        source: isWeighed ? sourceAfterWeighing(source) : source,
-      });
+      this.figures.push({ tool, slot, spool: spool || null, usedMg: takenMg, source });
     }
   }
 }

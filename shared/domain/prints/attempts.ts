@@ -40,7 +40,7 @@ import {
   requeueCopy,
   runningPrint,
 } from './handlers.ts';
-import { deductEstimate } from './estimate.ts';
+import { countCheckpoint } from './weighing.ts';
 import { runningPrints } from './lookup.ts';
 import { addJobFailure, forgetFailedStarts } from './trouble.ts';
 import { Reading } from './usage-schema.ts';
@@ -112,7 +112,7 @@ export const advanceAttempt = command(
         ...(reason?.code === 'endUnseen' && { overAt: at }),
       },
     );
-    if (to === 'unknown') deductEstimate(draft, draft.get('prints', print.id) ?? print);
+    if (to === 'unknown') countCheckpoint(draft, print.id);
     draft.event =
       to === 'unknown' ? { action: 'print.unknown', printer: printer.id, note: job.name } : 'unlogged';
     return accept(print.id);

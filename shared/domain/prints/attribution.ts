@@ -1,13 +1,12 @@
 /** Finds the prints that a Spoolman client's report is about. See docs/development/usage.md. */
 import { sumBy } from '../../lib/arrays.ts';
-import { addTo } from '../../lib/maps.ts';
 import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
+import { claimUse } from '../journal/rows.ts';
 import type { Print, Printer, Spool } from '../model.ts';
-import { setMaterials } from '../spools/weighing.ts';
+import { setMaterials } from './weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { bookWithReports } from './booking.ts';
-import { charge } from './charge.ts';
 import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
 import type { SpoolReport, UnclaimedReport } from './usage-schema.ts';
 import { isUndoneStart } from './lookup.ts';
@@ -15,6 +14,7 @@ import {
   deductedMg,
   dueMg,
   hasFed,
+  lessReports,
   materialsAsPlanned,
   ownFigures,
   surplusMg,
@@ -98,7 +98,8 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
   // People forget to choose another spool in the client when they throw one away.
   const isRetired = draft.get('spools', spool)?.retired === true;
   // A spool that was loaded for a later print did not feed an earlier one.
-  const loadedAt = holder?.connection?.loadedAt?.[spool] ?? -Infinity;
+  const isLoaded = holder?.loaded.includes(spool);
+  const loadedAt = (isLoaded ? draft.get('spools', spool)?.loadedAt : null) ?? -Infinity;
   const isUsedSince =
     running !== undefined ||
     endedPrints(draft, at, (one) => one.printer === printer && one.startedAt >= loadedAt).length > 0;
@@ -116,7 +117,7 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
       !staysUncharged(print) &&
       mayBeOf(print),
   );
-  if (isRepeat(recent, running, report)) return charge(draft, spool, -report.deductedMg);
+  if (isRepeat(recent, running, report)) return claimUse(draft, spool, report.deductedMg, at);
 
   // Small reports for a print that has ended may add up to enough to be believed.
   const unclaimed = unclaimedOn(draft, printer);
@@ -239,7 +240,7 @@ export function addToPrint(draft: Draft, print: Print, report: SpoolReport): voi
 }
 
 function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
-  charge(draft, report.spool, -report.deductedMg);
+  claimUse(draft, report.spool, report.deductedMg, draft.at);
   const own = ownFigures(print);
   const next = withReport(print, { ...report, deductedMg: 0 });
   if (own === null) draft.put('prints', next);
@@ -250,14 +251,7 @@ function addToEnded(draft: Draft, print: Print, report: SpoolReport): void {
 function addToRunning(draft: Draft, print: Print, report: SpoolReport): void {
   if (report.usedMg === 0) return;
   const next = withReport({ ...print, reports: { ...print.reports, cameWhileRunning: true } }, report);
-  const leftMg = new Map(next.reports.spools.map((one) => [one.spool, one.deductedMg]));
-  const materials = materialsAsPlanned(print).map((material) => {
-    const { spool, plannedMg } = material;
-    const mg = Math.min(leftMg.get(spool) ?? 0, plannedMg);
-    addTo(leftMg, spool, -mg);
-    return { ...material, plannedMg: plannedMg - mg };
-  });
-  if (print.outside === null) setMaterials(draft, next, materials);
+  if (print.outside === null) setMaterials(draft, next, lessReports(next, materialsAsPlanned(print)));
   else draft.put('prints', next);
 }
 

@@ -1,19 +1,18 @@
-/** The only place that charges an ended print to spools and to its printer's hours. See docs/development/usage.md. */
+/** The only place that sets an ended print's figures, and adds it to its printer's hours. See docs/development/usage.md. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
-import { isWeighedSince, redateWeighing } from '../spools/weighed-at.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
-import { charge } from './charge.ts';
-import { claimLeftovers, claimReports, unclaimedOn } from './claims.ts';
+import { postPrints } from './posting.ts';
+import { claimLeftovers, claimReports } from './claims.ts';
 import type { BookedFigure, Figure, Reading, Source } from './usage-schema.ts';
-import { isBetter, split, summarise, usageBySpool, worstSource } from './usage.ts';
+import { isBetter, split, summarise, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
 import { ownFigures, resolve, totalMg } from './reports.ts';
 
 /**
- * Stores an ended print with `figures` in place of whatever it was charged so far, and charges the spools the difference.
+ * Stores an ended print with `figures` in place of whatever it was charged so far.
  * A print that is ending is first reconciled with what Spoolman clients have reported.
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
@@ -25,8 +24,6 @@ export function book(
   figures: readonly Figure[],
 ): Print {
   if (before !== undefined && before.outcome !== 'running') return store(draft, before, next, figures);
-  const named = [...figures, ...next.reports.spools, ...unclaimedOn(draft, next.printer)];
-  for (const spool of distinct(named.flatMap((one) => one.spool ?? []))) redateWeighing(draft, spool);
   return bookWithReports(draft, before, claimReports(draft, next, figures), figures);
 }
 
@@ -46,16 +43,6 @@ export function bookWithReports(
 
 function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
   const usage = figures.map((figure) => priced(draft, figure, [...next.usage, ...(before?.usage ?? [])]));
-  const charged = before === undefined ? [] : usageBySpool(before);
-  for (const spool of distinct([...charged, ...usage].flatMap((one) => one.spool ?? []))) {
-    const mgIn = (list: readonly Pick<Figure, 'spool' | 'usedMg'>[]) =>
-      sumBy(
-        list.filter((one) => one.spool === spool),
-        'usedMg',
-      );
-    // A weighing since the print ended already includes its usage.
-    if (!isWeighedSince(draft.get('spools', spool), next)) charge(draft, spool, mgIn(usage) - mgIn(charged));
-  }
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), draft.settings);
   const timeZone = next.timeZone ?? draft.settings.timeZone;
   const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
@@ -63,10 +50,11 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
   skipLaterIntervals(draft, before, print);
   // The handler that ends one of our own prints counts its copy.
   const isCounted = before === undefined || (before.outcome === 'running' && before.outside === null);
-  if (!isCounted && (before.outcome !== print.outcome || before.substitute !== print.substitute))
-    return recountJobs(draft, before, print);
+  const isRecounted =
+    !isCounted && (before.outcome !== print.outcome || before.substitute !== print.substitute);
   storePrint(draft, print);
-  return print;
+  postPrints(draft);
+  return isRecounted ? recountJobs(draft, before, print) : print;
 }
 
 /** Adds a price and material to a figure. A spool keeps those with which the print first charged it. */

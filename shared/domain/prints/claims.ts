@@ -2,10 +2,10 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import { edit } from '../handler.ts';
+import { claimUse } from '../journal/rows.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { charge } from './charge.ts';
 import type { Figure, SpoolReport, UnclaimedReport } from './usage-schema.ts';
 import { dueMg, excessMg, hasGuess, surplusMg, totalMg, unreportedMg, withReport } from './reports.ts';
 
@@ -25,23 +25,6 @@ export function setUnclaimed(draft: Draft, printer: Id, reports: readonly Unclai
     edit(draft, 'printers', printer, { unclaimed });
 }
 
-/**
- * Call after a weighing, which replaces what reports have deducted. Only a print that is using the spool may still
- * refund those deductions.
- */
-export function supersedeReports(draft: Draft, spool: Id): void {
-  const isOther = (one: SpoolReport) => one.spool !== spool;
-  for (const { id, unclaimed, print, connection } of [...draft.all('printers')]) {
-    if (!unclaimed.every(isOther)) setUnclaimed(draft, id, unclaimed.filter(isOther));
-    const running = draft.get('prints', connection?.external?.print ?? print ?? '');
-    if (running === undefined || running.reports.spools.every(isOther)) continue;
-    const feeds = [...running.materials, ...(running.reading?.usage ?? [])].flatMap((one) => one.spool || []);
-    if (feeds.length === 0 || feeds.includes(spool)) continue;
-    const spools = running.reports.spools.filter(isOther);
-    edit(draft, 'prints', running.id, { reports: { ...running.reports, spools } });
-  }
-}
-
 /** Whether two amounts are close enough to be the same print's. */
 export const isMatch = (mg: number, expectedMg: number): boolean =>
   Math.abs(mg - expectedMg) <= 0.1 * expectedMg;
@@ -52,13 +35,6 @@ export const without = <R extends SpoolReport>(report: R, mg: number): R => ({
   usedMg: report.usedMg - mg,
   deductedMg: Math.max(0, report.deductedMg - mg),
 });
-
-/** Reverses a report's deduction, because `book` charges the print instead. */
-function refund(draft: Draft, { endedAt }: Print, { spool, deductedMg, at }: SpoolReport): void {
-  const weighedAt = draft.get('spools', spool)?.weighedAt ?? -Infinity;
-  // A weighing after both the report and the print's end has replaced the deduction, and `book` charges nothing.
-  if (weighedAt <= Math.max(at, endedAt ?? Infinity)) charge(draft, spool, -deductedMg);
-}
 
 /**
  * Returns the print with the reports that are its own, none of them deducted any more. The others are left with its
@@ -139,7 +115,7 @@ function claim(
 
 function settleClaims(draft: Draft, print: Print, unclaimed: readonly UnclaimedReport[]): Print {
   setUnclaimed(draft, print.printer, unclaimed);
-  for (const report of print.reports.spools) refund(draft, print, report);
+  for (const { spool, deductedMg, at } of print.reports.spools) claimUse(draft, spool, deductedMg, at);
   const spools = print.reports.spools.map((one) => ({ ...one, deductedMg: 0 }));
   return { ...print, reports: { ...print.reports, spools } };
 }

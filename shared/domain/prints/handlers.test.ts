@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { HOUR_MS } from '../../lib/time.ts';
-import { MAX_SPOOL_CHANGES } from './change-spool.ts';
+import { MAX_SPOOL_CHANGES } from '../printers/continue-print.ts';
 import { job, ShopFixture, printer, spool } from '../testing/shop-fixture.ts';
 import { spoolChange, spoolChanges, STARTED } from '../testing/spool-changes.ts';
 
@@ -284,10 +284,10 @@ describe('undo', () => {
   });
 
   it('is refused after a later change, or for an unknown activity', () => {
-    const fixture = shop().do({ type: 'spool.weigh', id: 'S1', remainingMg: 500 * G });
-    const weighing = lastActivityId(fixture);
-    fixture.do({ type: 'spool.weigh', id: 'S1', remainingMg: 400 * G });
-    expect(fixture.refusal({ type: 'activity.undo', id: weighing })).toEqual({
+    const fixture = shop().do({ type: 'spool.edit', id: 'S1', lot: 'A' });
+    const edit = lastActivityId(fixture);
+    fixture.do({ type: 'spool.edit', id: 'S1', lot: 'B' });
+    expect(fixture.refusal({ type: 'activity.undo', id: edit })).toEqual({
       code: 'changedSince',
       params: { kind: 'spool', id: 'S1' },
     });
@@ -348,8 +348,9 @@ describe('weighing during a print', () => {
     expect(grams(fixture)).toEqual([700, 40, 40]);
     // A higher weight reduces the print's recorded usage.
     expect(grams(fixture.do(weigh(730)))).toEqual([730, 70, 70]);
-    expect(grams(fixture.do(weigh(800)))).toEqual([800, 100, 100]);
-    expect(grams(fixture.do({ type: 'job.finish', id: 'A' }))[0]).toBe(700);
+    // A weight that the print cannot explain shows that the record was wrong, and the print's time decides.
+    expect(grams(fixture.do(weigh(800)))).toEqual([800, 40, 40]);
+    expect(grams(fixture.do({ type: 'job.finish', id: 'A' }))[0]).toBe(760);
     const weighedAtStart = printing()
       .advance(-6 * HOUR_MS)
       .do(weigh(900), { type: 'job.finish', id: 'A' });
@@ -375,7 +376,6 @@ describe('weighing during a print', () => {
     const fixture = printing().do(weigh(940), change);
     const { length } = fixture.archive.activity;
     const undo = (id: number) => ({ type: 'activity.undo', id: String(id) }) as const;
-    expect(code(fixture.refusal(undo(length - 1)))).toBe('changedSince');
     fixture.do(undo(length));
     expect([grams(fixture), grams(fixture, 'S2')]).toEqual([
       [940, 40, 40],
@@ -393,9 +393,9 @@ describe('weighing during a print', () => {
     expect(fixture.job('A')).toMatchObject({ status: 'Queued', running: 0 });
   });
 
-  it('records no usage if two prints share the spool or there is no estimate', () => {
+  it('counts each print that shares the spool by its time, and nothing without an estimate', () => {
     const two = printing().do(job('B'), { ...start('B', 'S1', 'P2'), anyway: true }, weigh(940));
-    expect(grams(two)).toEqual([940, 200, 200]);
+    expect(grams(two)).toEqual([940, 140, 140]);
     const noEstimate = shop().do(job('A'), start('A'), weigh(940));
     expect(grams(noEstimate)).toEqual([940, 100, 100]);
   });

@@ -15,9 +15,9 @@ import { releasePrint, releaseWaiting, reserveWaiting } from '../jobs/reservatio
 import { holdFields, waitingCopies } from '../jobs/schema.ts';
 import { Mg } from '../quantities.ts';
 import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
-import { markUsed } from '../spools/slots.ts';
+import { markUsed } from '../slots/slots.ts';
 import { Id } from '../text.ts';
-import { expectedUsageMg, split, summarise } from './usage.ts';
+import { countedMg, expectedUsageMg, split, summarise } from './usage.ts';
 import { Allocation } from './allocation.ts';
 import { withJob } from './assignment.ts';
 import { book } from './booking.ts';
@@ -25,7 +25,7 @@ import { readingWhenEnded } from './checkpoint.ts';
 import { setUnclaimed, unclaimedOn } from './claims.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
-import { refundEstimate } from './estimate.ts';
+import { postPrints } from './posting.ts';
 import { materialsAsPlanned } from './reports.ts';
 import { BadParts, finishParts, recountParts, SKIPPED } from './rejects.ts';
 import { CONTROL_OFF, editConnection, occupyPlate } from '../machines/connected.ts';
@@ -62,7 +62,7 @@ const Usage = z.object({
 type Usage = z.output<typeof Usage>;
 type Outcome = Exclude<Print['outcome'], 'running' | 'unknown'>;
 
-/** Returns the usage by tool. By default, a finished print used what was planned and any other nothing. */
+/** Returns the usage by tool. By default, a finished print used what was planned and any other what is counted. */
 function usageByTool(
   print: Print,
   outcome: Outcome,
@@ -76,7 +76,8 @@ function usageByTool(
   if (restMg < 0 || (restMg > 0 && others.length === 0))
     return refuse({ code: 'materialsConflict', params: { field: 'usedMg' } });
   const expected = others.map(expectedUsageMg);
-  const shares = usedMg === undefined && outcome === 'done' ? expected : split(restMg, expected);
+  const unstated = outcome === 'done' ? expected : others.map(countedMg);
+  const shares = usedMg === undefined ? unstated : split(restMg, expected);
   others.forEach(({ tool }, position) => usage.set(tool, shares[position] ?? 0));
   return usage;
 }
@@ -87,12 +88,11 @@ function usageByTool(
  */
 export function endPrint(
   draft: Draft,
-  running: Print,
+  print: Print,
   outcome: Outcome,
   stated: Usage,
   { at }: Meta,
 ): CommandResult | null {
-  const print = refundEstimate(draft, running);
   const usage = usageByTool({ ...print, materials: materialsAsPlanned(print) }, outcome, stated);
   if (isResult(usage)) return usage;
   const { printer, reading, materials } = print;
@@ -127,8 +127,7 @@ const endByHand: typeof endPrint = (draft, print, outcome, stated, meta) => {
 };
 
 /** Ends a print that never started, like an undone start. It leaves the plate and the spools' weights as they are. */
-export function discardPrint(draft: Draft, running: Print): void {
-  const print = refundEstimate(draft, running);
+export function discardPrint(draft: Draft, print: Print): void {
   releasePrint(draft, print);
   const unused = print.materials.map((material) => ({
     ...material,
@@ -160,6 +159,7 @@ function closePrint(draft: Draft, print: Print): void {
   edit(draft, 'printers', printer, { print: null });
   const emptied = attempt?.ejection && { ejection: withoutUpload(attempt.ejection) };
   draft.put('prints', { ...print, attempt: attempt && { ...attempt, ...emptied, state: 'ended' } });
+  postPrints(draft);
   if (attempt !== null) oweFile(draft, printer, attempt.fileName);
 }
 

@@ -2,11 +2,11 @@
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound } from '../handler.ts';
+import { journalOf } from '../journal/rows.ts';
 import { editConnection, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import type { Connection } from '../printers/connection-schema.ts';
 import { reportedText } from '../machines/schema.ts';
 import { Count } from '../quantities.ts';
-import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { DAY_MS } from '../../lib/time.ts';
@@ -33,7 +33,7 @@ export function advanceHistory(draft: Draft, printer: Id, key: string, isImporte
 
 /**
  * The owner has seen what the history held before the printer was connected (`baseline`), has finished an import
- * (`importedSince`), or has recorded every run from before these loads (`loadedAt`).
+ * (`importedSince`), or has recorded every run that ended before a position of the journal (`readUpTo`).
  */
 export const markHistory = command(
   { permission: null },
@@ -42,15 +42,14 @@ export const markHistory = command(
     generation: Count,
     baseline: z.array(reportedText(2_000)).max(HISTORY_KEYS).optional(),
     importedSince: z.number().optional(),
-    loadedAt: z.record(z.string(), z.number()).optional(),
+    readUpTo: z.number().optional(),
   }),
-  (draft, { printer, generation, baseline, importedSince, loadedAt }) => {
+  (draft, { printer, generation, baseline, importedSince, readUpTo }) => {
     const connection = printerAt(draft, printer, generation)?.connection;
     if (connection === undefined) return STALE_REPORT;
     const { history } = connection;
     draft.event = 'unlogged';
-    if (loadedAt && isSameValue(loadedAt, connection.loadedAt))
-      editConnection(draft, printer, { unorderedLoads: [] });
+    if (readUpTo !== undefined) draft.put('journals', { ...journalOf(draft, printer), readUpTo });
     if (baseline && history.keys === null) editHistory(draft, printer, { keys: baseline });
     if (history.importSince === importedSince) editHistory(draft, printer, { importSince: null });
     return accept(printer);

@@ -27,6 +27,7 @@ import { ownFigures } from './reports.ts';
 import { isUnresolved } from './resolution.ts';
 import { printFields } from './schema.ts';
 import { FileDetails, hasRun, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
+import { placeWeighings } from './weighing.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
 export const RECENT_OUTSIDE_PRINTS = 200;
@@ -387,6 +388,7 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const last = print.reading;
   if (print.outcome === 'running') {
     if (!isCheckpoint || last === null || last.ifDone) edit(draft, 'prints', print.id, { reading });
+    if (isCheckpoint) placeWeighings(draft, print, reading);
     return;
   }
   // The file or the history may show only now that the last layer was finished.

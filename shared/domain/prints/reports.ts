@@ -4,6 +4,7 @@
  */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
+import { clamp } from '../../lib/numbers.ts';
 import type { Id } from '../text.ts';
 import {
   type BookedFigure,
@@ -12,7 +13,7 @@ import {
   type Source,
   type SpoolReport,
 } from './usage-schema.ts';
-import { isBetter, isUncertain, split, worstSource } from './usage.ts';
+import { countedMg, isBetter, isUncertain, split, worstSource } from './usage.ts';
 import type { Print } from './schema.ts';
 
 /** The share by which two counts of the same filament may differ, through retractions and assumed density. */
@@ -206,6 +207,17 @@ export function materialsAsPlanned(print: Print): Print['materials'] {
     const { spool, weightMg, usedMg, plannedMg, next } = material;
     const releasedMg = Math.max(0, weightMg - usedMg - plannedMg - sumBy(next, 'plannedMg'));
     return { ...material, plannedMg: plannedMg + Math.min(releasedMg, deductedMg(print, spool)) };
+  });
+}
+
+/** Reduces the reservations of a running print's materials by what its reports have deducted beyond their usage. */
+export function lessReports(print: Print, materials: Print['materials']): Print['materials'] {
+  const leftMg = new Map(print.reports.spools.map((one) => [one.spool, one.deductedMg]));
+  for (const material of materials) addTo(leftMg, material.spool, -countedMg(material));
+  return materials.map((material) => {
+    const mg = clamp(leftMg.get(material.spool) ?? 0, 0, material.plannedMg);
+    addTo(leftMg, material.spool, -mg);
+    return { ...material, plannedMg: material.plannedMg - mg };
   });
 }
 

@@ -32,9 +32,6 @@ const PrintMaterial = z.strictObject({
   weightMg: Count.meta({ description: 'Planned for the whole print.' }),
   plannedMg: Count.meta({ description: 'Still reserved on `spool`.' }),
   usedMg: Count.meta({ description: 'Deducted so far from `spool` and the earlier spools.' }),
-  estimatedMg: Count.optional().meta({
-    description: 'The part of `usedMg` that was deducted by estimate, when the outcome became unknown.',
-  }),
   earlier: z.array(SpoolUsage).readonly().meta({ description: 'Spools that were replaced or ran out.' }),
   next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
 });

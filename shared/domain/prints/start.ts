@@ -22,7 +22,7 @@ import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Choice } from '../preflight/mapping.ts';
 import { mappedContent, type Preflight, preflight } from '../preflight/preflight.ts';
 import { ById, command, isResult, notFound, refuse, retired } from '../handler.ts';
-import { load, mount, slotOf, unload } from '../spools/slots.ts';
+import { load, mount, slotOf, unload } from '../slots/slots.ts';
 import { Slots } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { summarise } from './usage.ts';

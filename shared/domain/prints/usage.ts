@@ -12,19 +12,19 @@ export const summarise = (materials: readonly PrintMaterial[]) => ({
   usedMg: sumBy(materials, 'usedMg'),
 });
 
-/** The mg deducted from the current spool. While the print runs, only weighings and estimates deduct anything. */
-export const weighedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
+/** The mg deducted from the current spool. A running print is counted only when it is weighed, or its end is missed. */
+export const countedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'earlier'>) =>
   usedMg - sumBy(earlier, 'usedMg');
 
 /** A material's expected usage from its current spool and the ones that follow. */
 export const expectedUsageMg = (material: PrintMaterial) =>
-  weighedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
+  countedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
 
 /** What has been deducted from each spool, by material and then in order of use. */
 export const usageBySpool = ({ materials }: Pick<Print, 'materials'>): readonly SpoolUsage[] =>
   materials.flatMap((material) => [
     ...material.earlier,
-    { spool: material.spool, usedMg: weighedMg(material) },
+    { spool: material.spool, usedMg: countedMg(material) },
   ]);
 
 /** Splits exactly `mg` into whole shares in proportion to `weights`. If all are zero, the first gets it all. */

@@ -1,9 +1,10 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
 import { sumBy } from '../../lib/arrays.ts';
-import type { Print, Spool } from '../model.ts';
-import { isWeighedSince } from '../spools/weighed-at.ts';
+import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
 import { book, shareOut } from './booking.ts';
+import { positionOf } from './posting.ts';
 import type { Figure } from './usage-schema.ts';
 import { isUncertain, worstSource } from './usage.ts';
 
@@ -17,17 +18,16 @@ const LARGE_PRINT_MG = 500_000;
 
 /**
  * Corrects a print's figure by a weighing. Does nothing unless exactly one print since the last weighing can explain
- * the difference. Call it once the spool has its new weight and `weighedAt`, so that it is not charged again.
- * @param before the spool before it was weighed
- * @param lostMg how much lighter it was than the books said
+ * the difference. Call it once the weighing is in the ledger.
+ * @param lostMg how much lighter the spool was than the books said
+ * @param since the position of the weighing before
  */
-export function settleByWeight(draft: Draft, before: Spool, lostMg: number, at: number): void {
-  if (before.spoolman.weightUnknown || isFeeding(draft, before)) return;
-  const isOpen = ({ spool, source }: Figure) => spool === before.id && isUncertain(source);
+export function settleByWeight(draft: Draft, id: Id, lostMg: number, since: number): void {
+  const isOpen = ({ spool, source }: Figure) => spool === id && isUncertain(source);
   const [print, other] = [...draft.all('prints')].filter(
-    (one) => one.endedAt !== null && !isWeighedSince(before, one) && one.usage.some(isOpen),
+    (one) => one.usage.some(isOpen) && positionOf(draft, one) > since,
   );
-  if (print === undefined || other !== undefined || (print.endedAt ?? at) >= at) return;
+  if (print === undefined || other !== undefined) return;
   const open = print.usage.filter(isOpen);
   const mg = sumBy(open, 'usedMg') + lostMg;
   const [minMg, maxMg] = plausibleRange(print, open);
@@ -46,13 +46,6 @@ function unexplained({ outcome, attempt, reading }: Print, open: readonly Figure
   const isUnwatched = Boolean(attempt?.reason) || reading?.track?.hasGap === true;
   if (outcome !== 'done' || !isUnwatched || mg <= TOLERANCE_MG || worstSource(open) === 'unknown') return [];
   return [{ tool: open.at(-1)?.tool ?? 0, slot: null, spool: null, usedMg: mg, source: 'estimated' }];
-}
-
-/** Whether a running print may have used some of the spool. */
-function isFeeding(draft: Draft, { id, printer }: Spool): boolean {
-  const run = draft.get('prints', draft.get('printers', printer ?? '')?.connection?.external?.print ?? '');
-  const mayFeed = run !== undefined && (run.reading?.usage.some(({ spool }) => spool === id) ?? true);
-  return mayFeed || draft.runningPrintsOf(id).length > 0;
 }
 
 function plausibleRange(

@@ -1,5 +1,6 @@
 /** A Spoolman client's changes to spools. They build on our own commands and their rules. */
 import { z } from 'zod';
+import { clamp } from '../../lib/numbers.ts';
 import { printerOfToken } from '../access/actor.ts';
 import { editSchema, omitFields, omitUndefined } from '../fields.ts';
 import { command, edit, inUse, notFound, retired } from '../handler.ts';
@@ -9,7 +10,8 @@ import { MAX_MG, Mg, Timestamp } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
 import { createSpool, moveSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';
 import { balanceOf, spoolFields } from '../spools/schema.ts';
-import { recordWeighedUsage, recordWeighing } from '../spools/weighing.ts';
+import { addUse } from '../journal/rows.ts';
+import { recordWeighing } from '../prints/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { ExtraEdit, withExtra } from './extra-fields.ts';
@@ -82,7 +84,7 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
     holder !== undefined &&
     sender !== null &&
     (holder.id === sender || isConnected(holder));
-  const lostMg = setBalance(draft, spool, balanceMg, {
+  const extras = omitUndefined({
     lastUsedAt,
     deleted,
     weightUnknown,
@@ -91,11 +93,15 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
     originals: { ...spool.spoolman.originals, ...omitUndefined(originals ?? {}) },
     extra: withExtra(draft, 'spool', spool.spoolman.extra, extra),
   });
+  edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, ...extras } });
+  const mg = clamp(balanceMg, -MAX_MG, weightUnknown ? 0 : MAX_MG);
   // An edit form sends the weight back unchanged, and a new spool's weight says nothing about earlier prints.
   const isNewWeight =
-    (remainingMg ?? usedMg) !== undefined && lostMg !== 0 && draft.original('spools', id) !== undefined;
-  if (measured || isNewWeight) recordWeighing(draft, spool, meta.at);
-  else if (lostMg !== 0) recordWeighedUsage(draft, id, lostMg, meta.at);
+    (remainingMg ?? usedMg) !== undefined &&
+    mg !== balanceOf(spool) &&
+    draft.original('spools', id) !== undefined;
+  if (!weightUnknown && (measured || isNewWeight)) recordWeighing(draft, id, mg);
+  else addUse(draft, id, balanceOf(spool) - mg);
   let result = edit(draft, 'spools', id, { ...fields, totalMg });
   if (isChange(filament, spool.filament)) result = changeFilament(draft, spool, filament);
   if (result.ok && location !== undefined && !isLabel)
@@ -129,18 +135,4 @@ const fullOf = ({ totalMg, spoolman }: Spool): number => (spoolman.weightUnknown
 export function usedOf(spool: Spool): number {
   const mg = fullOf(spool) - balanceOf(spool);
   return mg > 0 ? mg + spool.spoolman.remainderNg / NG_PER_MG : 0;
-}
-
-/** Returns the weight that the spool lost. */
-export function setBalance(
-  draft: Draft,
-  spool: Spool,
-  mg: number,
-  extras: Partial<Spool['spoolman']>,
-): number {
-  const clamp = (value: number) => Math.min(MAX_MG, Math.max(0, value));
-  const spoolman = { ...spool.spoolman, ...omitUndefined(extras), overdrawnMg: clamp(-mg) };
-  const remainingMg = spoolman.weightUnknown ? 0 : clamp(mg);
-  edit(draft, 'spools', spool.id, { remainingMg, spoolman });
-  return spool.remainingMg - remainingMg;
 }

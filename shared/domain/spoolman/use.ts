@@ -2,13 +2,12 @@
 import { z } from 'zod';
 import { printerOfToken } from '../access/actor.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
+import { addUse } from '../journal/rows.ts';
 import { isConnected } from '../machines/connected.ts';
 import { addToPrint, attribute, PAUSE_MS, printerOfSpool, retract } from '../prints/attribution.ts';
-import { reduceEstimate } from '../prints/estimate.ts';
 import { Count, MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { Id } from '../text.ts';
-import { setBalance } from './handlers.ts';
 import { NG_PER_MG } from './schema.ts';
 
 /** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
@@ -42,10 +41,10 @@ const use = command(
     // Moonraker reports every five seconds, so Activity lists only a report that follows a pause.
     const { lastUsedAt } = spool.spoolman;
     if (print || (lastUsedAt !== null && Math.abs(at - lastUsedAt) < PAUSE_MS)) draft.event = 'unlogged';
-    setBalance(draft, spool, Math.min(fullMg, balanceOf(spool) - mg), { lastUsedAt: at });
-    const usedMg = balanceOf(spool) - balanceOf(draft.get('spools', id) ?? spool);
+    edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, lastUsedAt: at } });
+    const usedMg = Math.max(mg, balanceOf(spool) - (spool.spoolman.weightUnknown ? 0 : fullMg));
+    addUse(draft, id, usedMg);
     const report = { spool: id, usedMg, deductedMg: usedMg, at: at - (held?.ageMs ?? 0) };
-    if (printer !== undefined && usedMg > 0) reduceEstimate(draft, printer, id, usedMg);
     if (printer !== undefined && usedMg < 0) retract(draft, printer, id, -usedMg, at);
     else if (print !== undefined && usedMg > 0)
       addToPrint(draft, draft.get('prints', print.id) ?? print, report);

@@ -9,7 +9,8 @@ import type { Filament } from '../model.ts';
 import { Mg, Spools } from '../quantities.ts';
 import { editableSpoolFields, spoolFields } from './schema.ts';
 import { Id, Note } from '../text.ts';
-import { recordWeighing } from './weighing.ts';
+import { currentActivity } from '../journal/rows.ts';
+import { recordWeighing } from '../prints/weighing.ts';
 import {
   accept,
   ById,
@@ -24,7 +25,7 @@ import {
 } from '../handler.ts';
 import { newSpoolmanId } from '../filaments/spoolman-ids.ts';
 import { NEW_SPOOL } from '../spoolman/schema.ts';
-import { load, setTag, slotsIn, unload, vouchFor } from './slots.ts';
+import { load, setTag, slotsIn, unload, vouchFor } from '../slots/slots.ts';
 import { adoptSpools, continueOn } from '../prints/adoption.ts';
 
 const NewSpools = createSchema(spoolFields).extend({
@@ -87,7 +88,7 @@ const Weighing = ById.extend({ remainingMg: Mg.optional(), grossMg: Mg.optional(
 
 /**
  * The measured weight wins, even if it is more than the label says or less than is reserved; affected jobs
- * then wait. Usage so far is attributed to the running print.
+ * then wait.
  */
 export const weighSpool = command(
   {
@@ -96,35 +97,24 @@ export const weighSpool = command(
     sets: ['spools.remainingMg'],
   },
   Weighing,
-  (draft, body, meta) => {
-    const before = draft.get('spools', body.id);
-    const answer = setWeight(draft, body);
-    if (answer.ok && before) recordWeighing(draft, before, meta.at);
-    return answer;
+  (draft, { id, remainingMg, grossMg }) => {
+    const spool = draft.get('spools', id);
+    if (spool === undefined) return notFound('spools', id);
+    if (spool.retired) return retired('spools', id);
+    if ((remainingMg === undefined) === (grossMg === undefined))
+      return refuse({ code: 'oneWeight', params: { spool: id } });
+    let netMg = remainingMg;
+    if (grossMg !== undefined) {
+      const emptyReelMg = spool.emptyReelMg ?? draft.get('filaments', spool.filament)?.emptyReelMg ?? null;
+      if (emptyReelMg === null) return refuse({ code: 'reelUnknown', params: { spool: id } });
+      if (grossMg < emptyReelMg)
+        return refuse({ code: 'belowEmptyWeight', params: { spool: id, emptyReelMg } });
+      netMg = grossMg - emptyReelMg;
+    }
+    recordWeighing(draft, id, netMg ?? 0, currentActivity(draft));
+    return accept(id);
   },
 );
-
-type Weight = Pick<z.output<typeof Weighing>, 'id' | 'remainingMg' | 'grossMg'>;
-
-export function setWeight(draft: Draft, { id, remainingMg, grossMg }: Weight): CommandResult {
-  const spool = draft.get('spools', id);
-  if (spool === undefined) return notFound('spools', id);
-  if (spool.retired) return retired('spools', id);
-  if ((remainingMg === undefined) === (grossMg === undefined))
-    return refuse({ code: 'oneWeight', params: { spool: id } });
-  let netMg = remainingMg;
-  if (grossMg !== undefined) {
-    const emptyReelMg = spool.emptyReelMg ?? draft.get('filaments', spool.filament)?.emptyReelMg ?? null;
-    if (emptyReelMg === null) return refuse({ code: 'reelUnknown', params: { spool: id } });
-    if (grossMg < emptyReelMg)
-      return refuse({ code: 'belowEmptyWeight', params: { spool: id, emptyReelMg } });
-    netMg = grossMg - emptyReelMg;
-  }
-  const spoolman = spool.spoolman.weightUnknown
-    ? { ...spool.spoolman, weightUnknown: false, overdrawnMg: 0 }
-    : undefined;
-  return edit(draft, 'spools', id, { remainingMg: netMg ?? 0, spoolman });
-}
 
 const Move = ById.extend({
   /** Null unloads the spool and puts it at `location`. */

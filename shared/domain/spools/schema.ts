@@ -67,8 +67,8 @@ export const spoolFields = {
     description:
       'When it was last weighed, in epoch milliseconds. Earlier prints no longer change its weight.',
   }),
-  weighedPrints: managed(z.array(z.string()).readonly().default([]), {
-    description: 'Prints that came before the last weighing, although a wrong clock has dated them later.',
+  loadedAt: managed(z.number().nullable().default(null), {
+    description: 'When it was loaded, if it is in a connected printer, in epoch milliseconds.',
     derived: true,
   }),
   tag: input(line(300).default(''), {

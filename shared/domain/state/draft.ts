@@ -243,7 +243,7 @@ export class Draft {
   }
 
   remove(table: TableName, id: Id): void {
-    this.#change({ table, id, entity: null });
+    this.#change({ table, id, entity: null } as Change);
   }
 
   #change(change: Change): void {

@@ -10,6 +10,10 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { lastPrintOn, runningPrints } from '../prints/lookup.ts';
+import { addUse, claimUse } from '../journal/rows.ts';
+import { unclaimedOn } from '../prints/claims.ts';
+import type { SpoolReport } from '../prints/usage-schema.ts';
+import { postPrints } from '../prints/posting.ts';
 import { Copies } from '../quantities.ts';
 import { detachJob, reattachJob } from './accounting.ts';
 import { updatePrintTime } from '../maintenance/print-time.ts';
@@ -126,7 +130,11 @@ function restoreJob(
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job) };
   detachJob(draft, before);
+  const reported = deductedReports(draft, changes);
   for (const entry of changes) restoreRecord(draft, entry);
+  for (const { spool, deductedMg } of deductedReports(draft, changes)) addUse(draft, spool, deductedMg);
+  for (const { spool, deductedMg } of reported) claimUse(draft, spool, deductedMg, meta.at);
+  postPrints(draft);
   restoreSpoolLocations(draft, changes);
   const prints = [...draft.printsOf(job.id)];
   const counted = countParts(restoreColours(draft, restored, job), prints, meta.at);
@@ -135,6 +143,13 @@ function restoreJob(
   const missing = checkFilesExist(draft, counted);
   return missing === null ? reattachJob(draft, counted, before) : refuse(missing);
 }
+
+/** The Spoolman reports that count as other use, on the prints and printers whose reports the changes have moved. */
+const deductedReports = (draft: Draft, changes: readonly ActivityChange[]) =>
+  changes.flatMap<SpoolReport>(({ table, id, before }) => {
+    if (before?.reports) return draft.get('prints', id)?.reports.spools ?? [];
+    return table === 'printers' && before?.unclaimed ? unclaimedOn(draft, id) : [];
+  });
 
 /**
  * Whether parts that were rejected later depend on the change: it finished their print, or made the job count parts.
@@ -163,13 +178,11 @@ function jobBefore(job: Job, change: ActivityChange, at: number): Job | null {
 }
 
 /**
- * Restores a printer, a print or a spool's weight. A print whose start is undone is cancelled with zero
+ * Restores a printer or a print. A print whose start is undone is cancelled with zero
  * duration.
  */
 function restoreRecord(draft: Draft, { table, id, before }: ActivityChange): void {
   if (table === 'printers') edit(draft, 'printers', id, before ?? {});
-  if (table === 'spools' && before !== null && 'remainingMg' in before)
-    edit(draft, 'spools', id, { remainingMg: Number(before.remainingMg) });
   const print = table === 'prints' ? draft.get('prints', id) : undefined;
   if (print === undefined) return;
   const unused = print.materials.map((material) => ({ ...material, usedMg: 0, plannedMg: 0, next: [] }));

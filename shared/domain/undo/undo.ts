@@ -12,7 +12,7 @@ import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
 import { editFile } from '../files/handlers.ts';
 import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
-import { setMaterials } from '../spools/weighing.ts';
+import { setMaterials } from '../prints/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';
 import { orderTableOf, subjectOf } from '../activity/orders.ts';
 import { undoOrderActivity } from '../orders/undo.ts';
@@ -22,14 +22,8 @@ import { setArchivedRejects } from '../prints/rejects.ts';
 import { isCorrection, undoCorrection } from './undo-correction.ts';
 import { changesCompletion, isPrintAction, undoPrintActivity } from './undo-print.ts';
 import { accept, command, type CommandDefinition, edit, refuse, retired } from '../handler.ts';
-import {
-  editSpool,
-  placeSpool,
-  restoreSpool,
-  retireSpool,
-  setWeight,
-  weighSpool,
-} from '../spools/handlers.ts';
+import { editSpool, placeSpool, restoreSpool, retireSpool } from '../spools/handlers.ts';
+import { undoRows } from './undo-rows.ts';
 import { Id } from '../text.ts';
 import { isConnected } from '../machines/connected.ts';
 
@@ -114,6 +108,7 @@ export const undoActivity = command(
     }
     if (action === 'job.reject' && isArchivedRejection(activity))
       return revertAll(draft, activity, action, meta) ?? accept(id);
+    if (changesRows(action)) return undoRowActivity(draft, activity, action, meta) ?? accept(id);
     if (isCorrection(action)) return undoCorrection(draft, activity, meta) ?? accept(id);
     if (isPrintAction(action)) return undoPrintActivity(draft, activity, meta) ?? accept(id);
     if (action === 'job.approve') return undoApproval(draft, activity) ?? accept(id);
@@ -122,6 +117,26 @@ export const undoActivity = command(
     return revertAll(draft, activity, action, meta) ?? accept(id);
   },
 );
+
+/** Whether the command's undo reverses rows of a journal, which later changes do not prevent. */
+export const changesRows = (action: string) => action === 'spool.weigh' || action === 'spool.backdate';
+
+function undoRowActivity(draft: Draft, activity: Activity, action: string, meta: Meta): CommandResult | null {
+  const { changes } = activity;
+  const spool = changes.find(({ table }) => table === 'spools')?.id ?? '';
+  if (!undoRows(draft, activity))
+    return refuse({ code: 'changedSince', params: { kind: 'spool', id: spool } });
+  const jobs = changes.filter(({ table }) => table === 'jobs');
+  for (const change of changes.filter(({ table }) => table === 'prints')) {
+    if (action === 'spool.backdate') {
+      const refusal = undoCorrection(draft, { ...activity, changes: [change, ...jobs] }, meta);
+      if (refusal !== null) return refusal;
+    } else if (isUnchanged(change, draft.get('prints', change.id)))
+      // What a weighing concluded about a print is left alone once something else has replaced it.
+      revert(draft, activity.id, change, meta);
+  }
+  return null;
+}
 
 /**
  * Undoes or redoes an approval. Undoing a submitter's edit, in contrast, leaves the job pending, because later edits
@@ -257,9 +272,6 @@ function revertFields(
       return runHandler(editPrinter);
     }
     case 'spools':
-      if ('weighedAt' in before)
-        edit(draft, 'spools', id, { weighedAt: before.weighedAt as number | null, weighedPrints: [] });
-      if ('remainingMg' in before) return runHandler({ ...weighSpool, handle: setWeight });
       if (typeof before.tag === 'string') edit(draft, 'spools', id, { tag: before.tag });
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
@@ -295,7 +307,7 @@ function revertFields(
       });
     }
     case 'prints': {
-      // Reverts a figure that followed from a weighing. The spool gets its weight back separately.
+      // Reverts a figure that followed from a weighing.
       if ('usage' in before) return edit(draft, 'prints', id, before);
       // Reverts a mid-print weighing. Once the print has ended, its final usage supersedes that.
       const print = draft.get('prints', id);

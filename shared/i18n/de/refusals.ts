@@ -45,6 +45,8 @@ export const refusals: Translation<typeof english> = {
   tooManyRejects_other: 'Hier lassen sich nur {{count}} Teile von {{job}} aussortieren.',
   notEnded: 'Druck {{print}} läuft noch. Er lässt sich erst nach dem Ende korrigieren.',
   notOutside: 'Druck {{print}} wurde in PrintRaft gestartet. Sein Auftrag lässt sich nicht ändern.',
+  notNextLoad:
+    'Spule {{spool}} ist nicht die nächste, die nach Druck {{print}} an ihrem Platz eingelegt wurde.',
   noSuchFigure: 'Druck {{print}} hat diesen Eintrag nicht. Ein neuer Eintrag braucht ein Gewicht.',
   printArchived: 'Druck {{print}} ist archiviert. Sein Auftrag lässt sich nicht mehr ändern.',
   noCopyLeft:

@@ -39,6 +39,7 @@ export const refusals = {
   tooManyRejects_other: 'Only {{count}} parts of {{job}} can be rejected here.',
   notEnded: 'Print {{print}} is still running. Correct it when it has ended.',
   notOutside: 'Print {{print}} was started in PrintRaft, so it cannot be moved to another job.',
+  notNextLoad: 'Spool {{spool}} is not the next that was loaded into its slot after print {{print}}.',
   noSuchFigure: 'Print {{print}} has no such figure. To add one, enter its weight.',
   printArchived: 'Print {{print}} is archived, so its job cannot be changed.',
   noCopyLeft: '{{job}} has no copy left to print. Add one first, or choose another job.',

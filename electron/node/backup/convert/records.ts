@@ -47,12 +47,26 @@ async function read(lines: AsyncIterable<string> | Iterable<string>, machine: St
   } as OldShop;
 }
 
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Drops the nested fields that journals and ledgers have replaced. A spool's weight becomes its opening balance. */
+function withoutOldBooks(table: TableName, record: object): object {
+  const { connection, materials } = record as { connection?: Fields | null; materials: readonly Fields[] };
+  if (table === 'prints') return { ...record, materials: materials.map(({ estimatedMg, ...kept }) => kept) };
+  if (!connection) return record;
+  const { loadedAt, unorderedLoads, ...kept } = connection;
+  return { ...record, connection: kept };
+}
+
 function* convert(old: OldShop, machine: StateMachine, at: number): Generator<undefined, void> {
   const draft = new Draft(new Tables(), machine.version, at);
   const converters: Partial<Record<TableName, (record: never) => object>> = yield* convertParts(draft, old);
   // New fields get their defaults, and removed ones are dropped.
   const converted = (table: TableName, record: object) =>
-    newRecord(fieldsOf(table), (converters[table]?.(record as never) ?? record) as never);
+    newRecord(
+      fieldsOf(table),
+      withoutOldBooks(table, converters[table]?.(record as never) ?? record) as never,
+    );
   for (const table of TABLES)
     for (const row of table === 'parts' || table === 'counters' ? draft.all(table) : old.rows(table)) {
       machine.restore(rowItem(table, converted(table, row) as never));

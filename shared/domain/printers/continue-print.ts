@@ -10,14 +10,14 @@ import { Tool } from '../jobs/materials.ts';
 import { insufficient, inventoryOf, releasePrint, reservePrint } from '../jobs/reservations.ts';
 import type { Print, PrintMaterial } from '../model.ts';
 import { isConnected } from '../machines/connected.ts';
-import { linkSpool } from '../printers/slot-handlers.ts';
-import { load, mount, slotOf, unload } from '../spools/slots.ts';
-import { charge, deduct } from './charge.ts';
-import { refundEstimate } from './estimate.ts';
-import { deductedMg, materialsAsPlanned, withReport } from './reports.ts';
-import { ByPrint, runningPrint } from './handlers.ts';
-import { reservationsOf, type SpoolReservation } from './schema.ts';
-import { expectedUsageMg, summarise, weighedMg } from './usage.ts';
+import { linkSpool } from './slot-handlers.ts';
+import { load, mount, slotOf, unload } from '../slots/slots.ts';
+import { claimUse } from '../journal/rows.ts';
+import { postPrints } from '../prints/posting.ts';
+import { deductedMg, materialsAsPlanned, withReport } from '../prints/reports.ts';
+import { ByPrint, runningPrint } from '../prints/handlers.ts';
+import { reservationsOf, type SpoolReservation } from '../prints/schema.ts';
+import { expectedUsageMg, summarise, countedMg } from '../prints/usage.ts';
 import { Mg } from '../quantities.ts';
 import { freeOn } from '../spools/schema.ts';
 import { isSubstitute, SpoolFinder } from '../preflight/spool-finder.ts';
@@ -91,23 +91,24 @@ type Continuation = Readonly<{
 }>;
 
 /** Charges the old spool and reserves the remainder on the new one, which is overbooked by `shortMg`. */
-export function continueMaterial(draft: Draft, running: Print, material: PrintMaterial, to: Continuation) {
-  const print = refundEstimate(draft, running);
+export function continueMaterial(draft: Draft, print: Print, material: PrintMaterial, to: Continuation) {
   const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
   // From here on, the old spool's figure replaces its reports.
   const reportedMg = deductedMg(print, old.spool);
-  charge(draft, old.spool, -reportedMg);
+  claimUse(draft, old.spool, reportedMg, to.at);
   const { reports } = withReport(print, { spool: old.spool, usedMg: 0, deductedMg: -reportedMg, at: to.at });
+  draft.put('prints', { ...print, reports });
+  postPrints(draft);
   const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
   // A connected printer's reports reach the log late.
   const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
-  const usedMg = to.usedMg ?? (isReported ? weighedMg(old) + reportedMg : undefined);
-  // Negative if the operator reports less than a weighing recorded. The operator's figure wins.
-  const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - weighedMg(old);
+  const usedMg = to.usedMg ?? (isReported ? Math.max(countedMg(old), reportedMg) : undefined);
+  // Negative if the operator reports less than is counted. The operator's figure wins.
+  const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - countedMg(old);
   const isUnknown = old.spool === '';
-  const addedMg = unrecordedMg < 0 || isUnknown ? unrecordedMg : deduct(draft, old.spool, unrecordedMg);
-  const fromOldMg = weighedMg(old) + addedMg;
+  const addedMg = Math.min(unrecordedMg, draft.get('spools', old.spool)?.remainingMg ?? Infinity);
+  const fromOldMg = countedMg(old) + addedMg;
   const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(planned);
   const remainderMg = Math.max(0, expectedMg - fromOldMg);
   const freeMg = freeOn(draft.get('spools', to.spool) ?? { remainingMg: 0, reservedMg: 0 });
@@ -128,6 +129,7 @@ export function continueMaterial(draft: Draft, running: Print, material: PrintMa
   reservePrint(draft, { materials: [changed] });
   const materials = print.materials.map((one) => (one.tool === old.tool ? changed : one));
   draft.put('prints', { ...print, reports, ...summarise(materials) });
+  postPrints(draft);
   return { remainderMg, freeMg, shortMg };
 }
 

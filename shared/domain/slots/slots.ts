@@ -3,11 +3,11 @@ import { distinct } from '../../lib/arrays.ts';
 import { colourMatches } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
-import { redateWeighing } from './weighed-at.ts';
+import { newRow, putRow } from '../journal/rows.ts';
 import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
-import { NO_LINK } from './schema.ts';
+import { NO_LINK } from '../spools/schema.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { editConnection } from '../machines/connected.ts';
 import { type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
@@ -89,19 +89,13 @@ function needsSetting(tray: TrayFacts, filament: Filament): boolean {
  */
 export function load(draft: Draft, id: Id, printer: Id, slot: number, isStated = true): void {
   unload(draft, id, '');
-  redateWeighing(draft, id);
   const found = withFilament(draft, id);
   const target = draft.get('printers', printer);
   if (found === undefined || target === undefined) return;
   const { spool, filament } = found;
-  draft.put('spools', { ...spool, printer, slot, location: '' });
+  draft.put('spools', { ...spool, printer, slot, location: '', loadedAt: target.connection && draft.at });
   draft.put('printers', { ...target, loaded: withSlot(target, slot, id) });
-  const others = Object.entries(target.connection?.loadedAt ?? {}).filter(([one]) =>
-    target.loaded.includes(one),
-  );
-  const loadedAt = { ...Object.fromEntries(others), [id]: draft.at };
-  const unordered = target.connection?.unorderedLoads?.filter((one) => one in loadedAt) ?? [];
-  editConnection(draft, printer, { loadedAt, unorderedLoads: distinct([...unordered, id]) });
+  putRow(draft, { ...newRow(draft, printer, id), kind: 'load', slot, isTimed: true });
   const tray = trayOf(draft, { printer, slot });
   if (tray === undefined) return;
   const wasVacated = forgetVacated(draft, printer, tray);
@@ -141,7 +135,9 @@ export function unload(draft: Draft, id: Id, location: string): void {
   if (spool === undefined) return;
   const printer = draft.get('printers', spool.printer ?? '');
   if (printer !== undefined && spool.slot !== null) {
-    const { tray, inDoubt } = slotsIn(draft, printer.id)[spool.slot - 1] ?? {};
+    const { tray, inDoubt, empty } = slotsIn(draft, printer.id)[spool.slot - 1] ?? {};
+    const isTimed = !inDoubt && !empty;
+    putRow(draft, { ...newRow(draft, printer.id, id), kind: 'unload', slot: spool.slot, isTimed });
     draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
     const vacated = printer.connection?.vacated ?? [];
     if (tray !== undefined && !inDoubt)
@@ -150,7 +146,7 @@ export function unload(draft: Draft, id: Id, location: string): void {
   // A tag describes its spool in the same way in every tray.
   const link = { ...NO_LINK, accepted: spool.tag === '' ? null : spool.link.accepted };
   if (spool.printer !== null || spool.location !== location)
-    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link });
+    draft.put('spools', { ...spool, printer: null, slot: null, location, doubt: null, link, loadedAt: null });
 }
 
 /**

@@ -1,0 +1,82 @@
+/**
+ * What happened to a printer (its journal) and to a spool (its ledger), in physical order. A row that names both is in
+ * both. See docs/development/usage.md.
+ */
+import { z } from 'zod';
+import { managed, type RecordOf } from '../fields.ts';
+import { Count } from '../quantities.ts';
+
+/** The most rows that a journal or a ledger keeps. */
+export const MAX_ROWS = 100;
+
+const Base = z.strictObject({
+  id: z.string(),
+  /** Orders the rows of the whole shop. It counts milliseconds like a clock, but never goes back. */
+  position: z.number(),
+  /** Epoch ms. */
+  at: z.number(),
+  printer: z.string().nullable(),
+  spool: z.string().nullable(),
+  /** The activity whose undo reverses the last change that a person made to the row. */
+  activity: z.string().optional(),
+});
+
+/** The end of the print with this `id`. A ledger's row has what it took from that spool, and is last while it runs. */
+const Run = Base.extend({ kind: z.literal('run'), mg: Count, isRunning: z.boolean() });
+
+const Move = Base.extend({
+  kind: z.enum(['load', 'unload']),
+  slot: Count,
+  /** False if the printer had already shown a change, so that the spool may have moved at any earlier time. */
+  isTimed: z.boolean(),
+  /** For a row that a person has dated: the place that an undo restores. */
+  recorded: Base.pick({ position: true, at: true }).optional(),
+});
+
+/** How much of a running print a weighing includes. Null means all that the print takes from the spool. */
+const Share = z.strictObject({
+  print: z.string(),
+  mg: Count.nullable(),
+  /** The printer's owner has yet to say where the print was. */
+  isOpen: z.boolean(),
+});
+export type Share = Readonly<z.output<typeof Share>>;
+
+const Weighing = Base.extend({
+  kind: z.literal('weigh'),
+  /** The filament that was left. A Spoolman client may say that more was used than the spool held. */
+  mg: z.int(),
+  includes: z.array(Share).readonly(),
+  isVoid: z.boolean(),
+});
+
+/** What Spoolman clients have deducted, and no print accounts for. It is negative if they have put some back. */
+const Use = Base.extend({ kind: z.literal('use'), mg: z.int() });
+
+/** A time up to `at` in which the printer was not watched, and may have printed without a record. */
+const Gap = Base.extend({ kind: z.literal('gap'), seconds: Count });
+
+export const Row = z.discriminatedUnion('kind', [Run, Move, Weighing, Use, Gap]);
+export type Row = Readonly<z.output<typeof Row>>;
+export type RunRow = Readonly<z.output<typeof Run>>;
+export type MoveRow = Readonly<z.output<typeof Move>>;
+export type WeighRow = Readonly<z.output<typeof Weighing>>;
+
+/** `id` is the printer's. */
+export const journalFields = {
+  id: managed(z.string()),
+  rows: managed(z.array(Row).readonly()),
+  /** The owner has recorded every run that ended before this position. */
+  readUpTo: managed(z.number()),
+};
+export type Journal = RecordOf<typeof journalFields>;
+
+/** `id` is the spool's. A spool gets its ledger with its first row. */
+export const ledgerFields = {
+  id: managed(z.string()),
+  /** The balance before the first row, and the last weighing that led to it. */
+  openingMg: managed(z.int()),
+  openingWeighing: managed(Weighing.pick({ position: true, at: true, includes: true }).nullable()),
+  rows: managed(z.array(Row).readonly()),
+};
+export type Ledger = RecordOf<typeof ledgerFields>;

@@ -1,0 +1,94 @@
+/** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
+import { distinct } from '../../lib/arrays.ts';
+import { isRowOf, journalOf, ledgerOf, nextPosition, putRow } from '../journal/rows.ts';
+import type { RunRow } from '../journal/schema.ts';
+import { mgAfter, statementOf } from '../journal/statement.ts';
+import type { Print } from '../model.ts';
+import { markUsed } from '../slots/slots.ts';
+import type { Draft } from '../state/draft.ts';
+import type { Id } from '../text.ts';
+import { isUndoneStart } from './lookup.ts';
+import { deductedMg, mgOn } from './reports.ts';
+import { usageBySpool } from './usage.ts';
+
+/**
+ * Posts the prints that the command has changed. Each replaces its own rows, so this can be repeated. `apply` calls it
+ * after each command, and a handler needs to only if it goes on to read a spool's weight.
+ */
+export function postPrints(draft: Draft): void {
+  for (const { table, id, before } of [...draft.touched()]) {
+    if (table !== 'prints') continue;
+    const print = draft.getLiveOrArchived(table, id);
+    if (print === undefined || print.outside?.imported) continue;
+    const isPlaced = print.endedAt === (before?.endedAt ?? null);
+    if (!isPlaced) placeRun(draft, print);
+    const spools = [print, before].flatMap((one) => (one ? usageBySpool(one) : []));
+    for (const spool of distinct(spools.map((one) => one.spool))) post(draft, spool, before, print, isPlaced);
+  }
+}
+
+/** What a print takes from a spool's ledger. Until it ends, its Spoolman reports count as other use. */
+const postedMg = (print: Print, spool: Id) =>
+  Math.max(0, mgOn(usageBySpool(print), spool) - (print.endedAt === null ? deductedMg(print, spool) : 0));
+
+/** Enters a print in its printer's journal where it ended, or takes it out if it has not ended after all. */
+function placeRun(draft: Draft, print: Print): void {
+  const { id, printer, endedAt: at } = print;
+  if (at !== null && !isUndoneStart(print)) {
+    const position =
+      weighedAfter(draft, print) ?? nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
+    return putRow(draft, { kind: 'run', id, position, at, printer, spool: null, mg: 0, isRunning: false });
+  }
+  const journal = journalOf(draft, printer);
+  const rows = journal.rows.filter((row) => !isRowOf(row, id));
+  if (rows.length < journal.rows.length) draft.put('journals', { ...journal, rows });
+}
+
+/**
+ * A result that is found after a gap does not say when its run ended. If a spool was weighed in that gap, and had lost
+ * at least half of what the run took, this returns the position just before that weighing.
+ */
+function weighedAfter(draft: Draft, print: Print): number | undefined {
+  if (print.run?.seen !== 'result') return undefined;
+  const { rows, readUpTo } = journalOf(draft, print.printer);
+  const weighing = rows.find(({ kind, id, position, spool }) => {
+    const ledger = kind === 'weigh' && position > readUpTo ? ledgerOf(draft, spool ?? '') : undefined;
+    if (ledger === undefined) return false;
+    const others = ledger.rows.filter((row) => !isRowOf(row, print.id));
+    const line = statementOf({ ...ledger, rows: others }).lines.find(({ row }) => row.id === id);
+    const mg = postedMg(print, ledger.id);
+    return mg > 0 && -(line?.changeMg ?? 0) >= mg / 2;
+  });
+  return weighing && weighing.position - 0.5;
+}
+
+/** Where a print ended. One that has left its journal, or that was restored from an older backup, has only its time. */
+export const positionOf = (draft: Draft, { id, printer, endedAt, startedAt }: Print): number =>
+  journalOf(draft, printer).rows.find((row) => isRowOf(row, id))?.position ?? endedAt ?? startedAt;
+
+/** @param isPlaced whether the print ends where it did before this command */
+function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, isPlaced: boolean): void {
+  const mg = postedMg(print, spool);
+  const beforeMg = before ? postedMg(before, spool) : 0;
+  const ledger = ledgerOf(draft, spool);
+  if (ledger === undefined) return;
+  const old = ledger.rows.find((row): row is RunRow => isRowOf(row, print.id));
+  if ((old?.mg ?? beforeMg) === mg && (isPlaced || (old === undefined && mg === 0))) return;
+  const rowOf = (one: Print, oneMg: number): RunRow => ({
+    kind: 'run',
+    id: one.id,
+    position: isPlaced && old ? old.position : positionOf(draft, one),
+    at: one.endedAt ?? one.startedAt,
+    printer: null,
+    spool,
+    mg: oneMg,
+    isRunning: one.endedAt === null,
+  });
+  // The print's old figure is part of the opening balance, and becomes a row again.
+  if (old === undefined && before !== undefined) {
+    const openingMg = ledger.openingMg + mgAfter(ledger.openingWeighing, rowOf(before, beforeMg));
+    draft.put('ledgers', { ...ledger, openingMg });
+  }
+  putRow(draft, rowOf(print, mg));
+  if (mg > beforeMg) markUsed(draft, spool);
+}

@@ -1,0 +1,178 @@
+/** Records a weighing, and how much of each running print it includes. See docs/development/usage.md. */
+import { distinct, sum, sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
+import { edit } from '../handler.ts';
+import { releasePrint, reservePrint } from '../jobs/reservations.ts';
+import { journalOf, ledgerOf, newRow, putRow } from '../journal/rows.ts';
+import type { Share } from '../journal/schema.ts';
+import { openShares, statementOf } from '../journal/statement.ts';
+import type { Print, PrintMaterial, Spool } from '../model.ts';
+import { slotOf } from '../slots/slots.ts';
+import type { Draft } from '../state/draft.ts';
+import { type Id, inIdOrder } from '../text.ts';
+import { postPrints } from './posting.ts';
+import { deductedMg, lessReports, materialsAsPlanned, mgOn } from './reports.ts';
+import { reservationsOf } from './schema.ts';
+import type { Reading } from './usage-schema.ts';
+import { countedMg, split, summarise, usageBySpool } from './usage.ts';
+import { settleByWeight } from './weighed.ts';
+
+/** A checkpoint that is this close to a weighing shows where the print was when its spool was weighed. */
+const SAME_MOMENT_MS = 15_000;
+/** The share of a print by which a checkpoint may be behind, beyond what its age suggests. */
+const CHECKPOINT_LAG = 0.1;
+
+/**
+ * Sets a spool's weight. If one uncertain print explains the difference, its figure is corrected.
+ * @param activity the activity that undoes it, if any
+ */
+export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id): void {
+  const spool = draft.get('spools', id);
+  const ledger = ledgerOf(draft, id);
+  if (spool === undefined || ledger === undefined) return;
+  const { balanceMg, weighing } = statementOf(ledger);
+  const prints = printsUsing(draft, spool).map((print) => afterRunOut(draft, print, id));
+  // With two prints, the loss cannot be attributed.
+  const lostMg = prints.length > 1 ? 0 : balanceMg - mg;
+  const includes = prints.map((print) => shareOf(draft, print, spool, lostMg));
+  edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, weightUnknown: false } });
+  const place = newRow(draft, spool.printer, id);
+  putRow(draft, { ...place, kind: 'weigh', mg, includes, isVoid: false, ...(activity && { activity }) });
+  prints.forEach((print, n) => countFed(draft, print, id, includes[n]?.mg ?? null));
+  const mayBeFeeding = includes.some((share) => share.mg !== 0);
+  if (!mayBeFeeding && !spool.spoolman.weightUnknown && draft.runningPrintsOf(id).length === 0)
+    settleByWeight(draft, id, lostMg, weighing?.position ?? -Infinity);
+}
+
+const hasFed = (print: Print, spool: Id) =>
+  [...usageBySpool(print), ...(print.reading?.usage ?? [])].some((one) => one.spool === spool);
+
+const isReserved = (print: Print, spool: Id) => reservationsOf(print).some((one) => one.spool === spool);
+
+/** The running prints that may have used a spool, even if it has been unloaded since. */
+function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
+  const running = [...draft.all('printers')].flatMap((one) => [one.print, one.connection?.external?.print]);
+  const mayUse = (print: Print) =>
+    hasFed(print, id) ||
+    isReserved(print, id) ||
+    deductedMg(print, id) > 0 ||
+    (print.printer === printer && print.outside !== null && print.reading === null);
+  return distinct(running)
+    .flatMap((print) => draft.get('prints', print ?? '') ?? [])
+    .filter((print) => print.outcome === 'running' && mayUse(print))
+    .sort(inIdOrder);
+}
+
+/** @param lostMg how much lighter the spool is than its ledger said */
+function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Share {
+  const { id } = spool;
+  const isLoaded = spool.printer === print.printer;
+  if (!isLoaded && !isReserved(print, id) && hasFed(print, id))
+    return { print: print.id, mg: null, isOpen: false };
+  const reportedMg = deductedMg(print, id);
+  const foundMg = Math.max(mgOn(usageBySpool(print), id), reportedMg) + lostMg;
+  const isPlanned = print.reading === null && print.attempt?.sentAt !== null && reportedMg === 0;
+  const fedMg = isPlanned ? fedByPlan(draft, print, id, foundMg) : fedByMeter(draft, print, id, foundMg);
+  const isOpen = isLoaded && (print.attempt !== null || print.run !== null);
+  return { print: print.id, mg: Math.max(reportedMg, fedMg), isOpen };
+}
+
+/**
+ * What a print has fed from a spool by now: its last checkpoint, and as much more as the weighing and the time allow.
+ * @param foundMg what it has fed if the spool's record was right
+ */
+function fedByMeter(draft: Draft, { reading }: Print, spool: Id, foundMg: number): number {
+  const { usage = [], ifDone, track } = reading ?? {};
+  const seenMg = mgOn(usage, spool);
+  const wholeMg = Math.max(seenMg, mgOn(ifDone?.usage ?? [], spool));
+  const unseen = estimatedProgress(draft.at, track?.seenAt ?? draft.at, ifDone?.duration?.seconds || 1);
+  return clamp(foundMg, seenMg, Math.min(wholeMg, seenMg + Math.round(wholeMg * (unseen + CHECKPOINT_LAG))));
+}
+
+/** The same by the print's time. A loss that is far from that shows that the spool's record was wrong. */
+function fedByPlan(draft: Draft, print: Print, spool: Id, foundMg: number): number {
+  const progress = progressOf(draft, print);
+  const dueMg = sum(
+    print.materials.map((material) => {
+      const { weightMg, plannedMg, earlier, next } = material;
+      // Without an estimate, only a spool that the print is meant to use up is known to have fed it.
+      const fedMg = Math.round((progress ?? Number(next.length > 0)) * weightMg) - sumBy(earlier, 'usedMg');
+      const currentMg = material.spool === spool ? clamp(fedMg, 0, countedMg(material) + plannedMg) : 0;
+      return mgOn(earlier, spool) + currentMg;
+    }),
+  );
+  return progress === null || foundMg >= dueMg / 2 ? clamp(foundMg, 0, dueMg) : dueMg;
+}
+
+/** A print's estimated progress at time `at`, from 0 to 1. */
+export const estimatedProgress = (at: number, startedAt: number, estimateSeconds: number) =>
+  clamp((at - startedAt) / (estimateSeconds * 1_000), 0, 1);
+
+function progressOf(draft: Draft, { estimateSeconds, job, startedAt }: Print): number | null {
+  const seconds = estimateSeconds ?? draft.get('jobs', job ?? '')?.estimateSeconds ?? null;
+  return seconds === null ? null : estimatedProgress(draft.at, startedAt, seconds);
+}
+
+/** Returns the print with a planned run-out, if it should by now have moved on to `spool` and no printer tells. */
+function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
+  const progress = print.reading === null ? progressOf(draft, print) : null;
+  const materials = print.materials.map((material) => {
+    const [following, ...next] = material.next;
+    const { weightMg, usedMg, plannedMg } = material;
+    if (following?.spool !== spool || Math.round((progress ?? 0) * weightMg) <= usedMg + plannedMg)
+      return material;
+    const takenMg = Math.min(plannedMg, draft.get('spools', material.spool)?.remainingMg ?? 0);
+    return {
+      ...material,
+      spool,
+      slot: slotOf(draft, spool, print.printer),
+      plannedMg: following.plannedMg + plannedMg - takenMg,
+      usedMg: usedMg + takenMg,
+      earlier: [...material.earlier, { spool: material.spool, usedMg: countedMg(material) + takenMg }],
+      next,
+    };
+  });
+  return { ...print, materials };
+}
+
+/** Moves what a job's print has fed from a spool so far out of its reservation, and into its usage. */
+function countFed(draft: Draft, print: Print, spool: Id, mg: number | null): void {
+  if (print.outside !== null || mg === null) return;
+  const planned = materialsAsPlanned(print);
+  const wholes = planned.map((one) => (one.spool === spool ? countedMg(one) + one.plannedMg : 0));
+  const earlierMg = sum(planned.map(({ earlier }) => mgOn(earlier, spool)));
+  const shares = split(clamp(mg - earlierMg, 0, sum(wholes)), wholes);
+  const materials = planned.map((material, n) => {
+    const addedMg = material.spool === spool ? (shares[n] ?? 0) - countedMg(material) : 0;
+    return { ...material, usedMg: material.usedMg + addedMg, plannedMg: material.plannedMg - addedMg };
+  });
+  setMaterials(draft, draft.get('prints', print.id) ?? print, lessReports(print, materials));
+}
+
+/** Counts a job's print up to its last checkpoint. Call it when nobody knows how it ended, which may last for days. */
+export function countCheckpoint(draft: Draft, id: Id): void {
+  for (const spool of distinct(draft.get('prints', id)?.materials.map((one) => one.spool) ?? [])) {
+    const print = draft.get('prints', id);
+    const mg = mgOn(print?.reading?.usage ?? [], spool);
+    if (print && mg > mgOn(usageBySpool(print), spool)) countFed(draft, print, spool, mg);
+  }
+}
+
+/** Call with each checkpoint. The first after a weighing says how much of the print that includes, or at most. */
+export function placeWeighings(draft: Draft, print: Print, { usage, track }: Reading): void {
+  for (const { row, share } of openShares(journalOf(draft, print.printer), print.id)) {
+    const seenMg = mgOn(usage, row.spool);
+    const isTimely = Math.abs((track?.seenAt ?? Infinity) - row.at) <= SAME_MOMENT_MS;
+    const placed = { ...share, mg: isTimely ? seenMg : Math.min(seenMg, share.mg ?? 0), isOpen: false };
+    putRow(draft, { ...row, includes: row.includes.map((one) => (one === share ? placed : one)) });
+    countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', placed.mg);
+  }
+}
+
+/** Replaces a running print's materials and updates its reservations. */
+export function setMaterials(draft: Draft, print: Print, materials: readonly PrintMaterial[]): void {
+  releasePrint(draft, print);
+  reservePrint(draft, { materials });
+  draft.put('prints', { ...print, ...summarise(materials) });
+  postPrints(draft);
+}
