@@ -509,9 +509,18 @@ function copyOf(shop: Tables): Tables {
   return copy;
 }
 
+/** A journal keeps what was undone, such as a void weighing. The weights that follow from it are still compared. */
+function withoutJournals(shop: Tables): Tables {
+  const copy = copyOf(shop);
+  copy.journals.clear();
+  copy.ledgers.clear();
+  for (const id of ['position', 'positionLead']) copy.counters.delete(id);
+  return copy;
+}
+
 /** Serialises all records except what an undo leaves behind: a started print, vendors, and their counters. */
 function withoutLeftovers(shop: Tables, started: Print | undefined): string {
-  const copy = copyOf(shop);
+  const copy = withoutJournals(shop);
   copy.vendors.clear();
   copy.counters.delete('vendors');
   if (started === undefined) return serialise(copy);
@@ -633,7 +642,8 @@ describe('undo', () => {
             (change) => change.table !== 'prints' && change.before === null,
           );
           if (!creates) expect(withoutLeftovers(trial, started)).toBe(withoutLeftovers(before, started));
-          if (tryUndo(String(Number(activity.id) + 1))) expect(serialise(trial)).toBe(serialise(shop));
+          if (tryUndo(String(Number(activity.id) + 1)))
+            expect(serialise(withoutJournals(trial))).toBe(serialise(withoutJournals(shop)));
         });
       }),
       // The fixed examples cover every command, however few random runs there are.
@@ -642,12 +652,14 @@ describe('undo', () => {
     // Clients cannot add files, so the generated logs have none. See files/handlers.test.ts.
     // Nor do they have a tray to add a spool from. See printers/slot-links.test.ts.
     // Nor an outside print to assign. See prints/correction.test.ts.
+    // Nor a load that follows a print. See journal/journal.test.ts.
     // Orders need files. See orders/orders.property.test.ts.
     const all = Object.keys(Commands).filter(
       (type) =>
         !/^(?:file|folder|order|product|part)\./.test(type) &&
         type !== 'printer.addSpool' &&
         type !== 'print.assign' &&
+        type !== 'spool.backdate' &&
         type !== 'print.accept',
     );
     const permanent = [

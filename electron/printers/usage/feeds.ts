@@ -105,10 +105,14 @@ export function feedsOf(
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
-      // A slot that is empty now may have fed while nobody watched. Its spool is unlinked if it has a tag.
-      const wasLoaded =
-        (track.hasGap || track.seenAt === null) &&
-        slots.some(({ empty, linked, tray }) => empty && (linked !== undefined || tray?.external === false));
+      // A slot that is empty now may have fed earlier. Its spool is unlinked if it has a tag.
+      const isUnwatched = track.hasGap || track.seenAt === null;
+      const wasLoaded = slots.some(
+        ({ slot, empty, linked, tray }) =>
+          empty &&
+          (linked !== undefined || tray?.external === false) &&
+          (isUnwatched || stretches.some(({ spools }) => spools[slot - 1] !== EMPTY)),
+      );
       if ((loaded.length > 1 || wasLoaded) && first !== null) guessed.add(tool);
     }
     // A tool leaves its slot when that runs out. If it comes back and the spool seems the same, a refill went unnoticed.

@@ -58,6 +58,21 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     expect(farm.shop.printer('P').printedSeconds).toBeCloseTo(100, -1);
   });
 
+  it.each(kinds)('takes only its rest from a spool that is weighed in mid-print on %s', async (kind) => {
+    for (const [seconds, foundGrams] of [
+      [60, 980],
+      [66, 500],
+    ] as const) {
+      const farm = await begin(new UsageFixture(kind), origin);
+      await farm.wait(seconds);
+      const restGrams = 100 - (100 * (farm.machine.run?.filamentUsedMm ?? NaN)) / FILE_MM;
+      farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: foundGrams * 1_000 });
+      await farm.wait(60);
+      expect(farm.shop.spool('S').remainingMg / 1_000).toBeCloseTo(foundGrams - restGrams, -0.6);
+      expect([farm.prints[0]?.usedMg, farm.questions]).toEqual([100_000, []]);
+    }
+  });
+
   it('leaves out a skipped object, and remembers that through a failover', async () => {
     const farm = await begin(new UsageFixture('moonraker'), origin);
     await farm.wait(20);
@@ -472,7 +487,7 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     expect(farm.prints).toHaveLength(4);
   });
 
-  it('does not charge a spool that was loaded after the runs', async () => {
+  it('charges the spool that was in the slot, and not one that was loaded after the runs', async () => {
     const farm = new UsageFixture(kind);
     await farm.wait(3);
     farm.isReachable = false;
@@ -480,7 +495,19 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     farm.shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
     farm.isReachable = true;
     await farm.wait(10);
-    expect([farm.shop.spool('N').remainingMg, farm.questions]).toEqual([1_000_000, ['spool', 'spool']]);
+    expect([farm.shop.spool('N').remainingMg, farm.grams[0], farm.questions]).toEqual([1_000_000, 200, []]);
+  });
+
+  it('does not charge a spool again for the runs before its weighing', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.isReachable = false;
+    await print(farm, 'a.gcode');
+    farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: 880_000 });
+    await print(farm, 'b.gcode');
+    farm.isReachable = true;
+    await farm.wait(10);
+    expect([farm.prints.length, farm.grams[0], farm.questions]).toEqual([2, 220, []]);
   });
 
   it('asks about a spool that was loaded in the same gap, since its clock may be behind', async () => {

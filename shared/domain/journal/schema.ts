@@ -33,10 +33,11 @@ const Move = Base.extend({
   recorded: Base.pick({ position: true, at: true }).optional(),
 });
 
-/** How much of a running print a weighing includes. Null means all that the print takes from the spool. */
+/** How much of a running print a weighing includes: `mg`, or this `fraction` of its final figure if that is more. */
 const Share = z.strictObject({
   print: z.string(),
-  mg: Count.nullable(),
+  mg: Count,
+  fraction: z.number(),
   /** The printer's owner has yet to say where the print was. */
   isOpen: z.boolean(),
 });

@@ -16,7 +16,7 @@ export function mgAfter(weighing: LastWeighing, { id, mg, position, isRunning }:
   if (weighing === null) return mg;
   if (!isRunning && position <= weighing.position) return 0;
   const share = weighing.includes.find(({ print }) => print === id);
-  return share === undefined ? mg : Math.max(0, mg - (share.mg ?? mg));
+  return Math.max(0, mg - Math.max(share?.mg ?? 0, Math.round((share?.fraction ?? 0) * mg)));
 }
 
 export function statementOf({ openingMg, openingWeighing, rows }: Ledger): Statement {

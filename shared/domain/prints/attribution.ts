@@ -1,5 +1,6 @@
 /** Finds the prints that a Spoolman client's report is about. See docs/development/usage.md. */
 import { sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import { claimUse } from '../journal/rows.ts';
 import type { Print, Printer, Spool } from '../model.ts';
@@ -9,6 +10,7 @@ import { byId, type Id, inIdOrder } from '../text.ts';
 import { bookWithReports } from './booking.ts';
 import { isMatch, REPORT_DELAY_MS, setUnclaimed, unclaimedOn, without } from './claims.ts';
 import type { SpoolReport, UnclaimedReport } from './usage-schema.ts';
+import { usageBySpool } from './usage.ts';
 import { isUndoneStart } from './lookup.ts';
 import {
   deductedMg,
@@ -16,6 +18,7 @@ import {
   hasFed,
   lessReports,
   materialsAsPlanned,
+  mgOn,
   ownFigures,
   surplusMg,
   totalMg,
@@ -140,9 +143,22 @@ export function attribute(draft: Draft, printer: Id, report: UnclaimedReport, is
     if (print?.reports.closesAt === null)
       draft.put('prints', { ...print, reports: { ...print.reports, closesAt: at + REPORT_DELAY_MS } });
   }
+  if (running === undefined) left = coverCounted(draft, draft.get('prints', holder?.print ?? ''), left);
   if (running && mayBeOf(running)) addToRunning(draft, running, left);
   else if (draft.get('spools', spool)?.retired !== true)
     setUnclaimed(draft, printer, [...unclaimed.filter((one) => one !== earlier), left]);
+}
+
+/** Gives a print whose end nobody saw as much of a report as it is counted for, and returns the rest. */
+function coverCounted(draft: Draft, print: Print | undefined, report: UnclaimedReport): UnclaimedReport {
+  if (print === undefined) return report;
+  const mg = clamp(
+    mgOn(usageBySpool(print), report.spool) - deductedMg(print, report.spool),
+    0,
+    report.deductedMg,
+  );
+  addToRunning(draft, print, { ...report, usedMg: mg, deductedMg: mg });
+  return without(report, mg);
 }
 
 const continues = (draft: Draft, earlier: UnclaimedReport, { spool, at, isRunningCount }: UnclaimedReport) =>

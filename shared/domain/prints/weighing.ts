@@ -14,7 +14,7 @@ import { postPrints } from './posting.ts';
 import { deductedMg, lessReports, materialsAsPlanned, mgOn } from './reports.ts';
 import { reservationsOf } from './schema.ts';
 import type { Reading } from './usage-schema.ts';
-import { countedMg, split, summarise, usageBySpool } from './usage.ts';
+import { countedMg, split, summarise, usageBySpool, worstSource } from './usage.ts';
 import { settleByWeight } from './weighed.ts';
 
 /** A checkpoint that is this close to a weighing shows where the print was when its spool was weighed. */
@@ -38,8 +38,8 @@ export function recordWeighing(draft: Draft, id: Id, mg: number, activity?: Id):
   edit(draft, 'spools', id, { spoolman: { ...spool.spoolman, weightUnknown: false } });
   const place = newRow(draft, spool.printer, id);
   putRow(draft, { ...place, kind: 'weigh', mg, includes, isVoid: false, ...(activity && { activity }) });
-  prints.forEach((print, n) => countFed(draft, print, id, includes[n]?.mg ?? null));
-  const mayBeFeeding = includes.some((share) => share.mg !== 0);
+  prints.forEach((print, n) => countFed(draft, print, id, includes[n]?.mg ?? 0));
+  const mayBeFeeding = includes.some((share) => share.mg > 0 || share.fraction > 0);
   if (!mayBeFeeding && !spool.spoolman.weightUnknown && draft.runningPrintsOf(id).length === 0)
     settleByWeight(draft, id, lostMg, weighing?.position ?? -Infinity);
 }
@@ -68,13 +68,20 @@ function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Shar
   const { id } = spool;
   const isLoaded = spool.printer === print.printer;
   if (!isLoaded && !isReserved(print, id) && hasFed(print, id))
-    return { print: print.id, mg: null, isOpen: false };
+    return { print: print.id, mg: 0, fraction: 1, isOpen: false };
   const reportedMg = deductedMg(print, id);
   const foundMg = Math.max(mgOn(usageBySpool(print), id), reportedMg) + lostMg;
   const isPlanned = print.reading === null && print.attempt?.sentAt !== null && reportedMg === 0;
   const fedMg = isPlanned ? fedByPlan(draft, print, id, foundMg) : fedByMeter(draft, print, id, foundMg);
   const isOpen = isLoaded && (print.attempt !== null || print.run !== null);
-  return { print: print.id, mg: Math.max(reportedMg, fedMg), isOpen };
+  return { print: print.id, mg: Math.max(reportedMg, fedMg), fraction: fractionOf(print.reading), isOpen };
+}
+
+/** How far a print has got, if its checkpoint cannot say that in grams because the file is not known yet. */
+function fractionOf(reading: Reading | null): number {
+  const mark = reading?.track?.mark;
+  const isBlind = worstSource(reading?.usage ?? []) === 'unknown';
+  return isBlind ? Math.min(1, mark?.fileShare ?? mark?.progress ?? 0) : 0;
 }
 
 /**
@@ -136,8 +143,8 @@ function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
 }
 
 /** Moves what a job's print has fed from a spool so far out of its reservation, and into its usage. */
-function countFed(draft: Draft, print: Print, spool: Id, mg: number | null): void {
-  if (print.outside !== null || mg === null) return;
+function countFed(draft: Draft, print: Print, spool: Id, mg: number): void {
+  if (print.outside !== null) return;
   const planned = materialsAsPlanned(print);
   const wholes = planned.map((one) => (one.spool === spool ? countedMg(one) + one.plannedMg : 0));
   const earlierMg = sum(planned.map(({ earlier }) => mgOn(earlier, spool)));
@@ -159,11 +166,13 @@ export function countCheckpoint(draft: Draft, id: Id): void {
 }
 
 /** Call with each checkpoint. The first after a weighing says how much of the print that includes, or at most. */
-export function placeWeighings(draft: Draft, print: Print, { usage, track }: Reading): void {
+export function placeWeighings(draft: Draft, print: Print, reading: Reading): void {
+  const { usage, track } = reading;
   for (const { row, share } of openShares(journalOf(draft, print.printer), print.id)) {
     const seenMg = mgOn(usage, row.spool);
     const isTimely = Math.abs((track?.seenAt ?? Infinity) - row.at) <= SAME_MOMENT_MS;
-    const placed = { ...share, mg: isTimely ? seenMg : Math.min(seenMg, share.mg ?? 0), isOpen: false };
+    const now = isTimely ? { mg: seenMg, fraction: fractionOf(reading) } : { mg: Math.min(seenMg, share.mg) };
+    const placed = { ...share, ...now, isOpen: false };
     putRow(draft, { ...row, includes: row.includes.map((one) => (one === share ? placed : one)) });
     countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', placed.mg);
   }

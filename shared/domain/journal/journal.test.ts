@@ -1,0 +1,212 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { sum } from '../../lib/arrays.ts';
+import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
+import { fuzzRuns } from '../../testing/depth.ts';
+import type { CommandInput, InternalCommand } from '../commands.ts';
+import { CONNECTED_SETUP, reportsOf } from '../testing/connected.ts';
+import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
+import { MAX_ROWS } from './schema.ts';
+
+const G = 1_000;
+
+const left = (shop: ShopFixture, ...ids: string[]) => ids.map((id) => shop.spool(id).remainingMg / G);
+const lastActivity = (shop: ShopFixture) => String(shop.archive.activity.length);
+const undo = (id: string) => ({ type: 'activity.undo', id }) as const;
+const weigh = (id: string, grams: number) => ({ type: 'spool.weigh', id, remainingMg: grams * G }) as const;
+const load = (id: string, slot = 1) =>
+  ({ type: 'spool.move', id, printer: 'P1', slot, replace: true }) as const;
+const kindsOf = (shop: ShopFixture) => shop.journals.get('P1')?.rows.map(({ kind }) => kind);
+
+/** An unconnected printer with spool A. Spools B and C are on the shelf. */
+const byHand = () =>
+  new ShopFixture().do(printer('P1', { slots: 2 }), spool('A'), spool('B'), spool('C'), load('A'));
+
+/** Records an hour's print of a new job by hand, and returns the print's id. */
+function print(shop: ShopFixture, from = 'A', grams = 100): string {
+  const id = `J${shop.archive.activity.length}`;
+  shop.do(job(id, { weightMg: grams * G }), {
+    type: 'job.start',
+    id,
+    printer: 'P1',
+    spool: from,
+    cleared: true,
+  });
+  shop.advance(HOUR_MS).do({ type: 'job.finish', id });
+  return shop.job(id).print ?? '';
+}
+
+const connected = () => new ShopFixture().advance(100 * HOUR_MS).do(...CONNECTED_SETUP);
+const readingOf = (grams: number) => ({
+  usage: [{ tool: 0, slot: 1, spool: 'S1', usedMg: grams * G, source: 'measured' as const }],
+  duration: { seconds: 1_800, source: 'measured' as const },
+  skippedParts: 0,
+});
+/** Run `n` of P1, as its history lists it. */
+const listed = (n: number, endedAt: number, grams = 100): InternalCommand => ({
+  type: 'printer.pastRun',
+  printer: 'P1',
+  file: `${n}.gcode`,
+  runId: String(n),
+  historyKey: String(n),
+  seen: 'end',
+  outcome: 'done',
+  startedAt: endedAt - HOUR_MS / 2,
+  endedAt,
+  reading: readingOf(grams),
+});
+
+describe('a weighing', () => {
+  it('includes a run that ended before it, and is found afterwards', () => {
+    const shop = connected().advance(2 * HOUR_MS);
+    const endedAt = shop.now - HOUR_MS;
+    shop.do(weigh('S1', 900)).advance(2 * HOUR_MS);
+    shop.do(listed(1, endedAt), listed(2, shop.now - HOUR_MS));
+    expect([left(shop, 'S1'), kindsOf(shop)]).toEqual([[800], ['load', 'run', 'weigh', 'run']]);
+  });
+
+  it.each([
+    ['came first if the spool had lost its filament', 900, 900],
+    ['came later if the spool had lost nothing', 1_010, 910],
+  ])('shows that a result without a time %s', (_, found, grams) => {
+    const shop = connected();
+    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(HOUR_MS);
+    shop.do(weigh('S1', found)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading: readingOf(100) }));
+    expect(left(shop, 'S1')).toEqual([grams]);
+  });
+
+  it('includes what a running print has fed, also if the record was wrong', () => {
+    const shop = byHand().do(job('J', { estimateSeconds: 36_000 }));
+    shop.do({ type: 'job.start', id: 'J', printer: 'P1' }).advance(6 * HOUR_MS);
+    shop.do(weigh('A', 980), { type: 'job.finish', id: 'J' });
+    expect(left(shop, 'A')[0]).toBeCloseTo(940, 1);
+  });
+
+  it('can be undone after a print, and redone', () => {
+    const shop = byHand().do(weigh('A', 100));
+    const mistake = lastActivity(shop);
+    print(shop);
+    expect(left(shop.do(undo(mistake)), 'A')).toEqual([900]);
+    expect(shop.spool('A').weighedAt).toBeNull();
+    expect(shop.refusal(undo(mistake))).toMatchObject({ code: 'changedSince' });
+    expect(left(shop.do(undo(lastActivity(shop))), 'A')).toEqual([0]);
+  });
+
+  it('stands when an earlier one is undone, which is logged too', () => {
+    const shop = byHand().do(weigh('A', 500));
+    const first = lastActivity(shop);
+    const second = lastActivity(shop.do(weigh('A', 400)));
+    expect(left(shop.do(undo(first)), 'A')).toEqual([400]);
+    expect(shop.archive.activity.get(lastActivity(shop))?.undoes).toBe(first);
+    expect(left(shop.do(undo(second)), 'A')).toEqual([1_000]);
+  });
+
+  it('is not changed by moving an earlier print to its spool, or away from it', () => {
+    const shop = byHand();
+    const id = print(shop);
+    shop.do(weigh('B', 900), { type: 'print.correct', id, usage: [{ spool: 'B' }] });
+    expect(left(shop, 'A', 'B')).toEqual([1_000, 900]);
+    shop.do({ type: 'print.correct', id, usage: [{ spool: 'C' }] });
+    expect(left(shop, 'B', 'C')).toEqual([900, 900]);
+  });
+
+  it.each([-DAY_MS, 400 * DAY_MS])('keeps its place when the clock jumps by %i ms and back', (ms) => {
+    const shop = byHand().advance(1_000 * DAY_MS);
+    const id = print(shop);
+    shop.advance(ms).do(weigh('A', 880)).advance(-ms);
+    print(shop);
+    shop.do({ type: 'print.correct', id, usage: [{ usedMg: 120 * G }] });
+    expect(left(shop, 'A')).toEqual([780]);
+  });
+});
+
+describe('a spool change that was recorded three prints late', () => {
+  function late() {
+    const shop = byHand();
+    const [, since = ''] = [print(shop), print(shop), print(shop), print(shop)];
+    shop.do(load('B'));
+    print(shop, 'B');
+    return { shop, backdate: { type: 'spool.backdate', id: 'B', since } as const };
+  }
+
+  it('is corrected in one step, which can be undone', () => {
+    const { shop, backdate } = late();
+    const rows = kindsOf(shop);
+    expect(left(shop.do(backdate), 'A', 'B')).toEqual([900, 600]);
+    expect(kindsOf(shop)).toEqual(['load', 'run', 'unload', 'load', 'run', 'run', 'run', 'run']);
+    expect([left(shop.do(undo(lastActivity(shop))), 'A', 'B'), kindsOf(shop)]).toEqual([[600, 900], rows]);
+    expect(left(shop.do(undo(lastActivity(shop))), 'A', 'B')).toEqual([900, 600]);
+  });
+
+  it('leaves a spool that has been weighed since as it was found', () => {
+    const { shop, backdate } = late();
+    expect(left(shop.do(weigh('B', 610), backdate), 'A', 'B')).toEqual([900, 610]);
+  });
+
+  it('leaves the prints from another slot alone', () => {
+    const shop = byHand().do(load('C', 2));
+    const since = print(shop);
+    print(shop, 'C');
+    shop.do(load('B'), { type: 'spool.backdate', id: 'B', since });
+    expect(left(shop, 'A', 'B', 'C')).toEqual([1_000, 900, 900]);
+  });
+
+  it('is refused for a spool that was not the next in that slot', () => {
+    const { shop, backdate } = late();
+    expect(shop.refusal({ ...backdate, id: 'C' })).toMatchObject({ code: 'notNextLoad' });
+    expect(shop.do(load('C')).refusal({ ...backdate, id: 'C' })).toMatchObject({ code: 'notNextLoad' });
+  });
+});
+
+describe('after more rows than are kept', () => {
+  function busy(...between: CommandInput[]) {
+    const shop = byHand();
+    const id = print(shop, 'A', 1);
+    shop.do(...between);
+    for (let n = 0; n < MAX_ROWS + 5; n++) print(shop, 'A', 1);
+    return { shop, correct: { type: 'print.correct', id, usage: [{ usedMg: 11 * G }] } as const };
+  }
+
+  it('the weight is the same, and correcting the first print books the difference', () => {
+    const { shop, correct } = busy();
+    const sizes = () => [shop.journals.get('P1')?.rows.length, shop.ledgers.get('A')?.rows.length];
+    expect([left(shop, 'A'), sizes()]).toEqual([[894], [MAX_ROWS, MAX_ROWS]]);
+    expect([left(shop.do(correct), 'A'), sizes()]).toEqual([[884], [MAX_ROWS, MAX_ROWS]]);
+    expect(left(shop.do(undo(lastActivity(shop))), 'A')).toEqual([894]);
+  });
+
+  it('a weighing still includes the prints before it', () => {
+    const { shop, correct } = busy(weigh('A', 900));
+    expect(left(shop.do(correct), 'A')).toEqual([795]);
+  });
+});
+
+it('gives the same weight however late, often and in whatever order the runs are told', () => {
+  const event = fc.record({
+    isWeighing: fc.boolean(),
+    grams: fc.integer({ min: 1, max: 90 }),
+    /** After how many further events each witness tells of a run. */
+    delays: fc.array(fc.integer({ min: 0, max: 10 }), { minLength: 1, maxLength: 3 }),
+  });
+  const property = fc.property(fc.array(event, { maxLength: 10 }), (events) => {
+    const shop = connected();
+    const due: InternalCommand[][] = Array.from({ length: 20 }, () => []);
+    due.forEach((commands, n) => {
+      const { isWeighing, grams = 0, delays = [] } = events[n] ?? {};
+      shop.advance(HOUR_MS);
+      if (isWeighing) shop.do(weigh('S1', 1_000 - grams));
+      // A witness has no place in the history, whose entries come in order.
+      else
+        for (const delay of delays) due[n + delay]?.push({ ...listed(n, shop.now, grams), historyKey: null });
+      shop.advance(HOUR_MS / 4).do(...commands);
+    });
+    const since = Math.max(
+      0,
+      events.findLastIndex(({ isWeighing }) => isWeighing),
+    );
+    expect(left(shop, 'S1')).toEqual([1_000 - sum(events.slice(since).map(({ grams }) => grams))]);
+    expect(shop.prints.size).toBe(events.filter(({ isWeighing }) => !isWeighing).length);
+  });
+  fc.assert(property, { numRuns: fuzzRuns(200) });
+});
