@@ -19,7 +19,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   filaments: new Set(['id', 'createdAt']),
   files: new Set(['id', 'createdAt']),
   spools: new Set(['id', 'createdAt', 'doubt', 'weighedAt']),
-  printers: new Set(['id', 'createdAt', 'unclaimed']),
+  printers: new Set(['id', 'createdAt']),
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
   products: new Set(['id', 'createdAt']),

@@ -31,6 +31,7 @@ import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
+import { matchReports } from './spoolman/matching.ts';
 import { trimJournals } from './journal/rows.ts';
 import { settle } from './orders/settle.ts';
 import { excludeOtherColours } from './orders/stock.ts';
@@ -120,6 +121,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   const isUndo = command.type === 'activity.undo';
   // The features react to what the command has changed, so that its handler need not know them.
   postPrints(draft);
+  matchReports(draft);
   reviewOutput(draft);
   applyShopColours(draft);
   followPrinterControl(draft);

@@ -91,9 +91,9 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'a print is deducted once, however many times its figures are reported',
     caughtBy: /^double deduction/,
     ...SHORT_RUN,
-    file: '../shared/domain/prints/booking.ts',
-    find: 'mgIn(usage) - mgIn(charged)',
-    replace: 'mgIn(usage)',
+    file: '../shared/domain/prints/posting.ts',
+    find: 'putRow(draft, rowOf(print, mg));',
+    replace: 'putRow(draft, rowOf(print, mg + (old?.mg ?? 0)));',
   },
   {
     name: 'any-material-fits',
@@ -209,8 +209,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     rule: 'a Spoolman report and a reading never both count',
     caughtBy: /^double deduction/,
     ...SHORT_RUN,
-    file: '../shared/domain/prints/claims.ts',
-    find: 'for (const report of print.reports.spools) refund(draft, print, report);',
+    file: '../shared/domain/spoolman/matching.ts',
+    find: 'mg: leftMg,',
     replace: '',
   },
   {

@@ -27,6 +27,7 @@ import { isInProgress } from '../print-loop/runs.ts';
 
 const RETRY_MS = 15_000;
 const USUAL_LIMIT = 20;
+const CLOCK_DRIFT_MS = 5_000;
 
 type Ports = TaskPorts &
   Readonly<{
@@ -67,6 +68,8 @@ export class HistoryReader {
   #unrecorded: DatedEntry[] = [];
   /** The position of the journal's last unread row when the history was last read. */
   #readUpTo: number | null = null;
+  /** The shop's time less the monotonic one, when the journal last had no unread row. NaN if it always has had. */
+  #clockOffset = NaN;
 
   constructor(ports: Ports, plans: Plans) {
     this.#ports = ports;
@@ -84,7 +87,9 @@ export class HistoryReader {
   }
 
   /** Call it with every report. A run may go unseen while the printer is out of contact. */
-  observe({ connection }: ConnectedPrinter, { state }: PrinterReport): void {
+  observe(printer: ConnectedPrinter, { state }: PrinterReport): void {
+    const { connection } = printer;
+    if (this.#unreadUpTo(printer) === null) this.#clockOffset = this.#ports.shopTime() - this.#ports.now();
     const isOffline = state === 'offline';
     const isConfirmed = connection.consent?.due.includes('confirmation') ?? false;
     if (isOffline || this.#wasOffline) this.#hasGap = true;
@@ -207,9 +212,12 @@ export class HistoryReader {
     const sighting = sightingOf(entry);
     const isOpen = print === undefined || (print.outside !== null && print.reading === null);
     const slots = slotsOf(shop, printer, reportedMachine(report));
+    // A restart or a change of the clock since a load leaves the entry's age nothing to be compared with.
+    const isTimed =
+      Math.abs(this.#ports.shopTime() - this.#ports.now() - this.#clockOffset) <= CLOCK_DRIFT_MS;
     const { spools, inDoubt } = spoolsOfUnseenRun(shop.journals.get(printer.id), slots, {
       at: entry.endedAt,
-      isTimed: true,
+      isTimed,
     });
     const stored = print?.reading?.track;
     // If only a run's result was seen, the history tells when it ended, and therefore which spools were loaded.

@@ -498,6 +498,23 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     expect([farm.shop.spool('N').remainingMg, farm.grams[0], farm.questions]).toEqual([1_000_000, 200, []]);
   });
 
+  it('charges neither spool if the clock has been set back since the load', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.isReachable = false;
+    await farm.wait(300);
+    farm.shop.do(spool('N'), { type: 'spool.link', id: 'N', printer: 'P', slot: 1 });
+    await print(farm, 'a.gcode');
+    farm.shop.advance(-200_000);
+    farm.isReachable = true;
+    await farm.wait(10);
+    expect([farm.shop.spool('N').remainingMg, farm.grams[0], farm.questions]).toEqual([
+      1_000_000,
+      0,
+      ['spool'],
+    ]);
+  });
+
   it('does not charge a spool again for the runs before its weighing', async () => {
     const farm = new UsageFixture(kind);
     await farm.wait(3);

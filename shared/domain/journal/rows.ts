@@ -4,21 +4,26 @@ import { edit } from '../handler.ts';
 import { MAX_MG } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { type Journal, type Ledger, MAX_ROWS, type Row } from './schema.ts';
+import { type Journal, type Ledger, MAX_ROWS, type Row, type RunRow } from './schema.ts';
 import { openingLedger, statementOf } from './statement.ts';
 
 /** The counters with the next free position, and with how far positions have got ahead of the clock. */
 const NEXT = 'position';
 const LEAD = 'positionLead';
 
-/** Returns a position after all others. Positions keep pace with the clock, also after that has been set back. */
-export function nextPosition(draft: Draft): number {
-  const now = Math.round(draft.at);
-  const lead = draft.get('counters', LEAD)?.next ?? 0;
-  const behind = Math.max(0, (draft.get('counters', NEXT)?.next ?? 0) - now - lead);
+/** A position after all others. Positions keep pace with the clock, also after that has been set back. */
+export function currentPosition(draft: Draft): number {
+  const position = Math.round(draft.at) + (draft.get('counters', LEAD)?.next ?? 0);
+  const behind = Math.max(0, (draft.get('counters', NEXT)?.next ?? 0) - position);
   // How much time has passed since the last row is then unknown, and is taken to be as much as the clock has lost.
-  if (behind > 0) draft.put('counters', { id: LEAD, next: lead + 2 * behind });
-  const position = now + lead + 2 * behind;
+  return position + 2 * behind;
+}
+
+/** Takes the current position, so that the next is later. */
+export function nextPosition(draft: Draft): number {
+  const position = currentPosition(draft);
+  const lead = position - Math.round(draft.at);
+  if (lead !== (draft.get('counters', LEAD)?.next ?? 0)) draft.put('counters', { id: LEAD, next: lead });
   draft.put('counters', { id: NEXT, next: position + 1 });
   return position;
 }
@@ -40,7 +45,8 @@ export function ledgerOf(draft: Draft, id: Id): Ledger | undefined {
 
 export const isRunning = (row: Row): boolean => row.kind === 'run' && row.isRunning;
 
-export const isRowOf = (row: Row, print: Id): boolean => row.kind === 'run' && row.id === print;
+export const runIn = (rows: readonly Row[], print: Id): RunRow | undefined =>
+  rows.find((row): row is RunRow => row.kind === 'run' && row.id === print);
 
 function withRow(rows: readonly Row[], row: Row): Row[] {
   const others = rows.filter(({ kind, id }) => kind !== row.kind || id !== row.id);
@@ -61,7 +67,7 @@ export function putRow(draft: Draft, row: Row): void {
 }
 
 /** Stores a ledger, and gives its spool the weight that follows from it. */
-export function putLedger(draft: Draft, ledger: Ledger): void {
+function putLedger(draft: Draft, ledger: Ledger): void {
   const spool = draft.get('spools', ledger.id);
   if (spool === undefined) return;
   draft.put('ledgers', ledger);
@@ -93,29 +99,8 @@ export function trimJournals(draft: Draft): void {
 export function addUse(draft: Draft, spool: Id, mg: number): void {
   if (mg === 0) return;
   const last = ledgerOf(draft, spool)?.rows.findLast((row) => !isRunning(row));
-  if (last?.kind === 'use') putRow(draft, { ...last, mg: last.mg + mg });
+  if (last?.kind === 'use' && !last.report) putRow(draft, { ...last, mg: last.mg + mg });
   else putRow(draft, { ...newRow(draft, null, spool), kind: 'use', mg });
-}
-
-/**
- * Takes a report out of a spool's other use, because a print now accounts for it. The part that came before a weighing
- * has no effect on the weight.
- * @param at when the report came, in epoch ms
- */
-export function claimUse(draft: Draft, spool: Id, mg: number, at: number): void {
-  const ledger = ledgerOf(draft, spool);
-  if (ledger === undefined || mg <= 0) return;
-  const uses = ledger.rows.filter((row) => row.kind === 'use').reverse();
-  const reduced = new Map<Row, Row[]>();
-  let leftMg = mg;
-  for (const row of uses.toSorted((a, b) => Number(a.at > at) - Number(b.at > at))) {
-    const takenMg = clamp(row.mg, 0, leftMg);
-    leftMg -= takenMg;
-    reduced.set(row, takenMg === row.mg ? [] : [{ ...row, mg: row.mg - takenMg }]);
-  }
-  const isWeighed = (ledger.openingWeighing?.at ?? -Infinity) > at;
-  const rows = ledger.rows.flatMap((row) => reduced.get(row) ?? row);
-  putLedger(draft, { ...ledger, openingMg: ledger.openingMg + (isWeighed ? 0 : leftMg), rows });
 }
 
 /** The id that the current command's entry in the activity log will get. */

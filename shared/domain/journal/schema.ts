@@ -21,8 +21,14 @@ const Base = z.strictObject({
   activity: z.string().optional(),
 });
 
-/** The end of the print with this `id`. A ledger's row has what it took from that spool, and is last while it runs. */
-const Run = Base.extend({ kind: z.literal('run'), mg: Count, isRunning: z.boolean() });
+/** The print with this `id`, placed where it ended. It is last while it runs. A ledger's row has what it took from that spool. */
+const Run = Base.extend({
+  kind: z.literal('run'),
+  mg: Count,
+  isRunning: z.boolean(),
+  /** The position at which it began. Only in a journal. */
+  start: z.number().optional(),
+});
 
 const Move = Base.extend({
   kind: z.enum(['load', 'unload']),
@@ -51,8 +57,22 @@ const Weighing = Base.extend({
   isVoid: z.boolean(),
 });
 
-/** What Spoolman clients have deducted, and no print accounts for. It is negative if they have put some back. */
-const Use = Base.extend({ kind: z.literal('use'), mg: z.int() });
+/** The sum of a Spoolman client's consecutive reports about one spool of a printer. */
+const Report = z.strictObject({
+  mg: Count,
+  firstMg: Count,
+  /** From the first to the last. */
+  spanMs: Count,
+  /** They are from a printer, and may be any part of a print. */
+  isCount: z.boolean(),
+  /** The spool was retired when they came. */
+  isRetired: z.boolean(),
+  claims: z.array(z.strictObject({ print: z.string(), mg: Count })).readonly(),
+});
+export type Report = Readonly<z.output<typeof Report>>;
+
+/** `mg` is what Spoolman clients have deducted, and no print accounts for. It is negative if they have put some back. */
+const Use = Base.extend({ kind: z.literal('use'), mg: z.int(), report: Report.optional() });
 
 /** A time up to `at` in which the printer was not watched, and may have printed without a record. */
 const Gap = Base.extend({ kind: z.literal('gap'), seconds: Count });
@@ -61,7 +81,7 @@ export const Row = z.discriminatedUnion('kind', [Run, Move, Weighing, Use, Gap])
 export type Row = Readonly<z.output<typeof Row>>;
 export type RunRow = Readonly<z.output<typeof Run>>;
 export type MoveRow = Readonly<z.output<typeof Move>>;
-export type WeighRow = Readonly<z.output<typeof Weighing>>;
+export type UseRow = Readonly<z.output<typeof Use>>;
 
 /** `id` is the printer's. */
 export const journalFields = {

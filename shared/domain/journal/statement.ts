@@ -55,6 +55,6 @@ export const openShares = (journal: Journal | undefined, print: Id) =>
 
 /** The position of the last load or weighing that a run which is not recorded yet may have preceded, or null. */
 export function unreadUpTo(journal: Journal | undefined): number | null {
-  const last = journal?.rows.findLast(({ kind }) => kind !== 'run' && kind !== 'gap');
+  const last = journal?.rows.findLast(({ kind }) => ['load', 'unload', 'weigh'].includes(kind));
   return journal && last && last.position > journal.readUpTo ? last.position : null;
 }

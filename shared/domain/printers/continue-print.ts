@@ -12,9 +12,8 @@ import type { Print, PrintMaterial } from '../model.ts';
 import { isConnected } from '../machines/connected.ts';
 import { linkSpool } from './slot-handlers.ts';
 import { load, mount, slotOf, unload } from '../slots/slots.ts';
-import { claimUse } from '../journal/rows.ts';
 import { postPrints } from '../prints/posting.ts';
-import { deductedMg, materialsAsPlanned, withReport } from '../prints/reports.ts';
+import { reportedOn, materialsAsPlanned } from '../prints/reports.ts';
 import { ByPrint, runningPrint } from '../prints/handlers.ts';
 import { reservationsOf, type SpoolReservation } from '../prints/schema.ts';
 import { expectedUsageMg, summarise, countedMg } from '../prints/usage.ts';
@@ -73,7 +72,6 @@ export const changeSpool = command(
         swapSpool(draft, print, old, to.id);
         return slotOf(draft, to.id, print.printer);
       },
-      at: meta.at,
     });
     return shortMg > 0 ? insufficient(to.id, freeMg, remainderMg) : accept(job.id);
   },
@@ -87,19 +85,13 @@ type Continuation = Readonly<{
   isMetered?: boolean;
   /** Returns the new spool's slot. It is called while neither spool is reserved. */
   slot: () => number | null;
-  at: number;
 }>;
 
 /** Charges the old spool and reserves the remainder on the new one, which is overbooked by `shortMg`. */
 export function continueMaterial(draft: Draft, print: Print, material: PrintMaterial, to: Continuation) {
   const old = print.materials.find(({ tool }) => tool === material.tool) ?? material;
   releasePrint(draft, { materials: [old] });
-  // From here on, the old spool's figure replaces its reports.
-  const reportedMg = deductedMg(print, old.spool);
-  claimUse(draft, old.spool, reportedMg, to.at);
-  const { reports } = withReport(print, { spool: old.spool, usedMg: 0, deductedMg: -reportedMg, at: to.at });
-  draft.put('prints', { ...print, reports });
-  postPrints(draft);
+  const reportedMg = reportedOn(print, old.spool);
   const planned = materialsAsPlanned(print).find(({ tool }) => tool === old.tool) ?? old;
   // A connected printer's reports reach the log late.
   const isReported = reportedMg > 0 && !isConnected(draft.get('printers', print.printer));
@@ -107,7 +99,9 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
   // Negative if the operator reports less than is counted. The operator's figure wins.
   const unrecordedMg = usedMg === undefined ? planned.plannedMg : usedMg - countedMg(old);
   const isUnknown = old.spool === '';
-  const addedMg = Math.min(unrecordedMg, draft.get('spools', old.spool)?.remainingMg ?? Infinity);
+  const heldMg =
+    (draft.get('spools', old.spool)?.remainingMg ?? Infinity) + Math.max(0, reportedMg - countedMg(old));
+  const addedMg = Math.min(unrecordedMg, heldMg);
   const fromOldMg = countedMg(old) + addedMg;
   const expectedMg = isUnknown ? old.weightMg - sumBy(old.earlier, 'usedMg') : expectedUsageMg(planned);
   const remainderMg = Math.max(0, expectedMg - fromOldMg);
@@ -128,7 +122,7 @@ export function continueMaterial(draft: Draft, print: Print, material: PrintMate
   };
   reservePrint(draft, { materials: [changed] });
   const materials = print.materials.map((one) => (one.tool === old.tool ? changed : one));
-  draft.put('prints', { ...print, reports, ...summarise(materials) });
+  draft.put('prints', { ...print, ...summarise(materials) });
   postPrints(draft);
   return { remainderMg, freeMg, shortMg };
 }

@@ -3,7 +3,6 @@ import { distinct } from '../../lib/arrays.ts';
 import { printerEjectionFields } from '../ejection/schema.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
-import { UnclaimedReport } from '../prints/usage-schema.ts';
 import { Count, Length, Nozzle, Price, Slots, Watts } from '../quantities.ts';
 import { line, Note, requiredLine, Tags } from '../text.ts';
 import { Connection } from './connection-schema.ts';
@@ -81,9 +80,6 @@ export const printerFields = {
   connection: managed(Connection.nullable().default(null), {
     description: 'Null if prints are recorded by hand.',
     derived: true,
-  }),
-  unclaimed: managed(z.array(UnclaimedReport).default([]), {
-    description: 'Recent reports from Spoolman clients that belong to no known print.',
   }),
   printedSeconds: managed(Count.default(0), {
     description: 'Total print time, for maintenance tasks.',

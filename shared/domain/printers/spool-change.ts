@@ -63,7 +63,7 @@ export const replaceSpool = command(
       slotOf(draft, spool, id) !== null &&
       materials.some(({ next }) => next.some((one) => one.spool === spool));
     if (print !== undefined) {
-      continuePrint(draft, print, materials, change, meta.at);
+      continuePrint(draft, print, materials, change);
       edit(draft, 'prints', print.id, { spoolChanges: [...print.spoolChanges, { slot, from, to: spool }] });
     }
     if (slot !== null && !isStandingBy) {
@@ -122,7 +122,6 @@ function continuePrint(
   print: Print,
   materials: readonly PrintMaterial[],
   { spool, slot, usedMg }: Change,
-  at: number,
 ): void {
   const isMetered = usedMg === undefined && (print.attempt !== null || print.run !== null);
   const shares = split(
@@ -140,7 +139,6 @@ function continuePrint(
       slot: () =>
         (material.next.some((one) => one.spool === spool) ? slotOf(draft, spool, print.printer) : null) ??
         slot,
-      at,
     });
   });
 }

@@ -33,8 +33,8 @@ export class Allocation {
     this.#printer = printer;
     // The figures replace what has been counted or reported so far.
     for (const material of materials) addTo(this.#takenMg, material.spool, -countedMg(material));
-    for (const { spool, deductedMg } of reports.spools)
-      this.#takenMg.set(spool, Math.min(-deductedMg, this.#takenMg.get(spool) ?? 0));
+    for (const { spool, usedMg } of reports.spools)
+      this.#takenMg.set(spool, Math.min(-usedMg, this.#takenMg.get(spool) ?? 0));
   }
 
   /**

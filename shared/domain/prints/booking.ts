@@ -5,15 +5,14 @@ import type { Print, PrintMaterial } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
 import { postPrints } from './posting.ts';
-import { claimLeftovers, claimReports } from './claims.ts';
-import type { BookedFigure, Figure, Reading, Source } from './usage-schema.ts';
+import { type BookedFigure, type Figure, NO_REPORTS, type Reading, type Source } from './usage-schema.ts';
 import { isBetter, split, summarise, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
-import { ownFigures, resolve, totalMg } from './reports.ts';
+import { ownFigures, resolve } from './reports.ts';
 
 /**
  * Stores an ended print with `figures` in place of whatever it was charged so far.
- * A print that is ending is first reconciled with what Spoolman clients have reported.
+ * A print that is ending is weighed against what Spoolman clients have reported.
  * @param before the stored print, or undefined if it is new
  * @param next the print with its outcome, end and duration
  */
@@ -23,20 +22,19 @@ export function book(
   next: Print,
   figures: readonly Figure[],
 ): Print {
-  if (before !== undefined && before.outcome !== 'running') return store(draft, before, next, figures);
-  return bookWithReports(draft, before, claimReports(draft, next, figures), figures);
+  const isEnding = before === undefined || before.outcome === 'running';
+  return (isEnding ? bookWithReports : store)(draft, before, next, figures);
 }
 
 /** Books the print's own figures, or the amounts that Spoolman clients reported where those are more reliable. */
 export function bookWithReports(
   draft: Draft,
   before: Print | undefined,
-  next: Print,
+  print: Print,
   figures: readonly Figure[],
 ): Print {
-  if (next.reports.spools.length === 0) return store(draft, before, next, figures);
-  const hasGrown = next.reports.own.length > 0 && totalMg(figures) > totalMg(next.reports.own);
-  const print = hasGrown ? claimLeftovers(draft, next, figures) : next;
+  if (print.reports.spools.length === 0)
+    return store(draft, before, { ...print, reports: NO_REPORTS }, figures);
   const own = figures.map((figure) => priced(draft, figure, [...print.usage, ...print.reports.own]));
   return store(draft, before, { ...print, reports: { ...print.reports, own } }, resolve(print, own));
 }

@@ -18,11 +18,11 @@ import { accept, ById, command, edit, isResult, refuse } from '../handler.ts';
 import { markUsed } from '../slots/slots.ts';
 import { Id } from '../text.ts';
 import { countedMg, expectedUsageMg, split, summarise } from './usage.ts';
+import { NO_REPORTS } from './usage-schema.ts';
 import { Allocation } from './allocation.ts';
 import { withJob } from './assignment.ts';
 import { book } from './booking.ts';
 import { readingWhenEnded } from './checkpoint.ts';
-import { setUnclaimed, unclaimedOn } from './claims.ts';
 import { lastPrintOf, runningPrints } from './lookup.ts';
 import { durationByClock } from './duration.ts';
 import { postPrints } from './posting.ts';
@@ -136,14 +136,10 @@ export function discardPrint(draft: Draft, print: Print): void {
     earlier: [],
     next: [],
   }));
-  // The print's Spoolman reports were about some other run, which may yet be found.
-  const others = print.reports.spools.map((report) => ({ ...report, isRunningCount: true }));
-  setUnclaimed(draft, print.printer, [...unclaimedOn(draft, print.printer), ...others]);
-  const reports = { ...print.reports, spools: [] };
   closePrint(draft, {
     ...print,
     ...summarise(unused),
-    reports,
+    reports: NO_REPORTS,
     endedAt: print.startedAt,
     outcome: 'cancelled',
   });

@@ -1,5 +1,5 @@
 /** Finds the prints of a job or a printer. */
-import type { Job, Print } from '../model.ts';
+import type { Job, Print, Printer } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 
@@ -36,3 +36,18 @@ export const changedOutcomes = (draft: Draft): Readonly<{ before: Print; print: 
     const print = draft.get(table, id) ?? before;
     return print.outcome === before.outcome ? [] : { before, print };
   });
+
+/** The printer's running print that a Spoolman report may be about. An outside run takes precedence over an attempt. */
+export function printUnderWay(
+  printer: Printer | undefined,
+  printOf: (id: Id) => Print | undefined,
+): Print | undefined {
+  return [printer?.connection?.external?.print, printer?.print]
+    .map((id) => printOf(id ?? ''))
+    .find(
+      (print) =>
+        print?.outcome === 'running' &&
+        print.attempt?.began !== false &&
+        print.attempt?.reason?.code !== 'endUnseen',
+    );
+}

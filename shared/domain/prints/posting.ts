@@ -1,6 +1,6 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
-import { isRowOf, journalOf, ledgerOf, nextPosition, putRow } from '../journal/rows.ts';
+import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
 import type { RunRow } from '../journal/schema.ts';
 import { mgAfter, statementOf } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
@@ -8,7 +8,7 @@ import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { isUndoneStart } from './lookup.ts';
-import { deductedMg, mgOn } from './reports.ts';
+import { reportedOn, mgOn } from './reports.ts';
 import { usageBySpool } from './usage.ts';
 
 /**
@@ -20,28 +20,40 @@ export function postPrints(draft: Draft): void {
     if (table !== 'prints') continue;
     const print = draft.getLiveOrArchived(table, id);
     if (print === undefined || print.outside?.imported) continue;
-    const isPlaced = print.endedAt === (before?.endedAt ?? null);
-    if (!isPlaced) placeRun(draft, print);
-    const spools = [print, before].flatMap((one) => (one ? usageBySpool(one) : []));
-    for (const spool of distinct(spools.map((one) => one.spool))) post(draft, spool, before, print, isPlaced);
+    const isPlaced = print.endedAt === before?.endedAt;
+    if (!isPlaced) placeRun(draft, before, print);
+    const uses = [print, before].flatMap((one) => (one ? [...usageBySpool(one), ...one.reports.spools] : []));
+    // An earlier call may have posted figures that have been replaced since.
+    const posted = draft.touched().flatMap((one) => (one.table === 'ledgers' ? one.id : []));
+    for (const spool of distinct([...uses.map((one) => one.spool), ...posted]))
+      post(draft, spool, before, print, isPlaced);
   }
 }
 
-/** What a print takes from a spool's ledger. Until it ends, its Spoolman reports count as other use. */
+/** What a print takes from a spool. Until it ends, that is at least what Spoolman clients have reported. */
 const postedMg = (print: Print, spool: Id) =>
-  Math.max(0, mgOn(usageBySpool(print), spool) - (print.endedAt === null ? deductedMg(print, spool) : 0));
+  Math.max(mgOn(usageBySpool(print), spool), print.endedAt === null ? reportedOn(print, spool) : 0);
 
-/** Enters a print in its printer's journal where it ended, or takes it out if it has not ended after all. */
-function placeRun(draft: Draft, print: Print): void {
-  const { id, printer, endedAt: at } = print;
-  if (at !== null && !isUndoneStart(print)) {
-    const position =
-      weighedAfter(draft, print) ?? nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
-    return putRow(draft, { kind: 'run', id, position, at, printer, spool: null, mg: 0, isRunning: false });
-  }
+/** Enters a print in its printer's journal by its age, or takes it out if it never ran. */
+function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
+  const { id, printer, startedAt, endedAt } = print;
   const journal = journalOf(draft, printer);
-  const rows = journal.rows.filter((row) => !isRowOf(row, id));
-  if (rows.length < journal.rows.length) draft.put('journals', { ...journal, rows });
+  const old = runIn(journal.rows, id);
+  if (isUndoneStart(print))
+    return draft.put('journals', { ...journal, rows: journal.rows.filter((row) => row !== old) });
+  const at = endedAt ?? startedAt;
+  const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
+  const position = (endedAt === null ? undefined : weighedAfter(draft, print)) ?? byAge;
+  const known = startedAt === before?.startedAt ? old?.start : undefined;
+  const start = Math.min(position, known ?? position - (at - startedAt));
+  const isRunning = endedAt === null;
+  putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
+  // A weighing in the middle of a run that nobody saw includes its beginning.
+  for (const row of known === undefined && !isRunning ? journal.rows : []) {
+    if (row.kind !== 'weigh' || row.position <= start || row.position >= position) continue;
+    const share = { print: id, mg: 0, fraction: (row.position - start) / (position - start), isOpen: false };
+    putRow(draft, { ...row, includes: [...row.includes.filter((one) => one.print !== id), share] });
+  }
 }
 
 /**
@@ -54,7 +66,7 @@ function weighedAfter(draft: Draft, print: Print): number | undefined {
   const weighing = rows.find(({ kind, id, position, spool }) => {
     const ledger = kind === 'weigh' && position > readUpTo ? ledgerOf(draft, spool ?? '') : undefined;
     if (ledger === undefined) return false;
-    const others = ledger.rows.filter((row) => !isRowOf(row, print.id));
+    const others = ledger.rows.filter((row) => row.id !== print.id);
     const line = statementOf({ ...ledger, rows: others }).lines.find(({ row }) => row.id === id);
     const mg = postedMg(print, ledger.id);
     return mg > 0 && -(line?.changeMg ?? 0) >= mg / 2;
@@ -64,7 +76,7 @@ function weighedAfter(draft: Draft, print: Print): number | undefined {
 
 /** Where a print ended. One that has left its journal, or that was restored from an older backup, has only its time. */
 export const positionOf = (draft: Draft, { id, printer, endedAt, startedAt }: Print): number =>
-  journalOf(draft, printer).rows.find((row) => isRowOf(row, id))?.position ?? endedAt ?? startedAt;
+  runIn(journalOf(draft, printer).rows, id)?.position ?? endedAt ?? startedAt;
 
 /** @param isPlaced whether the print ends where it did before this command */
 function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, isPlaced: boolean): void {
@@ -72,7 +84,7 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
   const beforeMg = before ? postedMg(before, spool) : 0;
   const ledger = ledgerOf(draft, spool);
   if (ledger === undefined) return;
-  const old = ledger.rows.find((row): row is RunRow => isRowOf(row, print.id));
+  const old = runIn(ledger.rows, print.id);
   if ((old?.mg ?? beforeMg) === mg && (isPlaced || (old === undefined && mg === 0))) return;
   const rowOf = (one: Print, oneMg: number): RunRow => ({
     kind: 'run',

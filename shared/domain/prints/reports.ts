@@ -6,15 +6,9 @@ import { distinct, sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { clamp } from '../../lib/numbers.ts';
 import type { Id } from '../text.ts';
-import {
-  type BookedFigure,
-  type Figure,
-  MAX_FIGURES,
-  type Source,
-  type SpoolReport,
-} from './usage-schema.ts';
+import { type BookedFigure, type Figure, MAX_FIGURES, type Source } from './usage-schema.ts';
 import { countedMg, isBetter, isUncertain, split, worstSource } from './usage.ts';
-import type { Print } from './schema.ts';
+import type { Print, SpoolUsage } from './schema.ts';
 
 /** The share by which two counts of the same filament may differ, through retractions and assumed density. */
 const TOLERANCE = 0.05;
@@ -164,55 +158,43 @@ export function dueMg(print: Print, own: readonly Figure[], { spool, usedMg }: A
  */
 export function surplusMg(print: Print, own: readonly Figure[], left: Amount, isSettled: boolean): number {
   const { spools } = print.reports;
-  const roomMg = maxPlausibleMg(print, own) - totalMg(spools);
+  const mostMg = roomMg(print, own);
   if (hasGuess(print, own)) {
     const isKnown = [...own, ...spools].some(({ spool }) => spool === left.spool);
     const isUnknown = totalMg(own) + totalMg(spools) === 0 && own.every(({ spool }) => spool === null);
     const isFirst = spools.length === 0 && totalMg(own) === 0;
-    const isPlausible = (isKnown || isUnknown || isSettled) && (left.usedMg <= roomMg || isFirst);
-    return isPlausible ? Math.min(left.usedMg, Math.max(0, roomMg)) : 0;
+    const isPlausible = (isKnown || isUnknown || isSettled) && (left.usedMg <= mostMg || isFirst);
+    return isPlausible ? Math.min(left.usedMg, Math.max(0, mostMg)) : 0;
   }
-  const limitMg = own.some(({ source }) => source === 'entered') ? roomMg : (TOLERANCE / 2) * totalMg(own);
+  const limitMg = own.some(({ source }) => source === 'entered') ? mostMg : (TOLERANCE / 2) * totalMg(own);
   return isSettled && left.usedMg <= limitMg ? left.usedMg : 0;
 }
 
-/** What is reported beyond all that the print can have used. */
-export const excessMg = (print: Print, own: readonly Figure[]): number =>
-  Math.max(
-    0,
-    totalMg(print.reports.spools) - (hasGuess(print, own) ? maxPlausibleMg(print, own) : totalMg(own)),
-  );
+/** How much more reports can plausibly say about a print whose figures are a guess. */
+export const roomMg = (print: Print, own: readonly Figure[]): number =>
+  maxPlausibleMg(print, own) - totalMg(print.reports.spools);
 
 /** Adds to the print's reports for a spool. A negative amount takes some back. */
-export function withReport(print: Print, { spool, usedMg, deductedMg, at }: SpoolReport): Print {
-  const { spools } = print.reports;
-  const old = spools.find((one) => one.spool === spool);
-  const sum = {
-    spool,
-    at,
-    usedMg: (old?.usedMg ?? 0) + usedMg,
-    deductedMg: (old?.deductedMg ?? 0) + deductedMg,
-  };
-  const next = old ? spools.map((one) => (one === old ? sum : one)) : [...spools, sum];
-  return { ...print, reports: { ...print.reports, spools: next.filter((one) => one.usedMg > 0) } };
+export function withReport(print: Print, { spool, usedMg }: SpoolUsage): Print {
+  const others = print.reports.spools.filter((one) => one.spool !== spool);
+  const sum = { spool, usedMg: reportedOn(print, spool) + usedMg };
+  return { ...print, reports: { ...print.reports, spools: sum.usedMg > 0 ? [...others, sum] : others } };
 }
 
-/** What reports have deducted from a spool for a print that is still running. */
-export const deductedMg = ({ reports }: Pick<Print, 'reports'>, spool: Id): number =>
-  reports.spools.find((one) => one.spool === spool)?.deductedMg ?? 0;
+export const reportedOn = ({ reports }: Print, spool: Id): number => mgOn(reports.spools, spool);
 
 /** A running print's materials with the reservations that its reports have used up. */
 export function materialsAsPlanned(print: Print): Print['materials'] {
   return print.materials.map((material) => {
     const { spool, weightMg, usedMg, plannedMg, next } = material;
     const releasedMg = Math.max(0, weightMg - usedMg - plannedMg - sumBy(next, 'plannedMg'));
-    return { ...material, plannedMg: plannedMg + Math.min(releasedMg, deductedMg(print, spool)) };
+    return { ...material, plannedMg: plannedMg + Math.min(releasedMg, reportedOn(print, spool)) };
   });
 }
 
 /** Reduces the reservations of a running print's materials by what its reports have deducted beyond their usage. */
 export function lessReports(print: Print, materials: Print['materials']): Print['materials'] {
-  const leftMg = new Map(print.reports.spools.map((one) => [one.spool, one.deductedMg]));
+  const leftMg = new Map(print.reports.spools.map((one) => [one.spool, one.usedMg]));
   for (const material of materials) addTo(leftMg, material.spool, -countedMg(material));
   return materials.map((material) => {
     const mg = clamp(leftMg.get(material.spool) ?? 0, 0, material.plannedMg);

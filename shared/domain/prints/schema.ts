@@ -168,6 +168,7 @@ export const printFields = {
   }),
   reports: managed(Reports.default(NO_REPORTS), {
     description: 'What Spoolman clients have reported for it, whether or not that is what was booked.',
+    derived: true,
   }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
   photoAt: managed(z.number().nullable().default(null), {

@@ -161,41 +161,17 @@ export const Rates = z.strictObject({
 });
 export type Rates = Readonly<z.output<typeof Rates>>;
 
-/** The sum of a Spoolman client's reports for one spool. */
-export const SpoolReport = z.strictObject({
-  spool: z.string(),
-  usedMg: Count,
-  deductedMg: Count.meta({ description: 'The part that is off the spool, but not yet charged to a print.' }),
-  at: z.number().meta({ description: 'When the last one arrived, in epoch milliseconds.' }),
-});
-export type SpoolReport = Readonly<z.output<typeof SpoolReport>>;
-
-/** Reports that belong to no known print. */
-export const UnclaimedReport = SpoolReport.extend({
-  isRunningCount: z
-    .boolean()
-    .meta({ description: 'They are from a printer, and may be any part of a print.' }),
-});
-export type UnclaimedReport = Readonly<z.output<typeof UnclaimedReport>>;
-
 export const Reports = z.strictObject({
-  spools: z.array(SpoolReport).readonly(),
+  spools: z
+    .array(z.strictObject({ spool: z.string(), usedMg: Count }))
+    .readonly()
+    .meta({ description: 'The sum for each spool.' }),
   own: z.array(BookedFigure).readonly().meta({
-    description: 'What would have been booked without the reports. Empty if there are none.',
+    description: 'What would have been booked without the reports, if there are any.',
   }),
-  cameWhileRunning: z
-    .literal(true)
-    .optional()
-    .meta({ description: 'Some came while the print was running.' }),
-  last: SpoolReport.pick({ spool: true, usedMg: true })
-    .nullable()
-    .meta({ description: 'The late report that settled the print, to recognise a repeat.' }),
-  closesAt: z
-    .number()
-    .nullable()
-    .meta({ description: 'Later reports are not about this print. Epoch milliseconds.' }),
+  cameWhileRunning: z.boolean().optional().meta({ description: 'Some came while the print was running.' }),
 });
-export const NO_REPORTS = { spools: [], own: [], last: null, closesAt: null };
+export const NO_REPORTS = { spools: [], own: [] };
 
 /** A cost that can be added and taken away again without rounding. */
 export const BookedCost = z.strictObject({

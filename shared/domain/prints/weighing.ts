@@ -11,7 +11,7 @@ import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import { type Id, inIdOrder } from '../text.ts';
 import { postPrints } from './posting.ts';
-import { deductedMg, lessReports, materialsAsPlanned, mgOn } from './reports.ts';
+import { reportedOn, lessReports, materialsAsPlanned, mgOn } from './reports.ts';
 import { reservationsOf } from './schema.ts';
 import type { Reading } from './usage-schema.ts';
 import { countedMg, split, summarise, usageBySpool, worstSource } from './usage.ts';
@@ -55,7 +55,7 @@ function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
   const mayUse = (print: Print) =>
     hasFed(print, id) ||
     isReserved(print, id) ||
-    deductedMg(print, id) > 0 ||
+    reportedOn(print, id) > 0 ||
     (print.printer === printer && print.outside !== null && print.reading === null);
   return distinct(running)
     .flatMap((print) => draft.get('prints', print ?? '') ?? [])
@@ -69,7 +69,7 @@ function shareOf(draft: Draft, print: Print, spool: Spool, lostMg: number): Shar
   const isLoaded = spool.printer === print.printer;
   if (!isLoaded && !isReserved(print, id) && hasFed(print, id))
     return { print: print.id, mg: 0, fraction: 1, isOpen: false };
-  const reportedMg = deductedMg(print, id);
+  const reportedMg = reportedOn(print, id);
   const foundMg = Math.max(mgOn(usageBySpool(print), id), reportedMg) + lostMg;
   const isPlanned = print.reading === null && print.attempt?.sentAt !== null && reportedMg === 0;
   const fedMg = isPlanned ? fedByPlan(draft, print, id, foundMg) : fedByMeter(draft, print, id, foundMg);

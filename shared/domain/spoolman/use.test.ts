@@ -294,7 +294,7 @@ describe('a connected printer', () => {
       { type: 'spool.move', id: 'S1', printer: 'P2', slot: 2 },
     );
     report('S1', 40);
-    expect(shop.printer('P2').unclaimed).toMatchObject([{ spool: 'S1', usedMg: 40 * G }]);
+    expect(shop.journals.get('P2')?.rows.at(-1)).toMatchObject({ kind: 'use', spool: 'S1', mg: 40 * G });
   });
 
   it('gives the rest of a backlog to a print whose reports seemed lost', () => {

@@ -10,9 +10,6 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { lastPrintOn, runningPrints } from '../prints/lookup.ts';
-import { addUse, claimUse } from '../journal/rows.ts';
-import { unclaimedOn } from '../prints/claims.ts';
-import type { SpoolReport } from '../prints/usage-schema.ts';
 import { postPrints } from '../prints/posting.ts';
 import { Copies } from '../quantities.ts';
 import { detachJob, reattachJob } from './accounting.ts';
@@ -73,7 +70,7 @@ const LOCATION = ['printer', 'slot', 'location'] as const;
 const LOCATION_FIELDS: ReadonlySet<string> = new Set(LOCATION);
 
 /** Fields of a new print that a weighing or a Spoolman client may have changed since. */
-const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials', 'reports']);
+const WEIGHING_FIELDS: ReadonlySet<string> = new Set(['usedMg', 'materials']);
 
 function ignoredFields({ table, before }: ActivityChange): ReadonlySet<string> | null {
   if (table === 'jobs') return PROGRESS_FIELDS;
@@ -130,10 +127,7 @@ function restoreJob(
     return refuse({ code: 'changedSince', params: { kind: 'job', id: job.id } });
   const before = { job, prints: runningPrints(draft, job) };
   detachJob(draft, before);
-  const reported = deductedReports(draft, changes);
   for (const entry of changes) restoreRecord(draft, entry);
-  for (const { spool, deductedMg } of deductedReports(draft, changes)) addUse(draft, spool, deductedMg);
-  for (const { spool, deductedMg } of reported) claimUse(draft, spool, deductedMg, meta.at);
   postPrints(draft);
   restoreSpoolLocations(draft, changes);
   const prints = [...draft.printsOf(job.id)];
@@ -143,13 +137,6 @@ function restoreJob(
   const missing = checkFilesExist(draft, counted);
   return missing === null ? reattachJob(draft, counted, before) : refuse(missing);
 }
-
-/** The Spoolman reports that count as other use, on the prints and printers whose reports the changes have moved. */
-const deductedReports = (draft: Draft, changes: readonly ActivityChange[]) =>
-  changes.flatMap<SpoolReport>(({ table, id, before }) => {
-    if (before?.reports) return draft.get('prints', id)?.reports.spools ?? [];
-    return table === 'printers' && before?.unclaimed ? unclaimedOn(draft, id) : [];
-  });
 
 /**
  * Whether parts that were rejected later depend on the change: it finished their print, or made the job count parts.

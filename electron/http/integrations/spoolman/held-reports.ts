@@ -6,9 +6,10 @@ import { randomUUID } from 'node:crypto';
 import { principalId } from '#shared/domain/access/permissions.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { Print, Spool } from '#shared/domain/model.ts';
-import { printUnderWay } from '#shared/domain/prints/attribution.ts';
+import { printUnderWay } from '#shared/domain/prints/lookup.ts';
 import { balanceOf } from '#shared/domain/spools/schema.ts';
 import { NG_PER_MG } from '#shared/domain/spoolman/schema.ts';
+import { MAX_USUAL_REPORT_MG } from '#shared/domain/spoolman/use.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
 import { Unavailable, UnknownOutcome, type Workstation } from '../../../api/workstation-interface.ts';
@@ -16,12 +17,6 @@ import { type Resource, SPOOLS } from './views.ts';
 
 export type Report = Extract<InternalCommand, { type: 'spoolman.use' }>;
 type Sender = Pick<AuthorizedWorkstation, 'execute' | 'principal'>;
-
-/**
- * The largest report that is held back, which is more than a printer extrudes in five seconds. A larger one follows an
- * outage, and may cover earlier prints.
- */
-const MAX_HELD_MG = 5_000;
 
 type Held = {
   readonly print: string;
@@ -74,7 +69,7 @@ export class HeldReports {
     const mg = report.mg + (report.ng ?? 0) / NG_PER_MG;
     // The first report for a spool tells the log which one is feeding.
     const isFirst = !print.reports.spools.some((one) => one.spool === spool.id);
-    if (isFirst || mg < 0 || mg > MAX_HELD_MG || !this.#isMetered(print)) {
+    if (isFirst || mg < 0 || mg > MAX_USUAL_REPORT_MG || !this.#isMetered(print)) {
       await this.flush((held) => held.print === print.id);
       return false;
     }

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { principalId } from '#shared/domain/access/permissions.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
-import { printUnderWay } from '#shared/domain/prints/attribution.ts';
+import { printUnderWay } from '#shared/domain/prints/lookup.ts';
 import { hostOf } from '#shared/drivers/address.ts';
 import type { AuthorizedWorkstation } from '../../../api/authorize.ts';
 import type { Report } from './held-reports.ts';

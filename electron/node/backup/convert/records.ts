@@ -2,7 +2,7 @@
 import { canonical } from '#shared/domain/canonical.ts';
 import { fieldsOf } from '#shared/domain/entities.ts';
 import { newRecord } from '#shared/domain/fields.ts';
-import { type ArchiveName, ARCHIVES, type TableName, TABLES } from '#shared/domain/model.ts';
+import { type ArchiveName, ARCHIVES, type Print, type TableName, TABLES } from '#shared/domain/model.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
@@ -51,8 +51,16 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Drops the nested fields that journals and ledgers have replaced. A spool's weight becomes its opening balance. */
 function withoutOldBooks(table: TableName, record: object): object {
-  const { connection, materials } = record as { connection?: Fields | null; materials: readonly Fields[] };
-  if (table === 'prints') return { ...record, materials: materials.map(({ estimatedMg, ...kept }) => kept) };
+  if (table === 'prints') {
+    const { materials, reports } = record as Print;
+    const spools = reports.spools.map(({ spool, usedMg }) => ({ spool, usedMg }));
+    return {
+      ...record,
+      materials: materials.map(({ estimatedMg, ...kept }: Fields) => kept),
+      reports: { spools, own: reports.own, ...(reports.cameWhileRunning && { cameWhileRunning: true }) },
+    };
+  }
+  const { connection } = record as { connection?: Fields | null };
   if (!connection) return record;
   const { loadedAt, unorderedLoads, ...kept } = connection;
   return { ...record, connection: kept };

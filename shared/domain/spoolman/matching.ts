@@ -1,0 +1,98 @@
+/**
+ * Divides the Spoolman reports in a printer's journal between its prints. It starts afresh whenever either has changed,
+ * so the order in which they arrived does not matter. What no print takes is other use. See docs/development/usage.md.
+ */
+import { distinct, sumBy } from '../../lib/arrays.ts';
+import { isSameValue } from '../canonical.ts';
+import { currentPosition, journalOf, putRow } from '../journal/rows.ts';
+import type { Report, Row, UseRow } from '../journal/schema.ts';
+import type { Print } from '../model.ts';
+import { bookWithReports } from '../prints/booking.ts';
+import { isUndoneStart } from '../prints/lookup.ts';
+import { postPrints } from '../prints/posting.ts';
+import { lessReports, materialsAsPlanned, ownFigures, withReport } from '../prints/reports.ts';
+import { usageBySpool } from '../prints/usage.ts';
+import { setMaterials } from '../prints/weighing.ts';
+import type { Draft } from '../state/draft.ts';
+import { byId, type Id } from '../text.ts';
+import { divide, type Entry, type Run } from './division.ts';
+
+/** Call after each command. */
+export function matchReports(draft: Draft): void {
+  const printers = draft.touched().flatMap(({ table, id }) => {
+    if (table === 'journals') return id;
+    return table === 'prints' ? (draft.get(table, id)?.printer ?? []) : [];
+  });
+  for (const printer of distinct(printers).sort(byId)) matchOn(draft, printer);
+}
+
+const isReport = (row: Row): row is UseRow & Readonly<{ report: Report }> => 'report' in row;
+
+function matchOn(draft: Draft, printer: Id): void {
+  const { rows } = journalOf(draft, printer);
+  if (!rows.some(isReport)) return;
+  const runs = runsOf(draft, rows);
+  const entries = rows.filter(isReport).map((row): Entry => {
+    const { report, position } = row;
+    const spool = row.spool ?? '';
+    // A print that has been archived, or has left the journal, keeps what it has.
+    const claims = report.claims.filter(({ print, mg }) => {
+      const run = runs.find((one) => one.print.id === print);
+      if (run) run.print = withReport(run.print, { spool, usedMg: -mg });
+      const other = draft.get('prints', print);
+      return run === undefined && (other === undefined || (other.endedAt !== null && !isUndoneStart(other)));
+    });
+    const load = rows.findLast(
+      (one) => one.kind === 'load' && one.spool === spool && one.position < position,
+    );
+    const leftMg = report.mg - sumBy(claims, 'mg');
+    return { ...report, row, spool, from: position, loaded: load?.position ?? -Infinity, claims, leftMg };
+  });
+  divide(runs, entries);
+  for (const { row, claims, leftMg } of entries) {
+    const next = { ...row, mg: leftMg, ...(row.report && { report: { ...row.report, claims } }) };
+    if (!isSameValue(next, row)) putRow(draft, next);
+  }
+  for (const run of runs) store(draft, run);
+}
+
+/** The printer's live prints that a report may be about, in order. */
+function runsOf(draft: Draft, rows: readonly Row[]): Run[] {
+  const runs = rows.flatMap((row): Run | [] => {
+    const print = row.kind === 'run' ? draft.get('prints', row.id) : undefined;
+    if (row.kind !== 'run' || print === undefined) return [];
+    const run = { print, start: row.start ?? row.position, lastReport: null };
+    if (!row.isRunning) {
+      const own = ownFigures(print);
+      // No spool will ever be charged for such a print, so it would absorb a report unpaid.
+      const staysUncharged = own === null && print.usage.every(({ spool }) => spool === null);
+      return staysUncharged ? [] : { ...run, own: own ?? print.usage, end: row.position };
+    }
+    if (print.attempt?.began === false) return [];
+    // A print that is on record as running was over when its printer had left it, or the next one began.
+    const next = rows.find((one) => one.kind === 'run' && (one.start ?? 0) > run.start);
+    const overAt = currentPosition(draft) - (draft.at - (print.attempt?.overAt ?? Infinity));
+    const end = Math.min(overAt, next?.kind === 'run' ? (next.start ?? Infinity) : Infinity);
+    return { ...run, own: countedOf(print), end };
+  });
+  return runs.sort((a, b) => a.start - b.start);
+}
+
+const countedOf = (print: Print): Run['own'] =>
+  usageBySpool(print).map((one) => ({ ...one, tool: 0, slot: null, source: 'estimated' }));
+
+function store(draft: Draft, { print: { id, reports }, lastReport }: Run): void {
+  const print = draft.get('prints', id);
+  const spools = reports.spools.toSorted((a, b) => byId(a.spool, b.spool));
+  if (print === undefined || isSameValue(spools, print.reports.spools)) return;
+  const own = print.endedAt === null ? null : ownFigures(print);
+  const next = {
+    ...print,
+    reports: { spools, own: print.reports.own, cameWhileRunning: lastReport !== null },
+  };
+  if (own !== null) bookWithReports(draft, print, next, own);
+  else if (print.endedAt === null && print.outside === null)
+    setMaterials(draft, next, lessReports(next, materialsAsPlanned(print)));
+  else draft.put('prints', next);
+  postPrints(draft);
+}
