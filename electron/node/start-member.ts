@@ -15,7 +15,7 @@ import { readNotices } from './recovery/notice.ts';
 import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
 import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
-import { openControlJournal, openJournal } from '../printers/journal/journal-file.ts';
+import { openContacts, openControlJournal, openJournal } from '../printers/journal/journal-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage, restoreReserve } from '../cluster/storage/open.ts';
@@ -74,6 +74,7 @@ export async function startMember(
       divergences: await DivergenceReporter.open(directory),
       openJournal: () => openJournal(directory, log),
       controls: await openControlJournal(directory, log),
+      contacts: await openContacts(directory, log),
       isDiskFull: () => spaceWarnings().some(({ code }) => code === 'diskFull'),
       trustsClock: process.env.PRINTRAFT_TRUST_CLOCK === '1',
       shopKeys: new KeyFiles(shopKeysDir(directory), options.keychain, log),

@@ -15,6 +15,7 @@ import { AddressFinder } from './connection/address-finder.ts';
 import { Assigner } from './ownership/assigner.ts';
 import { ConnectionSetup, type SetupPorts } from './connection/connection-setup.ts';
 import type { ControlJournal } from './journal/control-journal.ts';
+import { type GapPorts, GapWatch } from './journal/gap-watch.ts';
 import { ControlRouter } from './controls/router.ts';
 import { dialPrinter, tryConnection } from './connection/dialer.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
@@ -46,6 +47,7 @@ export type ServicePorts = Omit<
 > &
   Pick<PrintFilePorts, 'library'> &
   Pick<PicturePorts, 'photos' | 'findPrint'> &
+  Pick<GapPorts, 'contacts'> &
   Pick<SetupPorts, 'saveConnection'> &
   Pick<PlugSetupPorts, 'savePlug'> &
   Readonly<{
@@ -77,6 +79,7 @@ export class PrinterService implements Printers {
   readonly #assigner: Assigner;
   readonly #finder: AddressFinder;
   readonly #observer: Observer;
+  readonly #gaps: GapWatch;
   readonly #dispatcher: Dispatcher;
   /** The stored connections of all the shop's printers, by printer id. */
   readonly #records = new Map<string, Connection>();
@@ -185,6 +188,12 @@ export class PrinterService implements Printers {
       statuses: this.#store.statuses,
       now: () => ports.clock.now(),
       // Unlike `performance.now()`, the system's uptime counts sleep and survives a restart of the process.
+      uptime: () => uptime() * 1_000,
+    });
+    this.#gaps = new GapWatch({
+      ...ports,
+      statuses: this.#store.statuses,
+      available: () => this.#telemetry.available(),
       uptime: () => uptime() * 1_000,
     });
     this.#dispatcher = new Dispatcher({
@@ -388,6 +397,7 @@ export class PrinterService implements Printers {
 
   #wake(): void {
     for (const connection of this.#connections.values()) connection.wake();
+    this.#gaps.tick();
     void this.#ports.journal.flush(this.#ports);
     const { self, log } = this.#ports;
     this.#finder

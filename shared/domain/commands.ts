@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { sumBy } from '../lib/arrays.ts';
 import { createFilament, editFilament, restoreFilament, retireFilament } from './filaments/handlers.ts';
+import { enterGap } from './journal/gaps.ts';
 import { approveJob, declineJob } from './jobs/approval.ts';
 import { createJob, editJob, holdJob, repeatJob } from './jobs/handlers.ts';
 import {
@@ -259,6 +260,7 @@ const INTERNAL_COMMANDS = {
   'printer.run': recordRun,
   'printer.pastRun': recordPastRun,
   'printer.markHistory': markHistory,
+  'printer.gap': enterGap,
   'printer.fileRemoved': recordFileRemoved,
   'printer.observe': observePrinters,
   'printer.restarted': recordRestart,

@@ -4,12 +4,14 @@ import type { Language } from '../i18n/language.ts';
 import type { AddressSyntax } from './address.ts';
 import type { StartOptions } from './start-options.ts';
 
-/** Firmware behaviour that the reconciler has to allow for. */
+/** Firmware behaviour that the printer's owner has to allow for. */
 type Quirk =
   /** During a slow start, the previous result is reported under the new file's name. */
   | 'staleResultDuringStart'
   /** A start waits behind the running command, however long that takes. */
-  | 'queuedStart';
+  | 'queuedStart'
+  /** The history has only the last run of each file, so it cannot show that no print was missed. */
+  | 'lastRunOfEachFile';
 
 /** What the at-most-once start relies on, and a protocol may not have. A person is then asked instead. */
 export type Capability =

@@ -15,5 +15,6 @@ export const octoprint: Manifest = {
   },
   webPage: {},
   traits: { formats: ['gcode'], uniqueIdentity: false },
+  quirks: ['lastRunOfEachFile'],
   lacks: ['runIds'],
 };

@@ -84,6 +84,7 @@ const CASES: Cases = {
   'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
   'printer.pastRun': ['nobody', { printer: id, file: null }],
   'printer.markHistory': ['nobody', aboutPrinter],
+  'printer.gap': ['nobody', { ...aboutPrinter, from: 0, to: 0 }],
   'printer.importHistory': ['operator', { id, days: 1 }],
   'printer.observe': ['nobody', { seen: [], lost: [], at: 0, observedBy: { workstation: id, uptimeMs: 0 } }],
   'printer.logControl': ['nobody', { printer: id, action: 'pause', name: '', at: 0, operator: '' }],

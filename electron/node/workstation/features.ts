@@ -57,6 +57,7 @@ export function addFeatures(
       journal,
       findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
       controls: options.controls,
+      contacts: options.contacts,
       clock,
       isSuperseded,
       drivers: DRIVERS,

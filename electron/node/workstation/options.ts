@@ -7,6 +7,7 @@ import type { DivergenceReporter } from '../data-dir/diverged-exports.ts';
 import type { StoredBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../../cluster/discovery/types.ts';
 import type { ControlJournal } from '../../printers/journal/control-journal.ts';
+import type { ContactFile } from '../../printers/journal/gap-watch.ts';
 import type { Journal } from '../../printers/journal/journal.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from '../../cluster/membership/identity/key-store.ts';
@@ -77,6 +78,7 @@ export type WorkstationOptions = Readonly<{
   /** Opens the print endings that were seen but not committed yet. */
   openJournal: () => Promise<Journal>;
   controls: ControlJournal;
+  contacts: ContactFile;
   /** Skips the checks of this computer's clock. The demo sets it back to make up a history. */
   trustsClock: boolean;
   isDiskFull: () => boolean;

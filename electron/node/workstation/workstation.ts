@@ -66,7 +66,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       [replicator, library, membership, { stop: () => replica.stop() }],
       [secrets, ...[removals, sync, knownBoots].map((file) => ({ stop: () => file.flush() }))],
       [
-        ...[journal, options.controls].map((file) => ({ stop: () => file.saved() })),
+        ...[journal, options.controls, options.contacts].map((file) => ({ stop: () => file.saved() })),
         { stop: options.flushWrites },
       ],
       [{ stop: () => core.wasRemoved() && options.shopKeys.erase() }],

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { readTextFile, writeAtomically } from '../../platform/files.ts';
 import { ControlEntry, ControlJournal } from './control-journal.ts';
+import { Contact, type ContactFile } from './gap-watch.ts';
 import { Journal, JournalEntry } from './journal.ts';
 
 type Log = Pick<Logger, 'warn'>;
@@ -18,6 +19,13 @@ export async function openJournal(directory: string, log: Log): Promise<Journal>
 export async function openControlJournal(directory: string, log: Log): Promise<ControlJournal> {
   const path = join(directory, 'printer-controls.json');
   return new ControlJournal(...(await openList(path, 'controls', ControlEntry, log)));
+}
+
+/** Opens `printer-contacts.json`. If it is lost, a gap may go unrecorded. */
+export async function openContacts(directory: string, log: Log): Promise<ContactFile> {
+  const [stored, write] = await openList(join(directory, 'printer-contacts.json'), 'contacts', Contact, log);
+  let saved = Promise.resolve();
+  return { stored, save: (contacts) => void (saved = saved.then(() => write(contacts))), saved: () => saved };
 }
 
 /** Returns the entries stored under `field` in the file, and a function that overwrites them. */
