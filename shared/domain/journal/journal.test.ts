@@ -43,7 +43,11 @@ const readingOf = (grams: number) => ({
   skippedParts: 0,
 });
 /** Run `n` of P1, as its history lists it. */
-const listed = (n: number, endedAt: number, grams = 100): InternalCommand => ({
+const listed = (
+  n: number,
+  endedAt: number,
+  grams = 100,
+): Extract<InternalCommand, { type: 'printer.pastRun' }> => ({
   type: 'printer.pastRun',
   printer: 'P1',
   file: `${n}.gcode`,
@@ -165,7 +169,8 @@ describe('after more rows than are kept', () => {
     const id = print(shop, 'A', 1);
     shop.do(...between);
     for (let n = 0; n < MAX_ROWS + 5; n++) print(shop, 'A', 1);
-    return { shop, correct: { type: 'print.correct', id, usage: [{ usedMg: 11 * G }] } as const };
+    const correct: CommandInput = { type: 'print.correct', id, usage: [{ usedMg: 11 * G }] };
+    return { shop, correct };
   }
 
   it('the weight is the same, and correcting the first print books the difference', () => {

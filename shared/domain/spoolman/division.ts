@@ -123,6 +123,12 @@ function isLateFor(run: Run, { from }: Entry, entries: readonly Entry[]): boolea
   const { start, end, own, lastReport } = run;
   if (from < end || from > end + RECENT_MS) return false;
   if (from <= end + DELAY_MS) return true;
+  // A print that was recorded after its reports has had them all.
+  if (
+    entries.some((one) => one.from < start && hasClaim(run, one) && one.mg > totalMg(own) / 2) &&
+    lastReport === null
+  )
+    return false;
   // Moonraker sends its whole backlog at once.
   const next = entries.find((one) => one.isCount && one.from >= end);
   if (next && from > next.from + DELAY_MS) return false;

@@ -26,7 +26,7 @@ export function matchReports(draft: Draft): void {
   for (const printer of distinct(printers).sort(byId)) matchOn(draft, printer);
 }
 
-const isReport = (row: Row): row is UseRow & Readonly<{ report: Report }> => 'report' in row;
+export const isReport = (row: Row): row is UseRow & Readonly<{ report: Report }> => 'report' in row;
 
 function matchOn(draft: Draft, printer: Id): void {
   const { rows } = journalOf(draft, printer);

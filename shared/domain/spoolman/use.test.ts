@@ -297,6 +297,17 @@ describe('a connected printer', () => {
     expect(shop.journals.get('P2')?.rows.at(-1)).toMatchObject({ kind: 'use', spool: 'S1', mg: 40 * G });
   });
 
+  it('gives a backlog to the printer that owes it, although its spool has gone to another', () => {
+    const { begin, end, find, report, used, shop } = connected(false);
+    begin();
+    report('S1', 100);
+    end(figure(100)).advance(HOUR_MS);
+    find(figure(50)).advance(HOUR_MS);
+    shop.do({ type: 'spool.move', id: 'S1', printer: 'P2', slot: 2 });
+    report('S1', 50);
+    expect(used()).toEqual([150, 0]);
+  });
+
   it('gives the rest of a backlog to a print whose reports seemed lost', () => {
     const { begin, end, find, report, used, shop } = connected();
     begin();

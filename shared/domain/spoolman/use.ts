@@ -7,11 +7,12 @@ import { addUse, isRunning, journalOf, ledgerOf, newRow, putRow } from '../journ
 import { isConnected } from '../machines/connected.ts';
 import type { Spool } from '../model.ts';
 import { printUnderWay } from '../prints/lookup.ts';
+import { unreportedMg } from '../prints/reports.ts';
 import type { Draft } from '../state/draft.ts';
 import { Count, MAX_MG } from '../quantities.ts';
 import { balanceOf } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
-import { matchReports } from './matching.ts';
+import { isReport, matchReports } from './matching.ts';
 import { NG_PER_MG } from './schema.ts';
 
 /** How far a report may exceed a spool's total, since makers wind on a little more than the label says. */
@@ -39,7 +40,7 @@ const use = command(
     if (spool === undefined) return notFound('spools', id);
     const named = printerOfToken(draft, meta) ?? sender ?? null;
     const print = draft.get('prints', held?.print ?? '');
-    const printer = named ?? print?.printer ?? printerOfSpool(draft, spool);
+    const printer = named ?? print?.printer ?? senderOfBacklog(draft, id, mg) ?? printerOfSpool(draft, spool);
     const isCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
     // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
@@ -58,6 +59,19 @@ const use = command(
     return edit(draft, 'spools', id, { openedAt: spool.openedAt ?? at });
   },
 );
+
+/** For a token that names no printer: the one whose client owes this much for a spool, which may have moved on since. */
+function senderOfBacklog(draft: Draft, spool: Id, mg: number): Id | undefined {
+  const rows = ledgerOf(draft, spool)?.rows ?? [];
+  const prints = rows
+    .slice(rows.findLastIndex(isReport) + 1)
+    .flatMap(({ id }) => draft.get('prints', id) ?? []);
+  return prints.findLast((print) => {
+    const owedMg = print.endedAt === null ? 0 : unreportedMg(print, print.usage);
+    const isBacklog = owedMg > 0.1 * print.usedMg && mg >= 0.9 * owedMg;
+    return isBacklog && journalOf(draft, print.printer).rows.some(isReport);
+  })?.printer;
+}
 
 /** For a token that names no printer: where the spool is printing, is loaded or last was. */
 function printerOfSpool(draft: Draft, { id, printer }: Spool): Id | undefined {
