@@ -89,6 +89,8 @@ export class Machine {
   address: string;
   /** The workstations that cannot reach it. */
   readonly cutOff = new Set<string>();
+  /** The activities of mistyped weighings that its operator has yet to undo. */
+  readonly mistakes: string[] = [];
   /** The ids of the runs that were started at its panel. */
   readonly panelRuns = new Set<number>();
   /** The nozzles that it is set up for, which need not be the fitted ones. */

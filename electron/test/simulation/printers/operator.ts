@@ -17,7 +17,12 @@ import { descriptionIn } from './start-checker.ts';
 import { fileOf, takenMg } from './usage-checker.ts';
 
 /** A command, and what the person knows once it is answered. */
-export type Request = Readonly<{ command: CommandInput; onAnswer?: (isAccepted: boolean) => void }>;
+export type Request = Readonly<{
+  command: CommandInput;
+  onAnswer?: (isAccepted: boolean, activity?: string) => void;
+}>;
+
+const MISTYPED_MG = 9_000_000;
 
 /** `busy` also forgets plates, stops prints, changes spools and starts automatic printers by hand. `idle` starts nothing, and `away` does nothing. */
 export type Mood = 'busy' | 'careful' | 'idle' | 'away';
@@ -48,10 +53,17 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const record = shop.printers.get(id);
   if (!record?.connection?.identified || !machine.printer.powered) return null;
   const print = shop.prints.get(record.print ?? '');
+  const mistake = mood !== 'busy' || random.chance(0.02) ? machine.mistakes.pop() : undefined;
+  if (mistake !== undefined) return { command: { type: 'activity.undo', id: mistake } };
   // The other steps come first at times, and the shop must then wait.
   const asked = random.chance(0.4) ? answerScreen(machine, record, shop, floor) : null;
   if (asked !== null) return asked;
   if (mood === 'busy' && random.chance(0.01)) return keepBooks(machine, shop, floor);
+  // No print can start while they weigh, since the plate has yet to be cleared.
+  const isAtRest = record.state === 'plate' && print === undefined && machine.printer.active === null;
+  const loaded =
+    mood === 'busy' && isAtRest && random.chance(0.1) && machine.reelIn(random.pick(machine.slots));
+  if (loaded) return weigh(machine, loaded, floor);
   if (hasLiveAttempt(print)) {
     if (print.attempt.state === 'unknown')
       return random.chance(0.3) ? settle(machine, print, mood, random.chance(0.5)) : null;
@@ -183,19 +195,25 @@ function settle(
   return { command: { type: 'job.fail', id, print, retry: true, ...(isStated && { materials }) } };
 }
 
-/** Answers the question about one of the printer's prints, or weighs a spool from the shelf. */
-function keepBooks(machine: Machine, shop: LiveState, { random, shelf, machines }: Floor): Request | null {
+/** Weighs a spool. Now and then they mistype its weight, and undo that some time later. */
+function weigh(machine: Machine, { id }: Reel, { random, machines }: Floor): Request {
+  const runs = machines.flatMap(({ printer }) => printer.history);
+  const remainingMg = Math.round(SPOOL_MG - takenMg(runs, id));
+  if (random.chance(0.8)) return { command: { type: 'spool.weigh', id, remainingMg } };
+  return {
+    command: { type: 'spool.weigh', id, remainingMg: remainingMg - MISTYPED_MG },
+    onAnswer: (_, activity) => activity !== undefined && machine.mistakes.push(activity),
+  };
+}
+
+/** Answers the question about one of the printer's prints, or weighs a spool. */
+function keepBooks(machine: Machine, shop: LiveState, floor: Floor): Request | null {
+  const { random, shelf } = floor;
   if (random.chance(0.3)) {
     const [reel] = shelf.splice(random.int(shelf.length), 1);
     if (reel === undefined) return null;
-    const usedMg = takenMg(
-      machines.flatMap(({ printer }) => printer.history),
-      reel.id,
-    );
-    return {
-      command: { type: 'spool.weigh', id: reel.id, remainingMg: Math.round(SPOOL_MG - usedMg) },
-      onAnswer: () => shelf.push(reel),
-    };
+    const { command, onAnswer } = weigh(machine, reel, floor);
+    return { command, onAnswer: (...answer) => [shelf.push(reel), onAnswer?.(...answer)] };
   }
   const print = [...shop.prints.values()].findLast(
     (one) => one.printer === machine.id && usageQuestions(one).length > 0,

@@ -286,7 +286,9 @@ class Run {
         ({ print, connection }) =>
           print === null && connection?.external === null && connection.owedFiles.length === 0,
       ) &&
-      !this.#machines.some(({ isAttended, printer }) => isAttended || printer.active !== null) &&
+      !this.#machines.some(
+        ({ isAttended, printer, mistakes }) => isAttended || printer.active !== null || mistakes.length > 0,
+      ) &&
       this.#clients.every((client) => client.isIdle);
     await this.#until('all prints have ended and their files are deleted', () => isIdle() && isLevel());
     await this.#rest(REST_MS);
@@ -364,7 +366,7 @@ class Run {
       if (!result) continue;
       if (result.ok) this.#count(command.type);
       this.#trace(`${JSON.stringify(command)} ${result.ok ? '' : JSON.stringify(result.refusal)}`);
-      onAnswer?.(result.ok);
+      onAnswer?.(result.ok, result.ok ? result.activityRange?.[1].toString() : undefined);
       return;
     }
   }
@@ -414,13 +416,14 @@ class Run {
     const repeatedMg = new Map<string, number>();
     for (const [id, mg] of this.#clients.flatMap((client) => [...client.repeatedMg]))
       repeatedMg.set(id, (repeatedMg.get(id) ?? 0) + mg);
-    const { violations, notes } = checkUsage({
+    const { violations, notes, grams } = checkUsage({
       shop,
       machines: this.#machines,
       repeatedMg,
       freezes: this.#faults.freezes,
     });
     for (const note of notes) this.#count(note);
+    for (const [kind, count] of Object.entries(grams)) this.#count(kind, count);
     const asked = prints.filter((print) => print.reviewed || usageQuestions(print).length > 0);
     this.#count('prints with questions', asked.length);
     for (const { reading, ...print } of this.#options.trace ? prints : []) this.#trace(JSON.stringify(print));

@@ -45,7 +45,7 @@ export type Books = Readonly<{
 }>;
 
 /** Call once all prints have ended. */
-export function checkUsage(books: Books): Readonly<{ violations: string[]; notes: string[] }> {
+export function checkUsage(books: Books) {
   const { shop, machines } = books;
   const prints = [...shop.prints.values()].filter(({ startedAt, endedAt }) => startedAt !== endedAt);
   const verdicts = machines.flatMap((machine) => {
@@ -88,7 +88,18 @@ export function checkUsage(books: Books): Readonly<{ violations: string[]; notes
     if (seconds !== printedSeconds)
       violations.push(`wrong hours: ${printedSeconds} s on ${id}, for ${seconds} s of prints`);
   }
-  return { violations, notes };
+  const errorGrams = (prefix: string) =>
+    sum(
+      verdicts
+        .filter((verdict) => verdict.notes[0]?.startsWith(prefix))
+        .flatMap(({ errors }) => [...errors.values()].map((mg) => Math.abs(mg) / 1_000)),
+    );
+  const totals = {
+    grams: Math.round((MG_PER_MM * sum(runs.map(({ filamentUsedMm }) => filamentUsedMm))) / 1_000),
+    'grams that are wrong, and flagged': Math.round(errorGrams('flagged')),
+    'grams that are wrong, and unknowable': Math.round(errorGrams('unknowable')),
+  };
+  return { violations, notes, grams: totals };
 }
 
 /** Pairs the runs of one file with its prints in the way that fits best, since not every printer tells them apart. */
