@@ -141,10 +141,6 @@ export const ITEM_SCHEMAS = [
         link: z.literal(true).optional().meta({ description: 'The slot may hold this spool already.' }),
       }),
     ),
-    unknownSlots: z
-      .array(z.int())
-      .readonly()
-      .meta({ description: 'Slots that report the filament, but whose spool is not known.' }),
     otherColour: z.boolean(),
     jobs: z.int().meta({ description: 'How many jobs it unblocks.' }),
     workMs: z.number(),

@@ -200,7 +200,7 @@ describe('printers', () => {
   });
 
   it('gathers the slots of a printer in one item', () => {
-    const shop = idleShop();
+    const shop = idleShop().do(spool('ABS', {}, { material: 'ABS' }));
     const trays = [tray(1, { material: 'PETG', loaded: true }), tray(2, { material: 'ABS', loaded: true })];
     shop.do(reportsOf(shop, 'P2').machine({ toolMapping: 'mapped', trays }));
     expect(list(shop)).toMatchObject([

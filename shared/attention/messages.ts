@@ -335,10 +335,7 @@ function formatSpoolChange(translator: Translator, item: ItemOf<'spoolChange'>):
   const { t, andList } = translator;
   const spools = andList(item.loads.map(({ name }) => name));
   const file = item.job.name;
-  return [
-    t(`attention.titles.${item.action}`),
-    spools === '' ? t('attention.next', { file }) : t('attention.spoolsFor', { spools, file }),
-  ];
+  return [t(`attention.titles.${item.action}`), t('attention.spoolsFor', { spools, file })];
 }
 
 function formatSlot(

@@ -335,7 +335,7 @@ function waitingItem({ shop, subject, status }: Facts, { job, wait, isBrief }: S
 }
 
 function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): AttentionItem {
-  const { unknownSlots, otherColour, jobs, workMs } = change;
+  const { otherColour, jobs, workMs } = change;
   const loads = change.loads.map((load) => {
     const filament = shop.filaments.get(shop.spools.get(load.spool)?.filament ?? '');
     return { ...load, name: filament ? productName(filament) : load.spool };
@@ -345,7 +345,6 @@ function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): Att
     action: loads.every(({ link }) => link) ? 'linkSpool' : 'changeSpool',
     job: namedJob(shop, change.job),
     loads,
-    unknownSlots,
     otherColour,
     jobs,
     workMs,
@@ -354,12 +353,12 @@ function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): Att
 
 function slotsItem(
   { shop, printer, subject }: Facts,
-  change: (Pick<SpoolChange, 'unknownSlots'> & Readonly<{ loads: readonly { slot: number }[] }>) | null,
+  change: Readonly<{ loads: readonly { slot: number }[] }> | null,
   hasRunOut: boolean,
 ): AttentionItem | null {
   // Replacing the spool settles its slot.
   if (hasRunOut) return null;
-  const changing = change ? [...change.unknownSlots, ...change.loads.map(({ slot }) => slot)] : [];
+  const changing = change?.loads.map(({ slot }) => slot) ?? [];
   const slots = slotQuestions(shop, printer.id)
     .filter(({ slot }) => !changing.includes(slot))
     .map(({ slot, label, reason, recorded, tray }) => {

@@ -1,17 +1,20 @@
 /** The slots about which a person has to be asked. */
 import type { Shop } from '../domain/model.ts';
-import { type TrayFacts, UNKNOWN_MACHINE } from '../domain/machines/schema.ts';
+import type { TrayFacts } from '../domain/machines/schema.ts';
 import {
   type Content,
   contentOf,
   contradicts,
+  isIdleHolder,
+  mayHoldShelved,
   type SlotState,
-  slotStates,
+  recordedSlots,
+  type SpoolWithFilament,
 } from '../domain/machines/slot-states.ts';
 
 export const SLOT_DOUBTS = ['unlinked', 'differs', 'empty', 'changed', 'edited'] as const;
 
-/** A slot whose spool is in doubt, or that has filament but no spool. */
+/** A slot whose spool is in doubt, or whose filament is not known well enough. */
 export type SlotQuestion = Readonly<{
   slot: number;
   /** The slot's label, or null if the printer has only one slot. */
@@ -26,32 +29,28 @@ export type SlotQuestion = Readonly<{
  * Returns a printer's doubtful slots. It reads the records, not the live status, so that a flapping sensor
  * raises one question.
  */
-export function slotQuestions({ printers, spools, filaments }: Shop, id: string): readonly SlotQuestion[] {
-  const printer = printers.get(id);
+export function slotQuestions(shop: Shop, id: string): readonly SlotQuestion[] {
+  const printer = shop.printers.get(id);
   if (printer === undefined) return [];
-  const slots = slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, (linked) => {
-    const spool = spools.get(linked);
-    const filament = filaments.get(spool?.filament ?? '');
-    return spool && filament && { spool, filament };
-  });
+  const slots = recordedSlots(shop, printer);
+  // Without a spool on record that it could be, the answer matters only to automatic dispatch.
+  const isUnlinked = (state: SlotState) =>
+    (state.tray?.loaded === true || (state.content !== null && !isIdleHolder(state.tray, slots))) &&
+    ((printer.autoDispatch && !state.unrecorded) ||
+      mayHoldShelved(state, shop.spools.values(), (filament) => shop.filaments.get(filament)));
   return slots.flatMap((state) => {
     const { slot, label, tray, linked } = state;
-    const reason = reasonOf(state, slots.length);
+    const reason = linked ? doubtAbout(state, linked) : isUnlinked(state) ? 'unlinked' : null;
     if (reason === null) return [];
     const [spool, recorded] = linked ? [linked.spool.id, contentOf(linked.filament)] : [null, null];
     return { slot, label: slots.length > 1 ? label : null, tray, spool, recorded, reason };
   });
 }
 
-function reasonOf(
-  { tray, linked, inDoubt, empty, content }: SlotState,
-  slots: number,
+function doubtAbout(
+  { tray, inDoubt, empty }: SlotState,
+  linked: SpoolWithFilament,
 ): SlotQuestion['reason'] | null {
-  // A spool holder beside a changer reports what was last entered, even when it is empty.
-  if (linked === undefined)
-    return tray?.loaded === true || (content !== null && (!tray?.external || slots === 1))
-      ? 'unlinked'
-      : null;
   if (!inDoubt) return null;
   if (empty) return tray?.external ? null : 'empty';
   return contradicts(tray, linked.filament) ? 'differs' : (linked.spool.doubt ?? 'changed');

@@ -1,6 +1,7 @@
 /** Builds the planner's model from the records. It resolves all matching up front. */
 import { jobBlock } from '../domain/preflight/automatic.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
+import { contradicts, describedAs, isBlank, type SlotState } from '../domain/machines/slot-states.ts';
 import { ejectionMs } from '../domain/ejection/duration.ts';
 import { snippetFault } from '../domain/ejection/snippet.ts';
 import { colourMatches } from '../domain/filaments/matching.ts';
@@ -8,6 +9,7 @@ import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingParts } from '../domain/jobs/schema.ts';
 import { severityOf } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
+import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { filamentSuits, suitsByTray, trayColour, wantedKey } from '../domain/jobs/suitability.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
@@ -68,9 +70,10 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
   );
   const printers = groupPrinters(shop, facts, spools, { shop, statuses, now, halt, settings, staffed });
   const groups = new Set(printers.map(({ group }) => group));
+  markLikelyLoaded(spools, printers);
   yield;
 
-  const needsOf = needResolver(spools);
+  const needsOf = needResolver(spools, printers);
   const queue = [...shop.jobs.values()].filter((job) => holdsStock(job) && !job.held).sort(inQueueOrder);
   const orderOf = orderResolver(shop.jobs.values(), queue);
   const jobs = new Map<Id, JobState>();
@@ -192,8 +195,10 @@ function groupPrinters(
         ...availabilityOf(around, printer),
         printer,
         group,
-        slots: present.map(({ linked, inDoubt }) =>
-          inDoubt ? undefined : spools.get(linked?.spool.id ?? ''),
+        slots: present.map((slot) =>
+          slot.inDoubt
+            ? undefined
+            : (spools.get(slot.linked?.spool.id ?? '') ?? withoutRecord(facts, slot, present)),
         ),
         present,
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
@@ -210,18 +215,46 @@ function groupPrinters(
     });
 }
 
-function needResolver(spools: ReadonlyMap<Id, SpoolState>) {
+/** A shop that keeps no spools is expected to load what a job needs into a slot that nobody has described. */
+function withoutRecord(
+  facts: ShopFacts,
+  slot: SlotState,
+  slots: readonly SlotState[],
+): SpoolState | undefined {
+  const { unrecorded, tray } = slot;
+  const filament =
+    unrecorded ?? (!facts.keepsSpools && isBlank(slot, slots) ? describedAs('', '') : undefined);
+  if (filament === undefined) return undefined;
+  const trayColour = contradicts(tray, filament) ? null : (tray?.colourHex ?? null);
+  return { id: null, filament, tag: '', trayColour, leftMg: Infinity, holder: null };
+}
+
+function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonly PrinterState[]): void {
+  const shelved = [...spools.values()].filter(({ holder }) => holder === null);
+  for (const slot of printers.flatMap(({ present }) => present)) {
+    if (!slot.unrecorded || slot.isStated) continue;
+    const spool = shelved.find((one) => !one.mayBeLoaded && mayAlreadyHold(slot, one.filament, one.tag));
+    if (spool) spool.mayBeLoaded = true;
+  }
+}
+
+function needResolver(spools: ReadonlyMap<Id, SpoolState>, printers: readonly PrinterState[]) {
+  const all = new Set([
+    ...spools.values(),
+    ...printers.flatMap(({ slots }) => slots.flatMap((one) => one ?? [])),
+  ]);
   const requirements = new Map<string, Requirement>();
-  const byFilament = groupBy(spools.values(), ({ filament }) => filament);
-  const inTrays = [...spools.values()].filter((spool) => spool.trayColour !== null);
+  const byFilament = groupBy(all, ({ filament }) => filament);
+  const inTrays = [...all].filter((spool) => spool.trayColour !== null);
 
   function resolve(entry: JobMaterial): Requirement {
     const assigned = spools.get(entry.spool ?? '');
     if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
     const requirement = new Map<SpoolState, boolean>();
     for (const [filament, same] of byFilament) {
-      if (!filamentSuits(entry, filament)) continue;
-      const hasColour = entry.colour === null || colourMatches(entry.colour, filament);
+      const isAny = filament.material === '';
+      if (!isAny && !filamentSuits(entry, filament)) continue;
+      const hasColour = isAny || entry.colour === null || colourMatches(entry.colour, filament);
       for (const spool of same) requirement.set(spool, hasColour);
     }
     for (const spool of inTrays)

@@ -10,7 +10,7 @@ import type { Nearest } from './waits.ts';
 
 const MAX_PAIRS = 4;
 
-/** Whether a blocker only asks which spool a slot holds. That takes one click, and may unblock other jobs too. */
+/** Whether a blocker only asks what a slot holds. That takes one click, and may unblock other jobs too. */
 const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
 
 /** The blockers for the empty filament sensors of the tools that a job uses. */
@@ -29,7 +29,7 @@ export function nearestFilament(
   for (const [job, printer] of pairs) {
     let result = preflight(facts, job, printer);
     // A spool from the shelf lets the blocker name what to load.
-    if (result.blockers.some(({ code }) => code === 'noSpool'))
+    if (allBlockers(result).some(({ code }) => code === 'noSpool' || code === 'unlinked'))
       result = preflight(facts, job, printer, { shelf: true });
     const blockers = allBlockers(result).filter((blocker) => !isUnavailability(blocker));
     const found = { job: job.id, printer: printer.id, blockers };

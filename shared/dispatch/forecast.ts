@@ -5,7 +5,6 @@
 import type { Variant } from '../domain/jobs/variants.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Printer } from '../domain/model.ts';
-import { reportsFilament } from '../domain/preflight/filament.ts';
 import type { Choice } from '../domain/preflight/mapping.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
@@ -20,17 +19,10 @@ import {
 } from './availability.ts';
 import { isWithin, nextOutside, nextWithin, periodsOf } from './hours.ts';
 import { buildModel, CALENDAR_DAYS } from './build-model.ts';
-import { copiesOn, type Model, type Need, type PlanInput, type PrinterState } from './model.ts';
+import { copiesOn, type Model, type PlanInput, type PrinterState } from './model.ts';
 import { type Booking, type Ending, type Outlook, outlookOf } from './outlook.ts';
 import { awaitingSpool, isObserved, planStarts, shopWait } from './planner.ts';
-import {
-  hasFilament,
-  hasOtherColour,
-  hasUnlinkedSlot,
-  type Load,
-  type Match,
-  slotChoices,
-} from './supply.ts';
+import { hasFilament, hasOtherColour, hasUnlinkedSlot, type Load, type Match } from './supply.ts';
 import { Round } from './round.ts';
 import { partsLeft, findStalls, heldForIdle, type Stall } from './stalls.ts';
 import { awakeWait, hasPrint, nearestOf } from './waits.ts';
@@ -72,8 +64,6 @@ export type SpoolChange = Readonly<{
   printer: Id;
   job: Id;
   loads: readonly Load[];
-  /** The slots that report the filament already, and whose spool has to be added or chosen. */
-  unknownSlots: readonly number[];
   otherColour: boolean;
   jobs: number;
   workMs: number;
@@ -91,7 +81,7 @@ type Tasks = Readonly<{
   stalls: ReadonlyMap<Id, Stall>;
 }>;
 
-/** `chosen` has the spools that must be loaded first, and the slots whose spool is not known. */
+/** `chosen` has the spools that must be loaded first. */
 export type NextJob = Readonly<{ job: Id; chosen: readonly Choice[] }>;
 
 /**
@@ -137,7 +127,7 @@ function bookNext(round: Round, match: Match, next: Map<Id, NextJob>): Load[] {
     const tools = match.supplies.find((supply) => supply.spool.id === spool)?.need.tools ?? [];
     return tools.map((tool) => ({ tool, spool, slot }));
   });
-  next.set(match.printer.printer.id, { job, chosen: [...chosen, ...slotChoices(match.unknown)] });
+  next.set(match.printer.printer.id, { job, chosen });
   return loads;
 }
 
@@ -171,16 +161,8 @@ function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, 
       const job = match.fit.work.job.id;
       const unblocked = unblockedBy(match);
       const loads = bookNext(round, match, next);
-      const unknownSlots = match.unknown.map(({ slot }) => slot.slot);
-      if (loads.length + unknownSlots.length > 0)
-        spoolChanges.push({
-          printer,
-          job,
-          loads,
-          unknownSlots,
-          otherColour: hasOtherColour(match),
-          ...unblocked,
-        });
+      if (loads.length > 0)
+        spoolChanges.push({ printer, job, loads, otherColour: hasOtherColour(match), ...unblocked });
       else if (needsManualStart(match)) starts.push({ printer, job });
     },
   );
@@ -190,16 +172,14 @@ function* planTasks(model: Model, next: Map<Id, NextJob>): Generator<undefined, 
   return { spoolChanges: spoolChanges.sort((a, b) => b.workMs - a.workMs), starts, stalls };
 }
 
-function unblockedBy({ printer, supplies, unknown }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
+function unblockedBy({ printer, supplies }: Match): Pick<SpoolChange, 'jobs' | 'workMs'> {
   const changed: PrinterState = { ...printer, slots: [] };
   for (const { need, spool } of supplies) {
     const slot = need.slots?.find((one) => !changed.slots[one - 1]) ?? changed.slots.length + 1;
     changed.slots[slot - 1] = spool;
   }
-  const needsSpool = ({ sample }: Need) =>
-    !unknown.some(({ slot }) => reportsFilament(printer.printer, sample, slot));
   const fits = [...printer.group.fits.values()].filter(
-    (fit) => hasFilament(changed, { needs: fit.needs.filter(needsSpool) }) && !hasFilament(printer, fit),
+    (fit) => hasFilament(changed, fit) && !hasFilament(printer, fit),
   );
   return { jobs: fits.length, workMs: sumBy(fits, (fit) => fit.ms * copiesOn(fit)) };
 }

@@ -21,14 +21,18 @@ export type Records = Pick<
 /** The tables are copied in a generator's first step, and may change afterwards. */
 export type PlanInput = Omit<WaitInput, 'shop'> & Readonly<{ shop: Records }>;
 
+/** A spool, or the filament in a slot that has none. That has no id, never runs out, and cannot be moved. */
 export type SpoolState = {
-  readonly id: Id;
+  readonly id: Id | null;
+  /** Its material is empty if nobody has described it. It then suits every job that a person starts. */
   readonly filament: Filament;
   /** The spool's RFID tag, or empty. */
   readonly tag: string;
   readonly trayColour: string | null;
   leftMg: number;
   holder: PrinterState | null;
+  /** The records have it on the shelf, but it may well be the filament that a slot without a spool reports. */
+  mayBeLoaded?: true;
 };
 
 /** The spools that suit a material, each mapped to whether it has the wanted colour. Equal materials share a map. */

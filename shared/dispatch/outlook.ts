@@ -139,7 +139,8 @@ function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstac
   );
   const work = model.jobs.get(job.id);
   const fit = work && free.group.fits.get(work);
-  const unmet = fit?.needs.flatMap((need) => unmetNeed(need, copiesOn(fit), canPrint)) ?? [];
+  const unmet =
+    fit && facts.keepsSpools ? fit.needs.flatMap((need) => unmetNeed(need, copiesOn(fit), canPrint)) : [];
   // Preflight judges today's stock, whereas the forecast judges what the other jobs leave of it.
   return unmet.length > 0 && blockers.length === 0
     ? { code: 'blocked', printer: null, blockers: unmet }

@@ -352,7 +352,6 @@ describe('spool changes and manual starts', () => {
         printer: 'P1',
         job: 'B',
         loads: [{ spool: 'PLA-GF', slot: 1, replaces: 'S1' }],
-        unknownSlots: [],
         otherColour: false,
         jobs: 2,
         workMs: 6 * HOUR_MS,
@@ -374,8 +373,8 @@ describe('spool changes and manual starts', () => {
     ]);
   });
 
-  it('offers to link a tray that already reports the filament', () => {
-    const trays = [tray(1, { material: 'PETG' }), tray(2, { material: 'PLA', colourHex: '#000000' })];
+  it('offers to link a tray that reports only the material', () => {
+    const trays = [tray(1, { material: 'PETG' }), tray(2, { material: 'PLA' })];
     shop.do({ type: 'printer.retire', id: 'P2' }, { type: 'spool.move', id: 'S1' }, fileJob('A'));
     shop.do(reportsOf(shop, 'P1').machine({ toolMapping: 'mapped', trays }));
     statuses.set('P1', { ...IDLE, toolMapping: 'mapped', trays });
@@ -392,38 +391,36 @@ describe('spool changes and manual starts', () => {
       statuses.set('P2', { ...IDLE, toolMapping: 'mapped', trays });
     });
 
-    it('asks which spool that is, and fetches none from another printer', () => {
+    it('prints from it, and fetches no spool from another printer', () => {
       shop.do(
         { type: 'spool.retire', id: 'S2' },
         fileJob('A', { printer: 'P2' }),
         fileJob('B', { printer: 'P2' }),
       );
-      expect(changes()).toMatchObject([{ printer: 'P2', job: 'A', loads: [], unknownSlots: [1], jobs: 2 }]);
-      expect(drain(agenda(input())).next.get('P2')).toEqual({ job: 'A', chosen: [{ tool: 0, slot: 1 }] });
-      shop.do({ type: 'printer.addSpool', id: 'P2', slot: 1 });
       expect([starts(), changes()]).toEqual([['A P2 next'], []]);
     });
 
     it('fetches no other colour from the shelf for a job that takes any', () => {
       shop.do({ type: 'spool.retire', id: 'S2' }, spool('Red', {}, { colour: 'Red' }));
       shop.do(fileJob('A', { printer: 'P2', anyColour: true }));
-      expect(changes()).toMatchObject([{ loads: [], unknownSlots: [1] }]);
+      expect([starts(), changes()]).toEqual([['A P2 next'], []]);
     });
 
     it('still fetches a filament that the tray does not report, or an assigned spool', () => {
       shop.do({ type: 'spool.retire', id: 'S2' }, spool('Red', {}, { colour: 'Red' }));
       shop.do(fileJob('A', { printer: 'P2', colour: 'Red' }));
-      expect(changes()).toMatchObject([{ loads: [{ spool: 'Red', slot: 2 }], unknownSlots: [] }]);
+      expect(changes()).toMatchObject([{ loads: [{ spool: 'Red', slot: 2 }] }]);
       shop.do({ type: 'job.cancel', id: 'A' }, fileJob('B', { printer: 'P2', spool: 'S1' }));
-      expect(changes()).toMatchObject([{ loads: [{ spool: 'S1', slot: 2 }], unknownSlots: [] }]);
+      expect(changes()).toMatchObject([{ loads: [{ spool: 'S1', slot: 2 }] }]);
     });
 
     it('does not send for the spool that is probably in that tray', () => {
       shop.do({ type: 'spool.move', id: 'S1' }, { type: 'spool.retire', id: 'S1' });
       shop.do(spool('Red', {}, { colour: 'Red' }));
       shop.do(fileJob('A', { printer: 'P1', anyColour: true }), fileJob('B', { printer: 'P2' }));
-      expect(changes().find(({ printer }) => printer === 'P2')?.loads).toMatchObject([
-        { spool: 'S2', link: true },
+      expect([starts(), changes()]).toMatchObject([
+        ['B P2 next'],
+        [{ printer: 'P1', loads: [{ spool: 'Red' }] }],
       ]);
     });
   });

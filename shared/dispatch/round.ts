@@ -4,9 +4,8 @@ import type { Decision } from '../domain/dispatch/schema.ts';
 import { keepColours } from '../domain/jobs/colours.ts';
 import type { Job } from '../domain/model.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
-import { reportsFilament } from '../domain/preflight/filament.ts';
 import { allBlockers, mappedContent, preflight } from '../domain/preflight/preflight.ts';
-import { contentOf, reportedContent } from '../domain/machines/slot-states.ts';
+import { contentOf } from '../domain/machines/slot-states.ts';
 import { afterPrint } from './availability.ts';
 import { sensorBlockers } from './explain.ts';
 import { isWithin, nextWithin } from './hours.ts';
@@ -19,7 +18,6 @@ import {
   feeding,
   hasFilament,
   hasOtherColour,
-  hasUnlinkedSlot,
   isReported,
   isUsable,
   load,
@@ -27,15 +25,12 @@ import {
   loadedSpool,
   type Match,
   reportedSlot,
-  reportsColour,
-  slotChoices,
   type Supply,
-  type Unknown,
 } from './supply.ts';
 
 /**
  * - `start`: only what `job.dispatch` accepts now.
- * - `prepare`: also what could start after a spool change, or once a slot's spool is known.
+ * - `prepare`: also what could start after a spool change.
  * - `predict`: the same at a later time, when the records no longer apply. At night, it changes no spool of a
  *   printer that has cleared its own plate.
  */
@@ -118,18 +113,16 @@ export class Round {
   }
 
   /** Returns the job with the colours that starting the copy will fix. */
-  #withColours({ printer: { printer }, fit: { work, variant }, supplies, unknown }: Match): Job {
+  #withColours({ printer: { printer }, fit: { work, variant }, supplies }: Match): Job {
     const { facts } = this.#model;
     const { job } = work;
     if (job.materials.every(({ colourRequired, spool }) => colourRequired || spool !== null)) return job;
     const supplied = (tool: number) => {
       const supply = supplies.find(({ need }) => need.tools.includes(tool));
-      if (supply) return contentOf(supply.spool.filament);
-      return reportedContent(unknown.find(({ need }) => need.tools.includes(tool))?.slot.tray);
+      return supply ? contentOf(supply.spool.filament) : null;
     };
     // Among several loaded spools, it is preflight that chooses.
-    const isDecided =
-      this.#mode !== 'predict' && unknown.length === 0 && supplies.every(({ isLoaded }) => isLoaded);
+    const isDecided = this.#mode !== 'predict' && supplies.every(({ isLoaded }) => isLoaded);
     const content = isDecided ? mappedContent(facts, printer, preflight(facts, job, printer)) : supplied;
     return keepColours(job, variant, '', content);
   }
@@ -183,7 +176,6 @@ export class Round {
   #supply(printer: PrinterState, fit: Fit, points: number, toBeat: number, from: 'loaded' | 'spare' | 'any') {
     let score = points;
     const supplies: Supply[] = [];
-    const unknown: Unknown[] = [];
     for (const need of fit.needs) {
       let spool = from === 'spare' ? undefined : loadedSpool(printer, need, supplies);
       const isLoaded = spool !== undefined;
@@ -192,12 +184,6 @@ export class Round {
         const isForNight = this.#scorer.beginsNight(fit, printer);
         if (score - (isForNight ? POINTS.nightChange : POINTS.spoolChange - POINTS.lastingChange) <= toBeat)
           return null;
-        const slot = from === 'any' ? this.#unknownSlot(printer, need, supplies, unknown) : undefined;
-        if (slot !== undefined) {
-          unknown.push({ need, slot });
-          if (!reportsColour(need, slot)) score -= POINTS.otherColour;
-          continue;
-        }
         if (!isReported(printer, need))
           score -= isForNight ? POINTS.nightChange : changeCost(printer, need.requirement);
         const taken = from === 'any' ? supplies : printer.slots.flatMap((one) => (one ? { spool: one } : []));
@@ -207,12 +193,12 @@ export class Round {
       if (!need.requirement.get(spool)) score -= POINTS.otherColour;
       supplies.push({ need, spool, isLoaded });
     }
-    const isReady = unknown.length === 0 && supplies.every(({ isLoaded }) => isLoaded);
+    const isReady = supplies.every(({ isLoaded }) => isLoaded);
     // The more of the remainder a print uses, the less is thrown away.
     const ending = isReady ? supplies.find(({ spool }) => isNearlyEmpty(spool)) : undefined;
     if (ending) score += POINTS.usesUpSpool * Math.min(1, ending.need.mg / (ending.spool.leftMg + 1));
     if (score > toBeat) score -= this.#nightLoss({ printer, fit, supplies });
-    const match: Match = { printer, fit, supplies, unknown, score };
+    const match: Match = { printer, fit, supplies, score };
     if (score <= toBeat || (fit.work.isStock && this.#delaysWork(match, from === 'loaded'))) return null;
     return !leavesRest(this.#model, fit, this.#at) && this.#isPermitted(match, isReady) ? match : null;
   }
@@ -245,7 +231,7 @@ export class Round {
   }
 
   /** Asks preflight, which also protects the filament of other jobs. Callers choose the printers that are available. */
-  #isPermitted({ printer: { printer }, fit, supplies, unknown }: Match, isReady: boolean): boolean {
+  #isPermitted({ printer: { printer, slots }, fit, supplies }: Match, isReady: boolean): boolean {
     const { facts } = this.#model;
     const { job } = fit.work;
     if (this.#mode === 'predict')
@@ -255,35 +241,19 @@ export class Round {
       );
     const chosen = isReady
       ? []
-      : supplies.flatMap(({ need, spool }) => need.tools.map((tool) => ({ tool, spool: spool.id })));
-    const result = preflight(facts, job, printer, { chosen: [...chosen, ...slotChoices(unknown)] });
+      : supplies.flatMap(({ need, spool }) =>
+          need.tools.map((tool) =>
+            spool.id === null ? { tool, slot: slots.indexOf(spool) + 1 } : { tool, spool: spool.id },
+          ),
+        );
+    const result = preflight(facts, job, printer, { chosen });
     if (isReady && result.changes > 0) return false;
     return (this.#mode === 'start' ? allBlockers(result) : result.blockers).every(
-      (blocker) =>
-        isUnavailability(blocker) ||
-        (!isReady && needsLoading(blocker)) ||
-        (blocker.code === 'slotInDoubt' && unknown.some(({ slot }) => slot.label === blocker.slot)),
+      (blocker) => isUnavailability(blocker) || (!isReady && needsLoading(blocker)),
     );
   }
 
-  /**
-   * Finds a slot that reports the needed filament but has no known spool. Such a slot is used instead of fetching a
-   * spool, unless that spool has the preferred colour.
-   */
-  #unknownSlot(printer: PrinterState, need: Need, supplies: readonly Supply[], taken: readonly Unknown[]) {
-    if (this.#mode !== 'prepare' || !hasUnlinkedSlot(printer)) return undefined;
-    const slots = printer.present.filter(
-      (slot) =>
-        !taken.some((other) => other.slot === slot) && reportsFilament(printer.printer, need.sample, slot),
-    );
-    const slot = slots.find((one) => reportsColour(need, one)) ?? slots[0];
-    const spare = slot && this.#spareSpool(printer, need, supplies);
-    if (slot === undefined || spare === undefined) return slot;
-    const gainsColour = need.requirement.get(spare) === true && !reportsColour(need, slot);
-    return gainsColour || reportedSlot(printer, need, spare) >= 0 ? undefined : slot;
-  }
-
-  /** Prefers the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
+  /** Prefers a spool that is where the records say, then the wanted colour, then what a slot reports, then the shelf, then the emptiest spool that lasts for the waiting work, or else the fullest. */
   #spareSpool(printer: PrinterState, need: Need, taken: readonly Pick<Supply, 'spool'>[]) {
     const { requirement, mg } = need;
     const isSomeReported = isReported(printer, need);
@@ -292,10 +262,12 @@ export class Round {
     let bestFlaws = Infinity;
     let bestGap = Infinity;
     for (const [spool, isColour] of requirement) {
+      if (spool.id === null) continue;
       const { holder, leftMg } = spool;
       const isUnreported = isSomeReported && reportedSlot(printer, need, spool) < 0;
       const isElsewhere = holder !== null && holder !== printer;
       const flaws =
+        16 * Number(spool.mayBeLoaded === true) +
         8 * Number(!isColour) +
         4 * Number(isUnreported) +
         2 * Number(isElsewhere) +

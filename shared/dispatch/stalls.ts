@@ -109,7 +109,8 @@ function waitsElsewhere({ needs, work }: Fit, state: PrinterState): boolean {
     work.fits.some(({ group }) => group === holder.group);
   return needs.some(({ requirement, mg }) => {
     const spools = [...requirement.keys()].filter(({ leftMg }) => leftMg >= mg);
-    return spools.length > 0 && spools.every(({ holder }) => willTake(holder));
+    // Of filament without a record, there may be more on the shelf.
+    return spools.length > 0 && spools.every(({ id, holder }) => id !== null && willTake(holder));
   });
 }
 

@@ -1,9 +1,7 @@
 /** Which spools feed a planned print, and what a person has to load for it. */
 import { isAllowed } from '../domain/preflight/filament.ts';
-import { hasColour } from '../domain/jobs/suitability.ts';
 import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { canFeed } from '../domain/preflight/requirements.ts';
-import { reportedContent, type SlotState } from '../domain/machines/slot-states.ts';
 import type { Id } from '../domain/text.ts';
 import { sumBy } from '../lib/arrays.ts';
 import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
@@ -12,14 +10,10 @@ import type { Fit, Need, PrinterState, SpoolState } from './model.ts';
 export type Load = Readonly<{ spool: Id; slot: number; replaces: Id | null; link?: true }>;
 
 export type Supply = Readonly<{ need: Need; spool: SpoolState; isLoaded: boolean }>;
-/** A slot that reports the filament, although no spool in the records can be in it. A person has to add or choose one. */
-export type Unknown = Readonly<{ need: Need; slot: SlotState }>;
-/** Each of the fit's needs is in `supplies` or in `unknown`. */
 export type Match = Readonly<{
   printer: PrinterState;
   fit: Fit;
   supplies: readonly Supply[];
-  unknown: readonly Unknown[];
   score: number;
 }>;
 
@@ -27,7 +21,9 @@ export const isUsable = (
   { printer }: PrinterState,
   spool: SpoolState,
   taken: readonly Pick<Supply, 'spool'>[],
-) => !taken.some((supply) => supply.spool === spool) && isAllowed(printer, spool.filament);
+) =>
+  !taken.some((supply) => supply.spool === spool) &&
+  (spool.filament.material === '' || isAllowed(printer, spool.filament));
 
 /** The spools in the slots that can feed a need. */
 export const feeding = ({ slots }: PrinterState, need: Need) =>
@@ -41,14 +37,6 @@ export const reportedSlot = ({ present, slots }: PrinterState, need: Need, spool
         (slot, index) =>
           !slots[index] && canFeed(need, slot) && mayAlreadyHold(slot, spool.filament, spool.tag),
       );
-
-export function reportsColour({ sample: { entry } }: Need, { tray }: SlotState): boolean {
-  const content = reportedContent(tray);
-  return entry.colour === null || (content !== null && hasColour(entry.colour, content));
-}
-
-export const slotChoices = (unknown: readonly Unknown[]) =>
-  unknown.flatMap(({ need, slot: { slot } }) => need.tools.map((tool) => ({ tool, slot })));
 
 /** Whether the printer reports filament in a slot whose spool is not known. */
 export const hasUnlinkedSlot = ({ present, slots }: PrinterState): boolean =>
@@ -98,13 +86,12 @@ export function demandMs({ printer, group }: PrinterState, spool: SpoolState): n
  * Uses a slot that reports the filament, or an empty one, or else replaces the spool with the least work ahead of it.
  * Preflight cannot choose here, since it knows neither the booked changes nor the waiting work.
  */
-export function load({ printer, supplies, unknown }: Match, { need, spool }: Supply): Load {
+export function load({ printer, supplies }: Match, { need, spool }: Supply): Load {
   const values = printer.present.map((slot, index) => {
     const one = printer.slots[index];
     const { content, tray } = slot;
     if (!canFeed(need, slot)) return Infinity;
-    if (supplies.some((supply) => supply.spool === one) || unknown.some((other) => other.slot === slot))
-      return Number.MAX_VALUE;
+    if (supplies.some((supply) => supply.spool === one)) return Number.MAX_VALUE;
     // Changers cannot switch to a spool holder, and a person has to take out filament that has no record.
     return one ? demandMs(printer, one) : tray?.external ? -0.25 : content ? -0.5 : -1;
   });
@@ -114,11 +101,12 @@ export function load({ printer, supplies, unknown }: Match, { need, spool }: Sup
   const { linked, inDoubt } = printer.present[index] ?? {};
   const doubted = inDoubt && linked ? linked.spool.id : null;
   if (replaced) replaced.holder = null;
+  if (replaced?.id === null) replaced.leftMg = 0;
   if (spool.holder) spool.holder.slots[spool.holder.slots.indexOf(spool)] = undefined;
   spool.holder = printer;
   printer.slots[index] = spool;
   return {
-    spool: spool.id,
+    spool: spool.id ?? '',
     slot: index + 1,
     replaces: replaced?.id ?? (doubted === spool.id ? null : doubted),
     ...(reported >= 0 && { link: true }),
@@ -126,6 +114,5 @@ export function load({ printer, supplies, unknown }: Match, { need, spool }: Sup
 }
 
 /** Whether the print would not have the colours that its job prefers. */
-export const hasOtherColour = ({ supplies, unknown }: Match): boolean =>
-  supplies.some(({ need, spool }) => !need.requirement.get(spool)) ||
-  unknown.some(({ need, slot }) => !reportsColour(need, slot));
+export const hasOtherColour = ({ supplies }: Match): boolean =>
+  supplies.some(({ need, spool }) => !need.requirement.get(spool));

@@ -670,6 +670,7 @@ describe('undo', () => {
       'printer.importHistory',
       'printer.release',
       'printer.refill',
+      'printer.setFilament',
       'printer.recognise',
       'job.stop',
       'job.requeue',

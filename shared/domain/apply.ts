@@ -29,6 +29,7 @@ import { checkOwnedEdit, followChoices, reviewOutput } from './orders/output.ts'
 import { guardParts } from './parts/access.ts';
 import { adoptPlates } from './parts/files.ts';
 import { changedParts } from './parts/plates.ts';
+import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
 import { matchReports } from './spoolman/matching.ts';
@@ -120,6 +121,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   if (!answer.ok) return answer;
   const isUndo = command.type === 'activity.undo';
   // The features react to what the command has changed, so that its handler need not know them.
+  reviewSlots(draft);
   postPrints(draft);
   matchReports(draft);
   reviewOutput(draft);

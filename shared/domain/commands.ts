@@ -14,7 +14,7 @@ import {
   retirePrinter,
 } from './printers/handlers.ts';
 import { confirmIdentity } from './printers/lookalikes.ts';
-import { addSpoolFromTray, linkSpool, recordTraySet } from './printers/slot-handlers.ts';
+import { addSpoolFromTray, linkSpool, recordTraySet, setFilament } from './printers/slot-handlers.ts';
 import { assignPrint } from './prints/assignment.ts';
 import { correctPrint } from './prints/correction.ts';
 import { backdateLoad } from './spools/backdate.ts';
@@ -105,6 +105,7 @@ export const COMMANDS = {
   'printer.refill': refillPrinter,
   'printer.changeSpool': replaceSpool,
   'printer.addSpool': addSpoolFromTray,
+  'printer.setFilament': setFilament,
   'printer.maintain': maintainPrinter,
   'printer.disconnect': disconnectPrinter,
   'printer.dismiss': dismissFailure,

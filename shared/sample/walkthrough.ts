@@ -157,6 +157,12 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     { printer: PRINTER, slot: 1 },
     'Confirm that slot 1 holds the second after all.',
   ),
+  step(
+    'printer.setFilament',
+    PRINTER,
+    { slot: 1, filament: { material: 'PLA', colour: 'Red' } },
+    'Put in filament that has no spool record.',
+  ),
   step('printer.refill', PRINTER, {}, 'Refill its stack of plates, if it has a plate changer.'),
   step('printer.dismiss', PRINTER, {}, 'Dismiss the reason for a failure, if there is one.'),
   step(

@@ -102,6 +102,7 @@ const START_PARAMS = {
     '--spool <ids>',
     'one spool per material, separated by commas (default: the loaded spools)',
   ),
+  slot: textOption('--slot <slots>', 'one slot per material, to print from whatever it holds'),
   cleared: 'confirm that the plate is clear',
   anyway: 'start even if the printer or filament does not match',
   acceptParts: 'count parts in another colour or material for the order, instead of for stock',
@@ -136,7 +137,9 @@ function addJobActions(jobs: Command, context: CliContext): void {
     params: START_PARAMS,
     input: (values, { id }) => toStart(writer(), id, values),
     onError: withHint('choiceRequired', (params) =>
-      params?.['detail'] === 'printer' ? 'Use --printer.' : 'Use --spool, or load one with "spools move".',
+      params?.['detail'] === 'printer'
+        ? 'Use --printer.'
+        : 'Use --spool or --slot, or load a spool with "spools move".',
     ),
     message,
   });
@@ -234,13 +237,17 @@ async function toStart(shop: RecordsApi, id: string, options: Values<'job.start'
   // The printer's own plate decides which tools there are.
   const toolsOf = async () =>
     (await shop.preflight(id)).printers.find((row) => row.printer === printer?.id)?.mapping ?? job.materials;
-  const spools =
-    options.spool === undefined
-      ? undefined
-      : perMaterial('--spool', splitList(options.spool), await toolsOf());
+  const given = async (flag: 'spool' | 'slot') =>
+    options[flag] === undefined ? [] : perMaterial(`--${flag}`, splitList(options[flag]), await toolsOf());
+  const [ids, slots] = [await given('spool'), await given('slot')];
+  const spools = (ids.length > 0 ? ids : slots).map(([tool], n) => ({
+    tool,
+    spool: ids[n]?.[1],
+    slot: slots[n] && Number(slots[n][1]),
+  }));
   return {
     printer: printer?.id,
-    spools: spools?.map(([tool, spool]) => ({ tool, spool })),
+    spools: spools.length > 0 ? spools : undefined,
     cleared: options.cleared ?? (isLegacy && !printer?.connection),
     anyway: options.anyway ?? isLegacy,
     acceptParts: options.acceptParts,

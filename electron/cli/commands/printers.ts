@@ -103,6 +103,16 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
     },
     message: ({ name }) => `The plate on ${name} is clear.`,
   }).alias('clear-plate');
+  action('printer.setFilament', {
+    name: 'filament',
+    description: 'Say what a slot holds, without a spool record. Leave out both to take that back.',
+    params: { material: argument('[material]'), colour: argument('[colour]'), slot: 'slot (default: 1)' },
+    input: ({ slot, material, colour }) => ({
+      slot,
+      filament: material ? { material, colour: colour ?? '' } : null,
+    }),
+    message: ({ name }) => `Recorded the filament in ${name}.`,
+  });
   action('printer.release', {
     description: 'Release a printer that is on hold after a heater or firmware fault.',
     message: ({ name, fault }) => (fault ? `Released ${name}.` : `No fault holds ${name}.`),

@@ -88,7 +88,23 @@ describe('jobs', () => {
     await ok('printers add --name Empty --maker Prusa --model MK4S');
     await ok('jobs add --name Hook --material PLA --grams 10');
     expect(await cli('jobs start J-0001')).toEqual(failure(1, /Use --printer/));
+    await ok('spools move S-0003 --printer Empty');
     expect(await cli('jobs start J-0001 --printer Empty')).toEqual(failure(1, /Use --spool/));
+  });
+
+  it('starts without a spool record', async () => {
+    await ok('jobs add --name Hook --material ASA --colour White --grams 10 --copies 3 --printer Goliath');
+    const print = async (options: string) => {
+      await ok(`jobs start J-0001 --cleared ${options}`.trim());
+      await ok('jobs finish J-0001');
+      return [...served.solo.shop.prints.values()].at(-1)?.usage;
+    };
+    expect(await print('')).toMatchObject([{ slot: 3, spool: null, usedMg: 10_000 }]);
+    expect(await print('--slot 5')).toMatchObject([{ slot: 5 }]);
+    await ok('printers filament Goliath asa White --slot 4');
+    expect(await print('')).toMatchObject([{ slot: 4 }]);
+    await ok('printers filament Goliath --slot 4');
+    expect(served.solo.shop.printers.get('PR-0001')?.stated).toEqual([]);
   });
 
   it('records the usage of each material, once per key', async () => {

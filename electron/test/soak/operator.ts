@@ -145,8 +145,7 @@ export class Operator {
     await this.#client.execute({ type: 'printer.clear', id: machine.id, after, resume });
   }
 
-  async #changeSpools(machine: Machine, { loads, unknownSlots }: ItemOf<'spoolChange'>): Promise<void> {
-    for (const slot of unknownSlots) await this.#recordSlot(machine, slot);
+  async #changeSpools(machine: Machine, { loads }: ItemOf<'spoolChange'>): Promise<void> {
     for (const { spool, slot } of loads) {
       const reel = this.#farm.reels.get(spool) ?? null;
       const source = this.#farm.machines.find(({ printer }) => reel && printer.slots.includes(reel));

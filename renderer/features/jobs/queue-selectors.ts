@@ -88,9 +88,10 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
   const isFinal = (blocker: Blocker) => isUnavailability(blocker) && isHard(blocker);
   // A connected printer starts at once, with whatever is loaded.
   const mustLoad = changes > 0 && Boolean(shop.printers.get(printer)?.connection);
+  const hasChoice = factsOf(shop).keepsSpools || shop.printers.get(printer)?.slots !== 1;
   const isUncertain =
     mustLoad ||
-    manual.some(({ code }) => code === 'sharedSpool' || code === 'unlinked') ||
+    manual.some(({ code }) => code === 'sharedSpool' || (code === 'unlinked' && hasChoice)) ||
     (spools.length > 1 && (changes > 0 || otherColours > 0));
   return {
     job,

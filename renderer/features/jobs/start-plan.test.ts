@@ -75,6 +75,27 @@ describe('planStart', () => {
     });
   });
 
+  it('prints from a slot without a spool if the records have none to offer', () => {
+    const shop = shopWith().do({ type: 'spool.retire', id: 'PETG' });
+    const { canStart, shown } = plan(shop);
+    expect([canStart, shown.warnings, shown.mapping]).toMatchObject([
+      true,
+      [],
+      [{ spool: 'PLA' }, { spool: null, slot: 1 }],
+    ]);
+    expect(shop.refusal(shown.command)).toBe('accepted');
+  });
+
+  it('starts with one click in a shop without spools', () => {
+    const shop = new ShopFixture().do(printer('P'), job('J'));
+    const start = bestStart(ENGLISH, shop, 'J')!;
+    expect([start.needsReview, plan(shop).canStart, shop.refusal(startCommand(start))]).toEqual([
+      false,
+      true,
+      'accepted',
+    ]);
+  });
+
   it('accepts too little filament only on a spool that the person has chosen', () => {
     const shop = shopWith().do({ type: 'spool.weigh', id: 'PETG', remainingMg: 1_000 });
     expect(plan(shop).canStart).toBe(false);

@@ -83,26 +83,31 @@ export function planStart(
     return [shop.spools.has(value) ? { tool, spool: value } : { tool, slot: Number(value.slice(1)) }];
   });
   const planned = next?.get(printer.id);
-  const suggested = preflight(facts, job, printer, {
-    chosen: chosen.length === 0 && planned?.job === job.id ? planned.chosen : chosen,
-    shelf: true,
+  const wanted = chosen.length === 0 && planned?.job === job.id ? planned.chosen : chosen;
+  const withoutShelf = preflight(facts, job, printer, { chosen });
+  // A tool for which the records have no spool to offer prints from a slot without one.
+  const unrecorded = requirements.tools.flatMap(({ entry }, index): Choice[] => {
+    const { tool, spool, slot = null } = { ...entry, ...withoutShelf.mapping[index] };
+    const isOffered = facts.finder.inShop(entry).some((one) => !isPrintingElsewhere(one.spool, printer.id));
+    return spool !== null || slot === null || isOffered ? [] : [{ tool, slot }];
   });
+  const suggested = preflight(facts, job, printer, { chosen: [...wanted, ...unrecorded], shelf: true });
+  const { slots } = facts.about(printer);
   const acceptParts = values.acceptParts === 'yes';
   const first = supplyOf(shop, job, printer, suggested, suggested.mapping.filter(needsLoad), acceptParts);
-  const asLoaded =
-    first.loads > 0 && [preflight(facts, job, printer, { chosen }), suggested].find(printsAsLoaded);
+  const asLoaded = first.loads > 0 && [withoutShelf, suggested].find((one) => printsAsLoaded(one, slots));
   const supplies = asLoaded ? [first, supplyOf(shop, job, printer, asLoaded, [], acceptParts)] : [first];
   const picked = asLoaded ? supplies.find(({ key }) => key === values.supply) : first;
-  const { slots } = facts.about(printer);
   return { requirements, slots, supplies, shown: picked ?? first, canStart: picked?.blockers.length === 0 };
 }
 
 export const needsLoad = ({ spool, slot, loadInto }: MappedMaterial): boolean =>
   spool !== null && (slot === null || loadInto !== null);
 
-const printsAsLoaded = ({ mapping, blockers }: Preflight) =>
-  mapping.every(({ slot }) => slot !== null) &&
-  blockers.every((one) => !isHard(one) || isUnavailability(one));
+const printsAsLoaded = ({ mapping, blockers }: Preflight, slots: readonly SlotState[]) =>
+  mapping.every(({ slot }) =>
+    slots.some((one) => one.slot === slot && (one.linked ?? one.content ?? one.tray?.loaded)),
+  ) && blockers.every((one) => !isHard(one) || isUnavailability(one));
 
 function supplyOf(
   shop: QueueShop,

@@ -110,17 +110,16 @@ it('mentions the plate while a spool change comes first', () => {
   const change = {
     ...about('spoolChange', 'task', { type: 'printer', id: '', name: '' }),
     ...({ action: 'changeSpool', job: { id: 'J-1', name: 'lid.gcode' } } as const),
-    loads: [],
-    unknownSlots: [],
+    loads: [{ spool: 'S1', name: 'PLA Red', slot: 1, replaces: null }],
     otherColour: false,
     jobs: 1,
     workMs: 0,
   };
   expect(describePrinter('E-plate', [change])).toMatchObject({
     title: 'Spool to change',
-    detail: 'Plate to clear · Next: lid.gcode',
+    detail: 'Plate to clear · PLA Red for lid.gcode',
   });
-  expect(describePrinter('B-free', [change]).detail).toBe('Next: lid.gcode');
+  expect(describePrinter('B-free', [change]).detail).toBe('PLA Red for lid.gcode');
 });
 
 it('mentions the plate while an empty stack comes first', () => {

@@ -1,4 +1,4 @@
-import { ArrowUpFromLine, Link, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { ArrowUpFromLine, Link, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
@@ -12,6 +12,8 @@ import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { type SlotQuestion, slotQuestions } from '#shared/attention/slots.ts';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
+import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
 import { formatQuestion, formatReported } from './slot-selectors.ts';
 
 /** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */
@@ -35,7 +37,7 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
               </span>
             )}
             {spool === null ? (
-              <EmptySlot printer={printer.id} slot={slot} question={question} />
+              <SlotWithoutSpool printer={printer} slot={slot} question={question} />
             ) : (
               <LoadedSpool printer={printer} slot={slot} spool={spool} />
             )}
@@ -95,11 +97,16 @@ function SlotAlert({ printer, question }: Readonly<{ printer: string; question: 
   );
 }
 
-type EmptySlotProps = Readonly<{ printer: string; slot: number; question: SlotQuestion | undefined }>;
+type SlotProps = Readonly<{ printer: Printer; slot: number; question: SlotQuestion | undefined }>;
 
-function EmptySlot({ printer, slot, question }: EmptySlotProps) {
+function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
   const translator = useTranslator();
   const { t } = translator;
+  const runCommand = useRunCommand();
+  const printer = record.id;
+  const { content, isStated, tray } =
+    useDeepSelector(({ tables }) => recordedSlots(tables, record)[slot - 1]) ?? {};
+  const change = () => openDialog({ form: 'printer.changeSpool', id: printer, slot });
   if (question)
     return (
       <>
@@ -107,6 +114,32 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
           {t('printers.slots.doubt.unlinked', { reported: formatReported(translator, question.tray) })}
         </span>
         <LinkButton printer={printer} slot={slot} />
+      </>
+    );
+  if (content || tray?.loaded)
+    return (
+      <>
+        <Swatch hex={content?.hex} colour={content?.colour} />
+        <span className="truncate slot-label">
+          {content ? formatMaterial(translator, content) : t('materials.unknown')}
+        </span>
+        {isStated ? (
+          <Allowed needs="printer.setFilament">
+            <SlotButton icon={RefreshCcw} label={t('printers.slots.changeSlot', { slot })} onClick={change} />
+            <SlotButton
+              icon={ArrowUpFromLine}
+              label={t('printers.slots.unloadSlot', { slot })}
+              onClick={() =>
+                runCommand(
+                  { type: 'printer.setFilament', id: printer, slot, filament: null },
+                  `printer:${printer}`,
+                )
+              }
+            />
+          </Allowed>
+        ) : (
+          <LinkButton printer={printer} slot={slot} />
+        )}
       </>
     );
   return (
@@ -118,13 +151,29 @@ function EmptySlot({ printer, slot, question }: EmptySlotProps) {
           className="button quiet small"
           aria-label={t('printers.slots.loadSlot', { slot })}
           title={t('printers.slots.loadInto', { slot })}
-          onClick={() => openDialog({ form: 'printer.changeSpool', id: printer, slot })}
+          onClick={change}
         >
           <Plus size={13} />
           {t('printers.slots.load')}
         </button>
       </Allowed>
     </>
+  );
+}
+
+type SlotButtonProps = Readonly<{ icon: LucideIcon; label: string; onClick: () => void }>;
+
+function SlotButton({ icon: Icon, label, onClick }: SlotButtonProps) {
+  return (
+    <button
+      type="button"
+      className="button icon quiet small"
+      aria-label={label}
+      title={label}
+      onClick={onClick}
+    >
+      <Icon size={13} />
+    </button>
   );
 }
 
@@ -151,29 +200,21 @@ function LoadedSpool({
         {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
       </span>
       <Allowed needs="printer.changeSpool">
-        <button
-          type="button"
-          className="button icon quiet small"
-          aria-label={t('tasks.spool.replace', { spool: id })}
-          title={t('printers.actions.changeSpool')}
+        <SlotButton
+          icon={RefreshCcw}
+          label={t('tasks.spool.replace', { spool: id })}
           onClick={() => openDialog({ form: 'printer.changeSpool', id: printer.id, slot })}
-        >
-          <RefreshCcw size={13} />
-        </button>
+        />
       </Allowed>
       {isPrinting ? (
         <span className="slot-busy" title={t('printers.slots.printing', { spool: id })} />
       ) : (
         <Allowed needs="spool.move">
-          <button
-            type="button"
-            className="button icon quiet small"
-            aria-label={t('printers.slots.unload', { spool: id })}
-            title={t('printers.slots.unload', { spool: id })}
+          <SlotButton
+            icon={ArrowUpFromLine}
+            label={t('printers.slots.unload', { spool: id })}
             onClick={() => runCommand({ type: 'spool.move', id, printer: null }, `printer:${printer.id}`)}
-          >
-            <ArrowUpFromLine size={13} />
-          </button>
+          />
         </Allowed>
       )}
     </>

@@ -1,4 +1,4 @@
-/** The dialogs that put a spool into a slot. */
+/** The dialogs that say what a slot holds. */
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
@@ -7,8 +7,14 @@ import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import { likelySpools, reportedContent, slotLabel } from '#shared/domain/machines/slot-states.ts';
+import {
+  likelySpools,
+  recordedSlots,
+  reportedContent,
+  slotLabel,
+} from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -26,11 +32,40 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
 import { isReadyAfter } from '../dispatch/selectors.ts';
+import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './record-pickers.tsx';
 import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds, rankSpools, withFilaments } from './spool-ranking.ts';
 import { AlreadyDone } from './already-done.tsx';
+
+// The choices that are not spools.
+const ADD = '+';
+const UNLOAD = '/';
+const NO_RECORD = '*';
+
+const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
+
+const lacksFilament = ({ spool, material, colour }: Partial<Values>) =>
+  spool === NO_RECORD && !(material?.trim() && colour?.trim());
+
+/** The values of `FilamentFields` for what a slot is known to hold. */
+function filamentValues(shop: Shop, printer: Printer, slot: number | null) {
+  const { content } = recordedSlots(shop, printer).find((one) => one.slot === slot) ?? {};
+  return { material: content?.material ?? 'PLA', colour: content?.colour ?? '' };
+}
+
+/** Asks for the material and colour, if no spool is chosen. */
+function FilamentFields() {
+  const { t } = useTranslator();
+  if (useWatch<Values>({ name: 'spool' }) !== NO_RECORD) return null;
+  return (
+    <>
+      <MaterialField name="material" label={t('forms.fields.material')} width={3} />
+      <TextField name="colour" label={t('forms.fields.colour')} width={3} />
+    </>
+  );
+}
 
 /** Whether the printer only waits for filament, so that a recorded spool may start a print at once. */
 function useWaitsForSpool(printer: string): boolean {
@@ -87,12 +122,17 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       slot === undefined ? feed.slot === likeliest.slot && feed.from === likeliest.from : feed.slot === slot;
     const first = Math.max(0, feeds.findIndex(isMeant));
     const openedAt = Date.now();
-    const valuesFor = (index: number) =>
-      changeValues(shop.tables, live, feeds[index] ?? likeliest, {
+    const valuesFor = (index: number): Values => {
+      const feed = feeds[index] ?? likeliest;
+      const values = changeValues(shop.tables, live, feed, {
         suggested: index === first ? suggested : undefined,
         now: openedAt,
         decimal,
       });
+      const isUnrecorded = !keepsSpools(shop.tables) || current.stated.some((one) => one.slot === feed.slot);
+      const spool = values.spool || (isUnrecorded ? NO_RECORD : '');
+      return { ...values, ...filamentValues(shop.tables, current, feed.slot), spool };
+    };
     return { live, feeds, first, likeliest, valuesFor, target: controlTargetOf(live) };
   });
   const { live, feeds, first, valuesFor, target } = seen;
@@ -104,7 +144,8 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
   const isCounted = live.print?.attempt !== null || live.print.run !== null;
   const schema = z.object({
     feed: z.string(),
-    spool: Id,
+    spool: Id.or(z.literal(NO_RECORD)),
+    ...FILAMENT_FIELDS,
     retire: z.string(),
     usedMg: isCounted ? z.string().transform(() => undefined) : grams(Mg, decimal),
   });
@@ -118,12 +159,24 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
       schema={schema}
       defaults={{ feed: String(first), resume: 'yes', anyway: '', ...valuesFor(first) }}
       isBlocked={(values) =>
-        values.anyway !== 'yes' &&
-        mismatchOf(useReplica.getState().tables, live, feedOf(values), values.spool ?? '')?.kind ===
-          'material'
+        lacksFilament(values) ||
+        (values.anyway !== 'yes' &&
+          mismatchOf(useReplica.getState().tables, live, feedOf(values), values.spool ?? '')?.kind ===
+            'material')
       }
-      command={({ spool, retire, usedMg, feed }) => {
+      command={({ spool, retire, usedMg, feed, material, colour }) => {
         const { slot, from } = feedOf({ feed });
+        if (spool === NO_RECORD) {
+          const state = {
+            type: 'printer.setFilament',
+            id,
+            slot: slot ?? 1,
+            filament: { material, colour },
+          } as const;
+          return retire === 'yes' && from !== null
+            ? { type: 'batch', commands: [state, { type: 'spool.retire', id: from }] }
+            : state;
+        }
         // Nobody changes a spool that is feeding, so this one has been there all along.
         if (from === null && live.status?.state === 'printing')
           return { type: 'spool.move', id: spool, printer: id, slot };
@@ -212,10 +265,19 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
         inline
         name="spool"
         label={t('tasks.spool.new')}
-        values={() =>
-          replacementsFor(tables, live, feed, valuesFor(Number(values.feed)).spool, values.retire !== 'yes')
-        }
+        others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
+        values={() => [
+          ...replacementsFor(
+            tables,
+            live,
+            feed,
+            valuesFor(Number(values.feed)).spool,
+            values.retire !== 'yes',
+          ),
+          ...(tables.spools.get(feed.from ?? '')?.printingMg ? [] : [NO_RECORD]),
+        ]}
       />
+      <FilamentFields />
       <div role="status" className="task-done">
         {mismatch && (
           <p className="mark" data-mark="low">
@@ -229,7 +291,9 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
       </div>
       {mismatch?.kind === 'material' && <CheckboxField name="anyway" label={t('tasks.spool.anyway')} />}
       {old && <CheckboxField name="retire" label={t('tasks.spool.retire', { spool: productName(old) })} />}
-      {!isCounted && <TextField name="usedMg" label={t('tasks.spool.used')} width={3} numeric />}
+      {!isCounted && values.spool !== NO_RECORD && (
+        <TextField name="usedMg" label={t('tasks.spool.used')} width={3} numeric />
+      )}
     </>
   );
 }
@@ -286,11 +350,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
   );
 }
 
-// The choices that are not spools.
-const ADD = '+';
-const UNLOAD = '/';
-
-/** Says which spool a slot holds already, when the printer's report and the records leave that open. */
+/** Says what a slot holds already, when the printer's report and the records leave that open. */
 export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {
   const translator = useTranslator();
   const { t } = translator;
@@ -310,6 +370,7 @@ export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: 
   const first = distinct([
     ...(isEmpty && canUnload ? [UNLOAD] : []),
     ...likely.toSorted((a, b) => Number(b === from) - Number(a === from)),
+    ...(keepsSpools(tables) ? [] : [NO_RECORD]),
     ...(material !== null && hex !== null ? [ADD] : []),
     ...(from === null ? [] : [from]),
   ]);
@@ -317,7 +378,7 @@ export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: 
   const others = (value: string) =>
     value === ADD
       ? { value, title: t('printers.slots.add'), detail: reported, icon: <Swatch hex={hex} /> }
-      : { value, title: t('tasks.link.empty') };
+      : { value, title: t(value === UNLOAD ? 'tasks.link.empty' : 'tasks.spool.noRecord') };
   const rest = () =>
     rankSpools(spools, { material, colour: hex }).flatMap(({ spool }) =>
       first.includes(spool.id) ? [] : spool.id,
@@ -326,10 +387,12 @@ export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: 
     <CommandForm
       title={t('printers.slots.linkTitle', { printer: id, slot: slotLabel(printer, slot) })}
       description={isEmpty ? t('tasks.link.reportsEmpty') : t('tasks.link.reports', { reported })}
-      submit={t(useSpoolStartsPrint(id) ? 'tasks.link.submitStart' : 'tasks.link.submit', { count: 1 })}
-      schema={z.object({ spool: Id })}
-      defaults={{ spool: first[0] ?? '' }}
-      command={({ spool }) => {
+      submit={<LinkLabel printer={id} />}
+      schema={z.object({ spool: Id.or(z.literal(NO_RECORD)), ...FILAMENT_FIELDS })}
+      defaults={{ spool: first[0] ?? '', ...filamentValues(tables, printer, slot) }}
+      isBlocked={lacksFilament}
+      command={({ spool, ...filament }) => {
+        if (spool === NO_RECORD) return { type: 'printer.setFilament', id, slot, filament };
         if (spool === ADD) return { type: 'printer.addSpool', id, slot, from };
         if (spool === UNLOAD) return { type: 'spool.move', id: from ?? '' };
         return { type: 'spool.link', id: spool, printer: id, slot };
@@ -340,8 +403,16 @@ export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: 
         name="spool"
         label={t('forms.fields.spool')}
         others={others}
-        values={() => [...first, ...rest()]}
+        values={() => distinct([...first, ...(from === null || canUnload ? [NO_RECORD] : []), ...rest()])}
       />
+      <FilamentFields />
     </CommandForm>
   );
+}
+
+function LinkLabel({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const starts = useSpoolStartsPrint(printer);
+  if (useWatch<Values>({ name: 'spool' }) === NO_RECORD) return t('tasks.spool.loaded', { count: 1 });
+  return t(starts ? 'tasks.link.submitStart' : 'tasks.link.submit', { count: 1 });
 }

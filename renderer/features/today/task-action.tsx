@@ -349,12 +349,10 @@ function LinkSlot({ printer, slot }: Readonly<{ printer: string; slot: number }>
   );
 }
 
-function SpoolChange({ item: { subject, loads, unknownSlots } }: Readonly<{ item: ItemOf<'spoolChange'> }>) {
+function SpoolChange({ item: { subject, loads } }: Readonly<{ item: ItemOf<'spoolChange'> }>) {
   const { t } = useTranslator();
   const { id } = subject;
   const starts = useSpoolStartsPrint(id);
-  const [unknown] = unknownSlots;
-  if (unknown !== undefined) return <LinkSlot printer={id} slot={unknown} />;
   const toLoad = loads.filter(({ link }) => !link);
   const [first, second] = toLoad;
   if (first === undefined) {

@@ -1,11 +1,21 @@
-/** Spools in a simulated AMS, whose trays change without anyone telling PrintRaft. */
+/** Slots without a spool record, and spools in a simulated AMS, whose trays change without anyone telling PrintRaft. */
 import { expect, it, onTestFinished } from 'vitest';
 import { newSpool, SimulatedPrinter } from '#electron/printers/simulator/printer.ts';
 import { startSimulatedPrinter } from '#electron/printers/simulator/simulated-printers.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { connectPrinter } from '../support/connected-printers.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, openByButton, submit, printerOf, openPanel } from '../support/pages.ts';
+import {
+  button,
+  expectText,
+  openByButton,
+  submit,
+  printerOf,
+  openPanel,
+  fill,
+  todayRow,
+  goTo,
+} from '../support/pages.ts';
 
 const fixture = setupE2e();
 const WAIT = { timeout: 20_000 };
@@ -18,6 +28,30 @@ const spool = (id: string, material: string, colour: string, hex: string) =>
     totalMg: 1_000_000,
     remainingMg: 800_000,
   }) as const;
+
+it('prints in a shop without spools, and takes a word on what a slot holds', async () => {
+  const url = fixture().shop.url(1);
+  await seedAsOwner(url, [
+    { type: 'printer.create', id: 'M', maker: 'Prusa', model: 'MK4S' },
+    { type: 'job.create', id: 'J', file: 'hook.gcode', material: 'PLA', colour: 'Black', weightMg: 20_000 },
+  ]);
+  const get = async (path: string): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/${path}`)).json();
+  const page = await fixture().ui.open(1);
+  const card = await openPanel(page, 'M');
+  const dialog = await openByButton(card, 'Load slot 1', 'Spool for M');
+  await fill(dialog, { Material: 'PLA', Colour: 'Red' });
+  await submit(dialog, 'Load spool');
+  await expectText(card, 'PLA Red');
+  expect(await get('printers/M')).toMatchObject({ stated: [{ slot: 1, material: 'PLA', colour: 'Red' }] });
+
+  await button(card, 'Unload slot 1').click();
+  await expectText(card, 'Empty');
+  await page.keyboard.press('Escape');
+  await goTo(page, 'Today');
+  await button(todayRow(page, 'M Ready to start'), 'Start…').click();
+  await submit(page.getByRole('dialog'), 'Start');
+  await expect.poll(() => get('jobs/J'), WAIT).toMatchObject({ running: 1 });
+});
 
 it('sets a tray, asks about a changed one, and follows a tag', async () => {
   const url = fixture().shop.url(1);
@@ -35,7 +69,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   const record = async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A`)).json();
   const page = await fixture().ui.open(1);
   const card = await openPanel(page, 'A');
-  await expectText(card, '2 to link');
+  await card.locator('summary').waitFor();
 
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S-white', printer: 'A', slot: 1 }]);
   await expect

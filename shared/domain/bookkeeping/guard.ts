@@ -172,9 +172,10 @@ function fits(facts: ShopFacts, job: Job, printer: Printer): boolean {
   // These cached answers rule out nearly every pair, since an idle printer usually has nothing to print.
   const { requirements, blockers } = facts.compatibility(job, printer);
   if (blockers.length > 0) return false;
+  const hasUnrecorded = facts.about(printer).slots.some(({ unrecorded }) => unrecorded);
   const isLoaded = requirements.tools.every(({ entry }) =>
     entry.spool === null
-      ? facts.finder.loadedIn(printer, entry).length > 0
+      ? hasUnrecorded || facts.finder.loadedIn(printer, entry).length > 0
       : printer.loaded.includes(entry.spool),
   );
   return isLoaded && allBlockers(preflight(facts, job, printer)).length === 0;

@@ -18,11 +18,15 @@ const mismatch = (code: string) => ({ code: 'doesNotFit', params: { reasons: [{ 
 
 describe('a job queued before its filament is in stock', () => {
   const asa = { material: 'ASA', colour: 'White' };
-  const ordered = () => shop().do(job('J', { ...asa, weightMg: 300 * G, copies: 2 }));
+  const ordered = () => shop().do(spool('Other'), job('J', { ...asa, weightMg: 300 * G, copies: 2 }));
 
   it('waits with its shortfall and starts after the delivery', () => {
     const fixture = ordered();
     expect(suggest(fixture, 'J').reasons).toEqual([{ code: 'shortfall', ...asa, shortMg: 600 * G }]);
+    fixture.do(
+      { type: 'printer.edit', id: 'P1', slots: 1 },
+      { type: 'spool.move', id: 'Other', printer: 'P1' },
+    );
     expect(fixture.refusal(start('J', undefined, true))).toMatchObject(mismatch('shortfall'));
     fixture.do(spool('A', {}, asa));
     expect(suggest(fixture, 'J')).toMatchObject({ reasons: [], shortfalls: [] });
@@ -40,7 +44,7 @@ describe('a job queued before its filament is in stock', () => {
     expect(shortagesOf(fixture)).toEqual([{ ...asa, shortMg: 700 * G, jobs: ['J', 'K'], filament: null }]);
     fixture.do({ type: 'filament.create', id: 'F', ...asa, reorderBelowMg: 50 * G });
     expect(shortagesOf(fixture)).toMatchObject([{ filament: 'F' }]);
-    expect(stockOf(fixture)).toMatchObject([{ shortMg: 700 * G, missingMg: 750 * G }]);
+    expect(stockOf(fixture)).toMatchObject([{ shortMg: 0 }, { shortMg: 700 * G, missingMg: 750 * G }]);
   });
 });
 

@@ -1,13 +1,15 @@
 /**
  * Allocates unreserved stock to waiting copies, in queue order, for the materials that have no assigned
  * spool. No gram goes to two jobs; what a job does not get is its shortfall. The allocation is computed on
- * demand and never stored, so it follows every delivery, weighing and move in the queue.
+ * demand and never stored, so it follows every delivery, weighing and move in the queue. Filament without a spool
+ * record has no known weight, so a material that it suits claims nothing.
  */
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
 import { filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
+import { unrecordedIn } from '../machines/slot-states.ts';
 import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
@@ -20,11 +22,22 @@ export type Inventory = Readonly<{
   filaments: Table<Filament>;
   spools: Table<Spool>;
   jobs: Pick<Table<Job>, 'values'>;
-  printers: Pick<Table<Printer>, 'get'>;
+  printers: Table<Printer>;
 }>;
 
-/** A material, in a required colour or (null) any, with the filaments that match it. */
-type Requirement = Readonly<{ material: string; colour: string | null; filaments: Demand }>;
+/** Whether the shop keeps records of its spools, even if all are used up. If not, nothing is ever short. */
+export function keepsSpools({ spools, filaments }: Pick<Inventory, 'spools' | 'filaments'>): boolean {
+  for (const spool of spools.values()) if (filaments.get(spool.filament)?.retired === false) return true;
+  return false;
+}
+
+/** A material, in a required colour or (null) any, with the filaments that match it and the printers that hold it unrecorded. */
+type Requirement = Readonly<{
+  material: string;
+  colour: string | null;
+  filaments: Demand;
+  printers: readonly Id[];
+}>;
 
 /** What a job's waiting copies need of one requirement, and how much of that they get. */
 type Claim = Readonly<{ job: Job; requirement: Requirement }> & { perCopyMg: number; coveredMg: number };
@@ -41,6 +54,7 @@ export class Allocation {
   readonly #free = new Map<Id, number>();
   /** The colours by which printers describe each filament. */
   readonly #trayColours = new Map<Id, Set<string>>();
+  readonly #unrecorded: readonly Readonly<{ printer: Id; filament: Filament }>[];
   readonly #requirements = new Map<string, Requirement>();
   /** The claims of all jobs, in queue order. */
   readonly #claims: Claim[] = [];
@@ -61,6 +75,12 @@ export class Allocation {
       if (hex) this.#trayColours.set(filament.id, new Set(this.#trayColours.get(filament.id)).add(hex));
     }
     this.#pool = new StockPool(this.#free);
+    this.#unrecorded = [...printers.values()].flatMap((printer) =>
+      unrecordedIn(printer).flatMap((filament) =>
+        filament && !printer.retired ? { printer: printer.id, filament } : [],
+      ),
+    );
+    if (!keepsSpools({ spools, filaments })) return;
     const exhausted = new Set<Requirement>();
     for (const job of [...jobs.values()].filter(needsAllocation).sort(inQueueOrder)) {
       const claims = this.#claimsFor(job);
@@ -132,6 +152,7 @@ export class Allocation {
     for (const entry of job.materials) {
       if (entry.spool !== null || entry.material === null) continue;
       const requirement = this.#requirementOf(entry, entry.material);
+      if (requirement.printers.some((id) => id === (job.printer ?? id))) continue;
       const same = claims.find((claim) => claim.requirement === requirement);
       if (same) same.perCopyMg += entry.weightMg;
       else claims.push({ job, requirement, perCopyMg: entry.weightMg, coveredMg: 0 });
@@ -149,6 +170,7 @@ export class Allocation {
       material,
       colour,
       filaments: this.#filaments.filter(suits).map(({ id }) => id),
+      printers: this.#unrecorded.flatMap(({ printer, filament }) => (suits(filament) ? printer : [])),
     };
     this.#requirements.set(key, requirement);
     return requirement;

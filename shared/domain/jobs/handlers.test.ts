@@ -36,12 +36,16 @@ describe('a job without an assigned spool', () => {
   });
 
   it('starts on a suitable loaded spool by default', () => {
-    const fixture = shop().do(job('A', { colour: 'Red' }));
+    const fixture = shop().do(
+      job('A', { colour: 'Red' }),
+      { type: 'printer.edit', id: 'P1', slots: 1 },
+      { type: 'spool.move', id: 'S1', printer: 'P1' },
+    );
     expect(fixture.refusal({ type: 'job.start', id: 'A', printer: 'P1' })).toEqual({
       code: 'choiceRequired',
       params: { job: 'A', detail: 'spool' },
     });
-    fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1 });
+    fixture.do({ type: 'spool.move', id: 'S2', printer: 'P1', slot: 1, replace: true });
     fixture.do({ type: 'job.start', id: 'A', printer: 'P1' });
     expect(fixture.print('P-0001')).toMatchObject({ job: 'A', printer: 'P1', spool: 'S2', operator: 'Ada' });
   });

@@ -18,7 +18,7 @@ export const inventoryOf = (draft: Draft): Inventory => ({
   filaments: { get: (id) => draft.get('filaments', id), values: () => draft.all('filaments') },
   spools: { get: (id) => draft.get('spools', id), values: () => draft.all('spools') },
   jobs: { values: () => draft.jobsToAllocate() },
-  printers: { get: (id) => draft.get('printers', id) },
+  printers: { get: (id) => draft.get('printers', id), values: () => draft.all('printers') },
 });
 
 /** What one copy of a job reserves on a spool. */

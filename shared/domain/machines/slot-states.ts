@@ -1,18 +1,21 @@
 /** What each of a printer's slots holds: what the printer reports, the spool that is linked to it, and whether they agree. */
+import { newRecord } from '../fields.ts';
 import { difference, toOklab } from '../filaments/colour-space.ts';
 import {
   colourDistance,
   colourHex,
   colourMatches,
+  isHex,
   materialFamily,
   normalizeColour,
 } from '../filaments/matching.ts';
 import { familyOf, hasOtherProfile, refineMaterial } from '../filaments/materials.ts';
+import { filamentFields } from '../filaments/schema.ts';
 import { SCREEN_COLOURS } from '../filaments/vocabulary.ts';
 import { memoize } from '../memoize.ts';
-import type { Filament, Printer, Spool } from '../model.ts';
+import type { Filament, Printer, Shop, Spool } from '../model.ts';
 import { byId, type Id } from '../text.ts';
-import type { Machine, TrayFacts } from './schema.ts';
+import { type Machine, type TrayFacts, UNKNOWN_MACHINE } from './schema.ts';
 
 export type SpoolWithFilament = Readonly<{ spool: Spool; filament: Filament }>;
 
@@ -31,10 +34,25 @@ export type SlotState = Readonly<{
   /** The printer says that there is no filament, or that the slot's unit is gone. */
   empty: boolean;
   /**
-   * The slot's filament: the linked spool's, or the printer's report if that contradicts it. Null if neither is known.
+   * The slot's filament: the linked spool's or a person's word, or the printer's report if there is neither or it
+   * contradicts them. Null if nothing is known.
    */
   content: Content | null;
+  /** Whether `content` is a person's word. */
+  isStated: boolean;
+  /** `content`, if the slot has no spool and its material and colour can be trusted. Its weight is not known. */
+  unrecorded: Filament | undefined;
 }>;
+
+const BLANK_FILAMENT = newRecord(filamentFields, { id: '', material: '', colour: '', createdAt: 0 });
+
+/** A filament that is in no record, for the rules that compare filaments. */
+export const describedAs = (material: string, colour: string): Filament => ({
+  ...BLANK_FILAMENT,
+  material,
+  colour,
+  hex: isHex(colour) ? colourHex(colour) : null,
+});
 
 export const contentOf = (filament: Filament): Content => ({
   material: familyOf(filament),
@@ -112,6 +130,24 @@ export const hasGoneBlank = (before: TrayFacts | undefined, tray: TrayFacts): bo
   reportedContent(before) !== null &&
   reportedContent(tray) === null;
 
+/** What a person has said that a slot holds, unless its tray has been emptied or refilled since it was `before`. */
+export function statedIn(
+  { stated }: Printer,
+  slot: number,
+  before: TrayFacts | undefined,
+  tray: TrayFacts | undefined,
+): Filament | undefined {
+  const said = stated.find((one) => one.slot === slot);
+  if (said === undefined || (before && before.label !== tray?.label)) return undefined;
+  const filament = describedAs(said.material, said.colour);
+  if (tray === undefined) return filament;
+  if (tray.loaded === false) return before?.loaded === false ? filament : undefined;
+  if (descriptionOf(before) === descriptionOf(tray)) return filament;
+  const isOther =
+    contradicts(tray, filament) || hasGoneBlank(before, tray) || hasOtherTag(tray, before?.tag ?? '');
+  return isOther ? undefined : filament;
+}
+
 /** Whether a tray has this spool's tag. A changer's Spoolman may be another server, whose ids mean other spools. */
 export const hasTagOf = (tray: TrayFacts, { spool, filament }: SpoolWithFilament): boolean =>
   tray.tag === spool.tag || (tray.tag === `spoolman:${spool.spoolman.id}` && !contradicts(tray, filament));
@@ -135,11 +171,22 @@ export function slotStates(
     const slot = index + 1;
     const tray = trays.find((one) => one.slot === slot);
     const linked = find(printer.loaded[index] ?? '');
-    const empty = tray === undefined ? trays.length > 0 : tray.loaded === false;
     const committed = printer.connection?.machine.trays.find((one) => one.slot === slot);
+    const stated = linked ? undefined : statedIn(printer, slot, committed, tray);
+    // A spool holder's sensor may sit behind the extruder.
+    const empty = tray === undefined ? trays.length > 0 : tray.loaded === false && !(tray.external && stated);
     const isContradicted =
       linked !== undefined &&
       (tray === undefined ? empty : disagrees(tray, linked) || hasGoneBlank(committed, tray));
+    const known = isContradicted || (empty && !linked) ? undefined : (linked?.filament ?? stated);
+    const content = known ? contentOf(known) : reportedContent(tray);
+    // A tray goes on describing a spool that was unloaded in the records.
+    const isReported =
+      !printer.loaded[index] &&
+      !isIdleHolder(tray, trays) &&
+      !printer.connection?.vacated?.includes(tray?.label ?? '');
+    const reported =
+      isReported && content?.material && content.hex ? describedAs(content.material, content.hex) : undefined;
     return {
       slot,
       label: tray?.label ?? String(slot),
@@ -147,9 +194,47 @@ export function slotStates(
       linked,
       inDoubt: isContradicted || (linked?.spool.doubt ?? null) !== null,
       empty,
-      content: linked && !isContradicted ? contentOf(linked.filament) : reportedContent(tray),
+      content,
+      isStated: stated !== undefined,
+      unrecorded: empty ? undefined : (stated ?? reported),
     };
   });
+}
+
+/** A printer's slots, as the records have them. */
+export const recordedSlots = ({ spools, filaments }: Pick<Shop, 'spools' | 'filaments'>, printer: Printer) =>
+  slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
+    const spool = spools.get(id);
+    const filament = filaments.get(spool?.filament ?? '');
+    return spool && filament && { spool, filament };
+  });
+
+/** Each slot's `unrecorded` filament, as the records have it. */
+export const unrecordedIn = (printer: Printer) =>
+  slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, () => undefined).map(
+    ({ unrecorded }) => unrecorded,
+  );
+
+/** A spool holder beside other slots reports what was last entered, even when it is empty. */
+export const isIdleHolder = (tray: TrayFacts | undefined, slots: readonly unknown[]): boolean =>
+  tray?.external === true && tray.loaded !== true && slots.length > 1;
+
+/** Whether a slot may hold filament that nobody has described. */
+export const isBlank = ({ linked, content, empty, tray }: SlotState, slots: readonly SlotState[]): boolean =>
+  linked === undefined && content === null && !empty && !isIdleHolder(tray, slots);
+
+/** Whether a spool that the records have on the shelf may be in the slot. If not, nobody is asked which spool it holds. */
+export function mayHoldShelved(
+  { tray, isStated }: SlotState,
+  spools: Iterable<Spool>,
+  filamentOf: (id: Id) => Filament | undefined,
+): boolean {
+  if (isStated) return false;
+  for (const spool of spools) {
+    const filament = spool.printer === null && !spool.retired ? filamentOf(spool.filament) : undefined;
+    if (filament && (!tray || tray.loaded === false || !disagrees(tray, { spool, filament }))) return true;
+  }
+  return false;
 }
 
 /**

@@ -67,6 +67,19 @@ describe('a start in another filament', () => {
     expect(books(shop)).toEqual({ order: {}, stock: { 'PLA-CF/black': 4 }, waiting: 1 });
   });
 
+  it.each([
+    ['Black', BLACK_ORDER],
+    ['Pink', PINK_STOCK],
+  ])('credits the colour of a slot without a spool: %s', (colour, expected) => {
+    const shop = ordered(4).do({
+      type: 'printer.setFilament',
+      id: 'P1',
+      filament: { material: 'PLA', colour },
+    });
+    shop.do({ type: 'job.start', id: J1, printer: 'P1', spools: [{ tool: 0, slot: 1 }], anyway: true });
+    expect(books(shop.do({ type: 'job.finish', id: J1 }))).toEqual(expected);
+  });
+
   it('is undone step by step', () => {
     const shop = ordered(4).start(J1, PINK);
     const start = shop.lastActivity();

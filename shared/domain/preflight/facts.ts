@@ -1,6 +1,6 @@
 /** The shop as preflight sees it. It caches what the queue would otherwise work out for every job and printer. */
 import { distinct, lowestBy, sumBy } from '../../lib/arrays.ts';
-import { Allocation, type Inventory } from '../jobs/allocation.ts';
+import { Allocation, type Inventory, keepsSpools } from '../jobs/allocation.ts';
 import { inventoryOf } from '../jobs/reservations.ts';
 import { bestFor, chooseVariant, type Variant, variantsOf } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
@@ -38,6 +38,7 @@ export type Compatibility = Readonly<{ requirements: Requirements; blockers: rea
 export class ShopFacts {
   readonly finder: SpoolFinder;
   readonly records: Records;
+  readonly keepsSpools: boolean;
   readonly #statuses: Statuses | undefined;
   readonly #printers = new Map<Printer, PrinterFacts>();
   #allocation: Allocation | null = null;
@@ -51,6 +52,7 @@ export class ShopFacts {
   constructor(records: Records, statuses?: Statuses) {
     this.records = records;
     this.#statuses = statuses;
+    this.keepsSpools = keepsSpools(records);
     this.finder = new SpoolFinder(records);
   }
 

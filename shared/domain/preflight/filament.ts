@@ -2,9 +2,9 @@
 import { materialFamily } from '../filaments/matching.ts';
 import { compareMaterials, familyOf } from '../filaments/materials.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
-import { type Content, reportedContent, type SlotState } from '../machines/slot-states.ts';
+import type { Content } from '../machines/slot-states.ts';
 import type { BlockerOf } from './schema.ts';
-import { canFeed, type ToolNeed } from './requirements.ts';
+import type { ToolNeed } from './requirements.ts';
 import { colourSuits } from '../jobs/suitability.ts';
 
 /**
@@ -29,22 +29,8 @@ export function contentBlockers(
   return blockers;
 }
 
-const allows = ({ materials }: Printer, family: string) =>
-  materials.length === 0 || materials.some((allowed) => materialFamily(allowed) === family);
-
-export const isAllowed = (printer: Printer, filament: Filament): boolean =>
-  printer.materials.length === 0 || allows(printer, familyOf(filament));
-
-/** Whether a slot whose spool is not known reports all that a tool asks for, so that it only needs a spool linked. */
-export function reportsFilament(printer: Printer, need: ToolNeed, slot: SlotState): boolean {
-  const { linked, inDoubt, tray } = slot;
-  if ((linked && !inDoubt) || need.entry.spool !== null || !canFeed(need, slot)) return false;
-  // A spool holder reports what was last entered, even when it is empty.
-  if (tray?.external && tray.loaded !== true && printer.slots > 1) return false;
-  const content = reportedContent(tray);
-  if (!content?.material || (need.entry.colourRequired && content.hex === null)) return false;
-  return allows(printer, content.material) && contentBlockers(need, content, true).length === 0;
-}
+export const isAllowed = ({ materials }: Printer, filament: Filament): boolean =>
+  materials.length === 0 || materials.some((allowed) => materialFamily(allowed) === familyOf(filament));
 
 /** Whether a spool is physically in use in a printer other than this one. */
 export const isPrintingElsewhere = (spool: Spool, printer: string): boolean =>

@@ -2,7 +2,7 @@
 import { distinctBy } from '../../lib/arrays.ts';
 import { colourDistance } from '../filaments/matching.ts';
 import type { Job, Print, Printer } from '../model.ts';
-import { contentOf, type SlotState, type SpoolWithFilament } from '../machines/slot-states.ts';
+import { contentOf, isBlank, type SlotState, type SpoolWithFilament } from '../machines/slot-states.ts';
 import type { SpoolReservation } from '../prints/schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
@@ -11,7 +11,7 @@ import { isHard } from './blockers.ts';
 import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import { contentBlockers, isAllowed } from './filament.ts';
-import { hasColour } from '../jobs/suitability.ts';
+import { filamentSuits, hasColour } from '../jobs/suitability.ts';
 import { costOf, isUsable, mayAlreadyHold, type Option, OptionChecker, productOf } from './options.ts';
 import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 
@@ -19,7 +19,7 @@ import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 export type MappedMaterial = Readonly<{
   tool: number;
   weightMg: number;
-  /** The spool to charge. Null if no spool is suitable, or if `slot` has no spool that can be trusted. */
+  /** The spool to charge. Null if no spool is suitable, or if `slot` has none, or none that can be trusted. */
   spool: Id | null;
   /** The slot that holds the filament. Null if it is not in this printer yet. */
   slot: number | null;
@@ -106,7 +106,8 @@ class Mapper {
       // The file for this printer may need less than the job's own.
       const hasStock = !isShort || variant.materials !== this.#job.materials;
       if (hasStock && !isFixed) this.#mapLoaded();
-      for (const need of this.#unmapped()) this.#accept(this.#bestOption(need, hasStock));
+      for (const need of this.#unmapped())
+        this.#accept(this.#bestOption(need, hasStock) ?? this.#fromBlank(need));
     }
     return this.#result(isShort);
   }
@@ -138,23 +139,17 @@ class Mapper {
   }
 
   /**
-   * Maps materials to loaded spools without blockers: required colours first, then the nearest colours, then the
-   * file's own filament profile. Different colours share a spool only as a last resort, in `#bestOption`.
+   * Maps materials to loaded filament without blockers: required colours first, then the nearest colours, then spools
+   * on record, then the file's own filament profile. Different colours share a spool only as a last resort, in `#bestOption`.
    */
   #mapLoaded(): void {
     const pairs = [];
     for (const need of this.#unmapped())
-      for (const { spool, distance } of this.#facts.finder.loadedIn(this.#printer, need.entry)) {
-        const slot = this.#slots[(spool.slot ?? 0) - 1];
+      for (const { spool, slot, distance } of this.#loadedFor(need)) {
         if (slot === undefined || !canFeed(need, slot) || this.#isReloaded(slot)) continue;
         const otherProfile = Number(slot.tray?.profileId !== need.stated?.profileId);
-        pairs.push({
-          need,
-          slot,
-          distance,
-          otherProfile,
-          runsOut: Number(freeOn(spool) < need.entry.weightMg),
-        });
+        const runsOut = spool ? Number(freeOn(spool) < need.entry.weightMg) : 0.5;
+        pairs.push({ need, slot, distance, otherProfile, runsOut });
       }
     pairs.sort(
       (a, b) =>
@@ -171,6 +166,31 @@ class Mapper {
     }
   }
 
+  #loadedFor({ entry }: ToolNeed) {
+    const spools = this.#facts.finder
+      .loadedIn(this.#printer, entry)
+      .map(({ spool, distance }) => ({ spool, slot: this.#slots[(spool.slot ?? 0) - 1], distance }));
+    const unrecorded = this.#slots.flatMap((slot) => {
+      const { unrecorded: filament } = slot;
+      if (!filament || !filamentSuits(entry, filament)) return [];
+      return {
+        spool: null,
+        slot,
+        distance: entry.colour === null ? 0 : colourDistance(entry.colour, filament),
+      };
+    });
+    return [...spools, ...unrecorded];
+  }
+
+  /** A person may print from a slot that nobody has described. A shop that keeps spools is advised to load one instead. */
+  #fromBlank(need: ToolNeed): Option | undefined {
+    if (this.#options.shelf && this.#facts.keepsSpools) return undefined;
+    const slots = this.#slots.filter(
+      (slot) => canFeed(need, slot) && isBlank(slot, this.#slots) && !this.#isReloaded(slot),
+    );
+    return this.#cheapest(slots.map((slot) => this.#checker.fromSlot(need, slot)));
+  }
+
   /** Prefers the right filament in place, then the right filament elsewhere, then the least wrong one in place. */
   #bestOption(need: ToolNeed, hasStock: boolean): Option | undefined {
     const { isFixed, file } = this.#requirements;
@@ -179,13 +199,13 @@ class Mapper {
     const { shelf = false } = this.#options;
     const loaded = this.#facts.finder.loadedIn(this.#printer, need.entry);
     const isSuitable = ({ linked }: SlotState) => loaded.some(({ spool }) => spool === linked?.spool);
-    // Without a file, nothing says that a person means to print from a slot with other filament.
+    // Without a file, nothing says that a person means to print from another spool.
     const slots = this.#slots.filter(
       (slot) =>
         canFeed(need, slot) &&
         this.#checker.holdsFilament(slot) &&
         !this.#isReloaded(slot) &&
-        (file !== undefined || isSuitable(slot)),
+        (file !== undefined || slot.linked === undefined || isSuitable(slot)),
     );
     const misplaced = loaded.filter(({ spool }) => !slots.some(({ linked }) => linked?.spool === spool));
     const isAllWrong =

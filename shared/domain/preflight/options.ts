@@ -7,6 +7,7 @@ import {
   contentOf,
   contradicts,
   hasOtherTag,
+  isIdleHolder,
   reportedContent,
   type SlotState,
   type SpoolWithFilament,
@@ -58,16 +59,15 @@ export class OptionChecker {
   }
 
   /** Whether anything is known to be in the slot, or to be missing from the only slot that a tool has. */
-  holdsFilament({ linked, content, empty, tray }: SlotState): boolean {
-    if (linked !== undefined) return true;
+  holdsFilament({ linked, unrecorded, content, empty, tray }: SlotState): boolean {
+    if (linked ?? unrecorded) return true;
     if (this.#requirements.isFixed) return content !== null || tray?.loaded === true;
-    // A spool holder has no sensor, and reports what was last entered even when it is empty.
-    return content !== null && !empty && (!tray?.external || this.#slots.length === 1);
+    return content !== null && !empty && !isIdleHolder(tray, this.#slots);
   }
 
   /** Checks what a slot holds, whether or not it can feed the tool. */
   fromSlot(need: ToolNeed, slot: SlotState): Option {
-    const { linked, content, inDoubt, tray } = slot;
+    const { linked, unrecorded, content, inDoubt, tray } = slot;
     const { tool, colour, spool: assigned } = need.entry;
     const { label } = slot;
     // A holder's sensor may sit behind the extruder, so a holder with a linked spool does not count as empty.
@@ -79,18 +79,21 @@ export class OptionChecker {
       const recorded = productOf(contentOf(linked.filament));
       blockers.push({ code: 'slotInDoubt', tool, slot: label, linked: recorded, has: has && productOf(has) });
     }
+    const trusted = inDoubt ? undefined : (linked?.filament ?? unrecorded);
     const namesSlot = this.#requirements.file !== undefined && this.#slots.length > 1;
     for (const { code, wants, has } of content
       ? contentBlockers(need, content, this.#requirements.isSent)
       : []) {
       // The printer and the spool may each describe one colour in their own way, unless a person has overruled the printer.
       const isReported = code === 'colour' && colour !== null && lowerCase(colour) === tray?.colourHex;
-      if (isReported && !(linked && !inDoubt && contradicts(tray, linked.filament))) continue;
+      if (isReported && !(trusted && contradicts(tray, trusted))) continue;
       blockers.push(namesSlot ? { code, wants, has, tool, slot: label } : { code, wants, has });
     }
     if (assigned !== null && assigned !== linked?.spool.id)
       blockers.push({ code: 'otherSpool', spool: assigned });
-    if (linked === undefined) blockers.push({ code: 'unlinked', tool, slot: label });
+    if (!linked && !unrecorded) blockers.push({ code: 'unlinked', tool, slot: label });
+    if (unrecorded && !isAllowed(this.#printer, unrecorded))
+      blockers.push({ code: 'notAllowed', material: unrecorded.material });
     const parts = linked === undefined || inDoubt ? [] : this.#draw(need, linked, blockers);
     return { need, slot, content, parts, blockers };
   }
@@ -142,7 +145,7 @@ export class OptionChecker {
       return placed({ code: 'wrongSlot', tool, slot: into, wants, from: slot.label, connected: isSent });
     if (!isSent || found === undefined) return placed();
     const present = loadInto?.content ?? null;
-    const isReplaced = loadInto?.linked !== undefined;
+    const isReplaced = loadInto?.linked !== undefined || loadInto?.isStated === true;
     const certain =
       loadInto === undefined ||
       loadInto.empty ||

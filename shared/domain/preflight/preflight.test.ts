@@ -362,8 +362,8 @@ describe('mapped tools', () => {
       expect(start(shopWith({ machine: ams(facts) }), { anyway: true, ...choice })).not.toBe('accepted');
   });
 
-  it('lets only a person start from a tray without a linked spool', () => {
-    const shop = shopWith({ machine: ams({ material: 'PETG' }, black), loaded: [] });
+  it('lets only a person start from a tray without a spool or a colour', () => {
+    const shop = shopWith({ machine: ams({ material: 'PETG' }, {}), loaded: [] });
     expect(verdict(shop)).toEqual(['manual unlinked']);
     expect(dispatch(shop)).toBe(false);
     expect(start(shop)).toBe('accepted');

@@ -2,9 +2,10 @@
  * Decides whether a job's plate can print on a printer, and from which slots. The screens, the planner, `job.start` and
  * the owner's last check all ask here, and nothing else decides what fits. See docs/development/preflight.md.
  */
+import { filamentSuits } from '../jobs/suitability.ts';
 import { variantWithFile } from '../jobs/variants.ts';
 import type { Job, Printer } from '../model.ts';
-import { type Content, contentOf } from '../machines/slot-states.ts';
+import { type Content, contentOf, unrecordedIn } from '../machines/slot-states.ts';
 import type { TrayFacts } from '../machines/schema.ts';
 import type { AttemptedPrint } from '../prints/schema.ts';
 import { recordBlockers } from './availability.ts';
@@ -12,7 +13,7 @@ import { acceptanceKey, severityOf } from './blockers.ts';
 import type { Blocker } from './schema.ts';
 import type { ShopFacts } from './facts.ts';
 import { type Mapping, type MappingOptions, mapTools } from './mapping.ts';
-import { canFeed, type Requirements } from './requirements.ts';
+import { canFeed, type Requirements, type ToolNeed } from './requirements.ts';
 
 export type Preflight = Omit<Mapping, 'blockers'> &
   Readonly<{
@@ -71,16 +72,17 @@ function settlingSlots(
   { mapping }: Mapping,
 ): Blocker[] {
   const { unsettled, statusBlockers } = facts.about(printer);
+  const suits = ({ entry }: ToolNeed, slot: number) => {
+    const unrecorded = unrecordedIn(printer)[slot - 1];
+    return unrecorded
+      ? filamentSuits(entry, unrecorded)
+      : facts.finder
+          .loadedIn(printer, entry)
+          .some(({ spool }) => spool.slot === slot && spool.doubt === null);
+  };
   const mightUse = ({ slot, loaded }: TrayFacts) =>
     mapping.some((mapped) => mapped.slot === slot) ||
-    tools.some(
-      (need) =>
-        loaded !== false &&
-        canFeed(need, { slot }) &&
-        facts.finder
-          .loadedIn(printer, need.entry)
-          .some(({ spool }) => spool.slot === slot && spool.doubt === null),
-    );
+    tools.some((need) => loaded !== false && canFeed(need, { slot }) && suits(need, slot));
   const tray = statusBlockers.length === 0 ? unsettled.find(mightUse) : undefined;
   return tray ? [{ code: 'settling', slot: tray.label }] : [];
 }

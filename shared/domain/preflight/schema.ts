@@ -86,6 +86,7 @@ export const Blocker = z.discriminatedUnion('code', [
   of('noFilament', { tool: number.optional() }),
   /** `has` is what the printer reports, if that differs from the `linked` spool. */
   of('slotInDoubt', { ...InSlot, linked: Product, has: Product.nullable() }),
+  /** The slot has no spool, and its material or colour is not known. */
   of('unlinked', InSlot),
   /** The slot's spool is no longer the one with which the print was started. */
   of('slotChanged', InSlot),

@@ -260,6 +260,8 @@ export const PRINTER_ACTIONS = [
   'print.cancel',
   'printer.confirm',
   'printer.refill',
+  'printer.setFilament',
+  'printer.clearFilament',
   'printer.fault',
   'printer.release',
   'printer.confirmSpool',

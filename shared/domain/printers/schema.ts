@@ -15,6 +15,9 @@ const Nozzles = z.array(Nozzle).max(16, 'must be at most 16 nozzles');
 const Models = z.array(requiredLine(80)).max(20, 'must be at most 20').transform(distinct);
 const Materials = z.array(MaterialName).max(40, 'must be at most 40 materials').transform(distinct);
 
+/** A person's word on what a slot without a spool holds. */
+const StatedFilament = z.strictObject({ slot: Count, material: z.string(), colour: z.string() }).readonly();
+
 export const printerFields = {
   id: managed(z.string(), { csv: ['ID', 'printer', 'printer id', 'printer_id'] }),
   name: input(line(64).default(''), {
@@ -70,6 +73,11 @@ export const printerFields = {
   loaded: managed(z.array(z.string().nullable()).default([]), {
     description: 'The spool in each slot. Trailing empty slots are omitted.',
     derived: true,
+  }),
+  stated: managed(z.array(StatedFilament).default([]), {
+    description: 'What people have said that slots without a spool hold. See `printer.setFilament`.',
+    derived: true,
+    since: 1,
   }),
   print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
   /** The fault is not part of the connection, so that removing the connection does not release the printer. */

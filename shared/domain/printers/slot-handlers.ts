@@ -1,14 +1,16 @@
-/** Command handlers that say which spool a slot holds. */
+/** Command handlers that say what a slot holds. */
 import { z } from 'zod';
 import { colourName } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
-import { accept, ById, command, edit, NO_PARAMS, notFound, refuse } from '../handler.ts';
+import { filamentFields, MaterialName } from '../filaments/schema.ts';
+import { accept, ById, command, edit, NO_PARAMS, notFound, refuse, retired } from '../handler.ts';
 import { PositiveMg, Slots } from '../quantities.ts';
 import { confirmSpool, createSpool, placeSpool } from '../spools/handlers.ts';
 import { NO_LINK } from '../spools/schema.ts';
 import { Id, inIdOrder } from '../text.ts';
-import { reportedContent } from '../machines/slot-states.ts';
-import { slotOf, spoolIn } from '../slots/slots.ts';
+import type { Draft } from '../state/draft.ts';
+import { mayHoldShelved, reportedContent, statedIn } from '../machines/slot-states.ts';
+import { slotOf, slotsIn, spoolIn, unload } from '../slots/slots.ts';
 
 const USUAL_SPOOL_MG = 1_000_000;
 
@@ -66,6 +68,68 @@ export const addSpoolFromTray = command(
     return created.ok ? linkSpool.handle(draft, { id: created.id, printer, slot }, meta) : created;
   },
 );
+
+export const setFilament = command(
+  {
+    permission: 'filament.manage',
+    summary: 'Say what a slot holds, without a spool record. It unloads the slot’s spool.',
+    sets: ['printers.stated'],
+  },
+  ById.extend({
+    slot: Slots.default(1),
+    filament: z
+      .object({ material: MaterialName, colour: filamentFields.colour.schema })
+      .nullable()
+      .meta({ description: 'The colour is a name or `#rrggbb`. Null takes back what was said.' }),
+  }),
+  (draft, { id, slot, filament }) => {
+    const printer = draft.get('printers', id);
+    if (printer === undefined) return notFound('printers', id);
+    if (printer.retired) return retired('printers', id);
+    if (slot > printer.slots)
+      return refuse({ code: 'noSuchSlot', params: { printer: id, slots: printer.slots } });
+    const spool = filament && spoolIn(draft, id, slot);
+    if (spool?.printingMg) return refuse({ code: 'printing', params: { kind: 'spool', id: spool.id } });
+    if (spool) unload(draft, spool.id, '');
+    const others = printer.stated.filter((one) => one.slot !== slot);
+    draft.event = filament
+      ? { action: 'printer.setFilament', printer: id, note: `${filament.material} ${filament.colour}` }
+      : { action: 'printer.clearFilament', printer: id, note: '' };
+    return edit(draft, 'printers', id, { stated: filament ? [...others, { slot, ...filament }] : others });
+  },
+);
+
+/**
+ * Call after each command. It ends what people have said about slots that have changed, and notes for a new print which
+ * slots have no spool by choice.
+ */
+export function reviewSlots(draft: Draft): void {
+  for (const { table, id, before } of [...draft.touched()]) {
+    if (table === 'prints' && before === undefined) noteSlots(draft, id);
+    const printer = table === 'printers' ? draft.get(table, id) : undefined;
+    if (table !== 'printers' || !printer?.stated.length) continue;
+    const stated = printer.stated.filter(({ slot }) => {
+      const [old, tray] = [before, printer].map((one) =>
+        one?.connection?.machine.trays.find((each) => each.slot === slot),
+      );
+      return slot <= printer.slots && !printer.loaded[slot - 1] && statedIn(printer, slot, old, tray);
+    });
+    if (stated.length < printer.stated.length) edit(draft, table, id, { stated });
+  }
+}
+
+function noteSlots(draft: Draft, id: Id): void {
+  const slots = slotsIn(draft, draft.get('prints', id)?.printer ?? '');
+  const filamentOf = (filament: Id) => draft.get('filaments', filament);
+  const chosen = slots.filter(
+    (slot) => !slot.linked && !mayHoldShelved(slot, draft.all('spools'), filamentOf),
+  );
+  if (chosen.every(({ empty }) => empty) && chosen.length < slots.length) return;
+  const isEvery = slots.every((slot) => chosen.includes(slot) || (slot.empty && !slot.linked));
+  edit(draft, 'prints', id, {
+    withoutSpool: [...chosen.map(({ slot }) => slot), ...(isEvery ? [null] : [])],
+  });
+}
 
 /** The owner has told the printer what a slot holds, or has given up. */
 export const recordTraySet = command(

@@ -9,13 +9,14 @@ import type { UsageQuestion } from './usage-schema.ts';
  * it.
  */
 export function usageQuestions(print: Print): UsageQuestion[] {
-  const { outcome, usage, attempt, outside, reviewed } = print;
+  const { outcome, usage, attempt, outside, reviewed, withoutSpool } = print;
   const hasRun = outside !== null || (attempt !== null && usage.length > 0);
   if (outcome === 'running' || reviewed) return [];
   const questions: UsageQuestion[] = disputesSpool(print) ? ['reportedSpool'] : [];
   if (!hasRun) return questions;
   if (isBetter('computed', worstSource(usage))) questions.push('amount');
-  if (usage.some(({ spool, usedMg }) => spool === null && usedMg > 0)) questions.push('spool');
+  if (usage.some(({ spool, slot, usedMg }) => spool === null && usedMg > 0 && !withoutSpool.includes(slot)))
+    questions.push('spool');
   if (outcome === 'unknown') questions.push('outcome');
   return questions;
 }

@@ -170,6 +170,11 @@ export const printFields = {
     description: 'What Spoolman clients have reported for it, whether or not that is what was booked.',
     derived: true,
   }),
+  withoutSpool: managed(z.array(Count.nullable()).default([]), {
+    description: 'The slots for which no spool is asked. Null stands for a slot that is not known.',
+    derived: true,
+    since: 1,
+  }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
   photoAt: managed(z.number().nullable().default(null), {
     description: 'When its photo was taken, or null. The photo may since have made room for newer ones.',

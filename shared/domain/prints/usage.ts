@@ -18,7 +18,10 @@ export const countedMg = ({ usedMg, earlier }: Pick<PrintMaterial, 'usedMg' | 'e
 
 /** A material's expected usage from its current spool and the ones that follow. */
 export const expectedUsageMg = (material: PrintMaterial) =>
-  countedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
+  // Nothing is reserved for filament without a spool.
+  material.spool === ''
+    ? Math.max(0, material.weightMg - sumBy(material.earlier, 'usedMg'))
+    : countedMg(material) + material.plannedMg + sumBy(material.next, 'plannedMg');
 
 /** What has been deducted from each spool, by material and then in order of use. */
 export const usageBySpool = ({ materials }: Pick<Print, 'materials'>): readonly SpoolUsage[] =>

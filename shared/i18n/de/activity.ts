@@ -105,6 +105,8 @@ export const activity: Translation<typeof english> = {
         switchOff: '{{printer}} im Leerlauf ausgeschaltet',
         wake: '{{printer}} für {{name}} eingeschaltet',
         refill: '{{printer}} für weitere unbeaufsichtigte Drucke vorbereitet',
+        setFilament: 'das Filament in {{printer}} eingetragen: {{name}}',
+        clearFilament: 'Filament aus {{printer}} herausgenommen',
         recognise: 'bestätigt, dass {{printer}} die Adresse {{name}} hat',
         fault: '{{printer}} nach einer Störung gesperrt',
         release: '{{printer}} nach einer Störung freigegeben',

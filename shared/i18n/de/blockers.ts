@@ -70,7 +70,7 @@ export const blockers: Translation<typeof english> = {
   slotInDoubt: 'in Platz {{slot}} liegt vielleicht nicht mehr {{linked}}',
   slotDiffers: 'Platz {{slot}} meldet {{has}}, eingetragen ist {{linked}}',
   slotChanged: 'die Spule in Platz {{slot}} wurde gewechselt',
-  unlinked: 'die Spule in Platz {{slot}} ist nicht bekannt',
+  unlinked: 'das Filament in Platz {{slot}} ist nicht bekannt',
   wrongSlot: '{{wants}} liegt in Platz {{from}}, der Werkzeug {{tool}} nicht versorgt',
   notLoaded: '{{wants}} ist nicht eingelegt',
   notLinked: '{{wants}} in Platz {{slot}} ist nicht zugeordnet',
@@ -115,7 +115,7 @@ export const blockers: Translation<typeof english> = {
     noFilament: 'Filament laden',
     slotInDoubt: 'Die Spule in Platz {{slot}} bestätigen',
     slotChanged: 'Erneut starten',
-    unlinked: 'Die Spule in Platz {{slot}} auswählen',
+    unlinked: 'Angeben, was in Platz {{slot}} ist',
     shortfall: 'Filament zum Bestand hinzufügen',
   },
 };

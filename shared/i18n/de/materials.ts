@@ -24,7 +24,6 @@ export const materials: Translation<typeof english> = {
   moveInto: 'Von Platz {{from}} in Platz {{slot}} umsetzen',
   noSpool: 'Keine Spule',
   emptySlot: 'Leer',
-  unlinked: '{{product}}, Spule unbekannt',
   unknown: 'Unbekanntes Filament',
   loadFirst: 'Zuerst einlegen',
   runsOut: '{{spool}} ist nach {{weight}} leer; der Druck geht mit {{next}} weiter.',

@@ -52,6 +52,8 @@ export const printers: Translation<typeof english> = {
     loadSlot: 'Platz {{slot}} belegen',
     loadInto: 'Eine Spule in Platz {{slot}} einlegen',
     unload: '{{spool}} herausnehmen',
+    changeSlot: 'Das Filament in Platz {{slot}} wechseln',
+    unloadSlot: 'Platz {{slot}} leeren',
     printing: '{{spool}} druckt',
     about: 'Platz {{slot}}: {{text}}',
     doubt: {

@@ -69,6 +69,7 @@ export const tasks: Translation<typeof english> = {
     mayStart: 'Zuerst das Filament einlegen. Ein Auftrag kann sofort starten.',
     slot: 'Platz',
     new: 'Neue Spule',
+    noRecord: 'Filament ohne erfasste Spule',
     retire: 'Die alte Spule ist leer: {{spool}} ausmustern',
     anyway: 'Trotzdem verwenden',
     used: 'Von der alten Spule verbraucht (g)',

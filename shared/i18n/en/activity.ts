@@ -107,6 +107,8 @@ export const activity = {
         switchOff: 'switched {{printer}} off because it was idle',
         wake: 'switched {{printer}} on for {{name}}',
         refill: 'readied {{printer}} for more unattended prints',
+        setFilament: 'recorded the filament in {{printer}}: {{name}}',
+        clearFilament: 'took filament out of {{printer}}',
         recognise: 'confirmed that {{printer}} is at {{name}}',
         fault: 'put {{printer}} on hold after a fault',
         release: 'released {{printer}} after a fault',

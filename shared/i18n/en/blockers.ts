@@ -68,7 +68,7 @@ export const blockers = {
   slotInDoubt: 'slot {{slot}} may no longer hold {{linked}}',
   slotDiffers: 'slot {{slot}} reports {{has}}, but is recorded as {{linked}}',
   slotChanged: 'the spool in slot {{slot}} was changed',
-  unlinked: 'the spool in slot {{slot}} is not known',
+  unlinked: 'the filament in slot {{slot}} is not known',
   wrongSlot: '{{wants}} is in slot {{from}}, which does not feed tool {{tool}}',
   notLoaded: '{{wants}} is not loaded',
   notLinked: '{{wants}} in slot {{slot}} is not linked',
@@ -113,7 +113,7 @@ export const blockers = {
     noFilament: 'Load filament',
     slotInDoubt: 'Confirm the spool in slot {{slot}}',
     slotChanged: 'Start it again',
-    unlinked: 'Choose the spool in slot {{slot}}',
+    unlinked: 'Say what is in slot {{slot}}',
     shortfall: 'Add filament to the stock',
   },
 } as const;

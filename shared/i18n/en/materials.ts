@@ -22,7 +22,6 @@ export const materials = {
   moveInto: 'Move it from slot {{from}} to slot {{slot}}',
   noSpool: 'No spool',
   emptySlot: 'Empty',
-  unlinked: '{{product}}, spool not known',
   unknown: 'Unknown filament',
   loadFirst: 'Load it first',
   runsOut: '{{spool}} runs out after {{weight}}; the print continues on {{next}}.',

@@ -51,6 +51,8 @@ export const printers = {
     loadSlot: 'Load slot {{slot}}',
     loadInto: 'Load a spool into slot {{slot}}',
     unload: 'Unload {{spool}}',
+    changeSlot: 'Change the filament in slot {{slot}}',
+    unloadSlot: 'Unload slot {{slot}}',
     printing: '{{spool}} is in use',
     about: 'Slot {{slot}}: {{text}}',
     doubt: {

@@ -67,6 +67,7 @@ export const tasks = {
     mayStart: 'Load the filament first. A job may start right away.',
     slot: 'Slot',
     new: 'New spool',
+    noRecord: 'Filament without a spool record',
     retire: 'The old spool is empty: retire {{spool}}',
     anyway: 'Use it anyway',
     used: 'Used from the old spool (g)',

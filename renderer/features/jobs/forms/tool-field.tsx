@@ -38,12 +38,10 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
     (entry.spool ?? spool.id) === spool.id &&
     !contentBlockers(need, contentOf(filament), isSent).some(isHard);
   const inPrinter = slots.flatMap((slot) => {
-    const { linked, inDoubt, content, tray, empty } = slot;
+    const { linked, inDoubt, empty } = slot;
     const feeds = canFeed(need, slot);
     const known = inDoubt ? undefined : linked;
-    const isOffered = feeds
-      ? linked !== undefined || (!empty && (content !== null || tray?.loaded === true))
-      : known && accepts(known.spool, known.filament);
+    const isOffered = feeds ? linked !== undefined || !empty : known && accepts(known.spool, known.filament);
     return isOffered ? (known?.spool.id ?? slotValue(slot.slot)) : [];
   });
   const elsewhere = () =>
@@ -115,9 +113,7 @@ function formatContent(translator: Translator, { linked, inDoubt, content, empty
       free: roundedWeight(Math.max(0, freeMg(linked.spool))),
     });
   if (empty) return t('materials.emptySlot');
-  return content
-    ? t('materials.unlinked', { product: formatMaterial(translator, content) })
-    : t('materials.unknown');
+  return content ? formatMaterial(translator, content) : t('materials.unknown');
 }
 
 /** The slot that feeds a tool, and what has to be done to it first. */

@@ -4,8 +4,7 @@ import type { ReactNode } from 'react';
 import { needsFullDetail } from '#shared/attention/messages.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
-import { slotStates } from '#shared/domain/machines/slot-states.ts';
+import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { OneLine } from '../../../components/one-line.tsx';
@@ -156,14 +155,9 @@ export function Filaments({ printer }: Props) {
  * The filament in each of a printer's slots that has any. The printer's word counts where it contradicts the records.
  * `summary` names a single filament, or else the materials.
  */
-function loadedFilaments(translator: Translator, { printers, spools, filaments }: Shop, id: string) {
-  const printer = printers.get(id);
-  const find = (linked: string) => {
-    const spool = spools.get(linked);
-    const filament = filaments.get(spool?.filament ?? '');
-    return spool && filament && { spool, filament };
-  };
-  const slots = printer ? slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, find) : [];
+function loadedFilaments(translator: Translator, shop: Shop, id: string) {
+  const printer = shop.printers.get(id);
+  const slots = printer ? recordedSlots(shop, printer) : [];
   const loaded = slots.flatMap(({ slot, content, linked, inDoubt }) => {
     const filament = inDoubt ? undefined : linked?.filament;
     const shown = filament ?? content;
