@@ -177,6 +177,12 @@ describe('automatic dispatch', () => {
     expect([slotQuestions(shop, 'P1'), print('P-0002')]).toEqual([[], []]);
   });
 
+  it("takes a person's word during the print", () => {
+    const shop = shopWith(BLACK).do(spool('X'), fileJob('A'));
+    endAs(shop.do(dispatch(shop, 'A'), state('Black')), 'done');
+    expect(usageQuestions(shop.print('P-0001'))).toEqual([]);
+  });
+
   it('asks nothing about an outside print', () => {
     const shop = shopWith(BLACK);
     shop.do(reportsOf(shop, 'P1').run(true));

@@ -239,7 +239,8 @@ async function toStart(shop: RecordsApi, id: string, options: Values<'job.start'
     (await shop.preflight(id)).printers.find((row) => row.printer === printer?.id)?.mapping ?? job.materials;
   const given = async (flag: 'spool' | 'slot') =>
     options[flag] === undefined ? [] : perMaterial(`--${flag}`, splitList(options[flag]), await toolsOf());
-  const [ids, slots] = [await given('spool'), await given('slot')];
+  const ids = await given('spool');
+  const slots = await given('slot');
   const spools = (ids.length > 0 ? ids : slots).map(([tool], n) => ({
     tool,
     spool: ids[n]?.[1],

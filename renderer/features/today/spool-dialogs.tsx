@@ -260,23 +260,25 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
       {feeds.length > 1 && (
         <ChoiceField name="feed" label={t('tasks.spool.slot')} choices={choices} onPick={pickFeed} />
       )}
-      <SpoolPicker
-        key={values.feed}
-        inline
-        name="spool"
-        label={t('tasks.spool.new')}
-        others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
-        values={() => [
-          ...replacementsFor(
-            tables,
-            live,
-            feed,
-            valuesFor(Number(values.feed)).spool,
-            values.retire !== 'yes',
-          ),
-          ...(tables.spools.get(feed.from ?? '')?.printingMg ? [] : [NO_RECORD]),
-        ]}
-      />
+      {tables.spools.size > 0 && (
+        <SpoolPicker
+          key={values.feed}
+          inline
+          name="spool"
+          label={t('tasks.spool.new')}
+          others={(value) => ({ value, title: t('tasks.spool.noRecord') })}
+          values={() => [
+            ...replacementsFor(
+              tables,
+              live,
+              feed,
+              valuesFor(Number(values.feed)).spool,
+              values.retire !== 'yes',
+            ),
+            ...(tables.spools.get(feed.from ?? '')?.printingMg ? [] : [NO_RECORD]),
+          ]}
+        />
+      )}
       <FilamentFields />
       <div role="status" className="task-done">
         {mismatch && (

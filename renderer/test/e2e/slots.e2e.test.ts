@@ -69,7 +69,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   const record = async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A`)).json();
   const page = await fixture().ui.open(1);
   const card = await openPanel(page, 'A');
-  await card.locator('summary').waitFor();
+  await expectText(card, 'PETG');
 
   await seedAsOwner(url, [{ type: 'spool.move', id: 'S-white', printer: 'A', slot: 1 }]);
   await expect

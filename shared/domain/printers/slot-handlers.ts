@@ -1,5 +1,6 @@
 /** Command handlers that say what a slot holds. */
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { colourName } from '../filaments/matching.ts';
 import { familyOf } from '../filaments/materials.ts';
 import { filamentFields, MaterialName } from '../filaments/schema.ts';
@@ -95,6 +96,9 @@ export const setFilament = command(
     draft.event = filament
       ? { action: 'printer.setFilament', printer: id, note: `${filament.material} ${filament.colour}` }
       : { action: 'printer.clearFilament', printer: id, note: '' };
+    const print = draft.get('prints', printer.print ?? printer.connection?.external?.print ?? '');
+    if (print && filament)
+      edit(draft, 'prints', print.id, { withoutSpool: distinct([...print.withoutSpool, slot]) });
     return edit(draft, 'printers', id, { stated: filament ? [...others, { slot, ...filament }] : others });
   },
 );
