@@ -1,5 +1,6 @@
 /** The one authorization check. IPC, WebSocket and REST reach the workstation only through `authorize`. */
 import type { Health } from '#shared/contract/health.ts';
+import { type PrinterJournal, readJournal, readLedger, type SpoolLedger } from '#shared/contract/journal.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { MembershipAction, MembershipResult } from '#shared/contract/membership.ts';
 import { SERVICE_ROWS } from '#shared/contract/requests.ts';
@@ -48,6 +49,9 @@ export type AuthorizedWorkstation = Workstation &
     backups: Backups;
     /** Sorted. @throws Forbidden, Unauthenticated */
     secretNames: () => readonly string[];
+    /** The readable form of two private tables. Null if there is no such record. @throws Unauthenticated */
+    ledger: (spool: string) => SpoolLedger | null;
+    journal: (printer: string, limit?: number) => PrinterJournal | null;
     /**
      * Guards an action that is not a method of the workstation, such as an export.
      * @throws Forbidden, Unauthenticated
@@ -136,6 +140,14 @@ export function authorize(
       receive: async (source) => backups({ localOnly: true }).receive(source),
       inspect: async (path) => backups({ localOnly: true }).inspect(path),
       restore: async (request) => backups({ localOnly: true }).restore(request),
+    },
+    ledger(spool) {
+      demand('shop.view');
+      return readLedger(workstation.shop, spool, Date.now());
+    },
+    journal(printer, limit) {
+      demand('shop.view');
+      return readJournal(workstation.shop, printer, limit);
     },
     secretNames() {
       demand('secrets.manage');

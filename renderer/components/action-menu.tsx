@@ -8,6 +8,8 @@ import { useAllows } from '../store/access/auth-store.ts';
 
 export type MenuAction = Readonly<{
   label: string;
+  /** Tells apart actions with the same label. */
+  key?: string;
   icon: ReactNode;
   /** Secondary text beside the label. */
   hint?: string;
@@ -94,7 +96,7 @@ function Entries({ actions, choose }: Pick<ActionMenuProps, 'actions'> & Readonl
         </DropdownMenu.Portal>
       </DropdownMenu.Sub>
     ) : (
-      <Item key={entry.label} action={entry} choose={choose} />
+      <Item key={entry.key ?? entry.label} action={entry} choose={choose} />
     ),
   );
 }

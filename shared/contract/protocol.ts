@@ -33,6 +33,7 @@ import type { PageActionId } from './actions.ts';
 import { BackupAction, type BackupResult } from './backups.ts';
 import { DesktopParams, type DesktopStatus } from './desktop.ts';
 import { type ImportPreview, PlanParams, type SaveResult, SaveParams } from './import-export.ts';
+import type { PrinterJournal, SpoolLedger } from './journal.ts';
 import type { Health } from './health.ts';
 import { type CameraReply, CameraSize } from './camera.ts';
 import type { PrinterStatus } from './printer-status.ts';
@@ -141,6 +142,20 @@ export const CONNECTION_REQUESTS = {
       limit: z.int().min(1).max(MAX_PAGE),
     }),
     result: returns<Page<'jobs'>>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
+  /** Returns a spool's ledger, or null if there is no such spool. It is not pushed, so refetch on `changes`. */
+  ledger: connectionRequest({
+    params: z.object({ id: Id }),
+    result: returns<SpoolLedger | null>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
+  /** The same for a printer's journal, or its newest `limit` lines. */
+  journal: connectionRequest({
+    params: z.object({ id: Id, limit: z.int().min(1).optional() }),
+    result: returns<PrinterJournal | null>(),
     permission: 'shop.view',
     isLarge: true,
   }),

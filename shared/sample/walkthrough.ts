@@ -151,6 +151,7 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
   step('job.cancel', REPEAT_JOB, {}, 'Cancel the other job.'),
   step('printer.addSpool', PRINTER, { slot: 1 }, 'Rejected: the printer does not report its filament.'),
   step('printer.changeSpool', PRINTER, { from: SECOND, spool: FIRST }, 'Put the first spool back in.'),
+  step('spool.backdate', FIRST, { since: 'P-0002' }, 'It was in already for the failed print.'),
   step(
     'spool.link',
     SECOND,

@@ -165,6 +165,8 @@ export function createClientConnection(
     read: (params) => (workstation) => readRecord(workstation, params),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),
+    ledger: (params) => (workstation) => Promise.resolve(workstation.ledger(params.id)),
+    journal: (params) => (workstation) => Promise.resolve(workstation.journal(params.id, params.limit)),
     report: (query) => (workstation) => readReport(workstation, query, closing.signal),
     session(params) {
       const { switchUser } = session;

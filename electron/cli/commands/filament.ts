@@ -174,6 +174,12 @@ export function addSpoolCommands(program: Command, context: CliContext): void {
     message: ({ id }, { remainingMg }) => `Spool ${id} has ${formatGrams(remainingMg)} left.`,
     json: ({ remainingMg }) => ({ remainingMg }),
   });
+  action('spool.backdate', {
+    description: 'Date the load of a spool back to an earlier print.',
+    params: { since: ['--since <print>', 'ID of the first print that the spool fed'] },
+    message: ({ id }, { remainingMg }) => `Spool ${id} has ${formatGrams(remainingMg)} left.`,
+    json: ({ remainingMg }) => ({ remainingMg }),
+  });
 }
 
 async function addSpools({ writer, printSuccess }: CliContext, values: SpoolValues): Promise<void> {

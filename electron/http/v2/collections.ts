@@ -1,4 +1,5 @@
 /** The collections of `/api/v2` and record lookup. */
+import { presentPrint } from '#shared/contract/journal.ts';
 import { formatSnippetWarning } from '#shared/contract/snippet-warning.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { KindName } from '#shared/contract/v2.ts';
@@ -8,10 +9,6 @@ import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import { byFile } from '#shared/domain/state/keys.ts';
 import { isDue } from '#shared/domain/maintenance/due.ts';
 import { getPrinterState } from '#shared/domain/printers/state.ts';
-import { worstSource } from '#shared/domain/prints/usage.ts';
-import { nameOfPrint } from '#shared/domain/prints/names.ts';
-import { usageQuestions } from '#shared/domain/prints/questions.ts';
-import { jobOf } from '#shared/reports/report.ts';
 import { getSpoolState } from '#shared/domain/spools/warning.ts';
 
 /** The record type of each collection. */
@@ -43,10 +40,6 @@ export function printerDisplayState(printer: Records['printers']) {
   return state === 'free' ? 'idle' : state;
 }
 
-/** A print's `source`. */
-export const printSource = ({ outcome, usage }: Records['prints']) =>
-  outcome === 'running' ? null : worstSource(usage);
-
 /** Adds the `part` of each plate. */
 export function presentFile({ index, parts }: State, file: Records['files']) {
   const ids = [...index.find('parts', byFile(file.id))];
@@ -61,11 +54,7 @@ export function present(shop: State, kind: KindName, record: object): object {
     const task = record as Records['tasks'];
     return { ...task, due: isDue(task, shop.printers.get(task.printer), Date.now()) };
   }
-  if (kind === 'prints') {
-    const print = record as Records['prints'];
-    const name = nameOfPrint(shop, print, jobOf(shop, print));
-    return { ...print, name, source: printSource(print), questions: usageQuestions(print) };
-  }
+  if (kind === 'prints') return presentPrint(shop, record as Records['prints']);
   if (kind === 'files') return presentFile(shop, record as Records['files']);
   if (kind === 'printers') {
     const printer = record as Records['printers'];

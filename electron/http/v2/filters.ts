@@ -1,4 +1,5 @@
 /** List filters, one per field. An empty value matches an unset field. */
+import { printSource } from '#shared/contract/journal.ts';
 import { z } from 'zod';
 import { type KindName, PRINTER_STATES } from '#shared/contract/v2.ts';
 import { ENTITY_TABLES } from '#shared/domain/entities.ts';
@@ -7,7 +8,7 @@ import { isSamePart } from '#shared/domain/parts/plates.ts';
 import { bySku } from '#shared/domain/state/keys.ts';
 import { ORDER_STATES } from '#shared/domain/orders/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
-import { printerDisplayState, printSource, type Records } from './collections.ts';
+import { printerDisplayState, type Records } from './collections.ts';
 import { getSpoolState, isLowStock, SPOOL_STATES } from '#shared/domain/spools/warning.ts';
 import { SOURCES } from '#shared/domain/prints/usage-schema.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';

@@ -97,6 +97,7 @@ describe('OpenAPI document', () => {
       'Filament',
       'File',
       'Job',
+      'JournalRow',
       'Order',
       'Part',
       'Print',

@@ -2,8 +2,10 @@
 import { z } from 'zod';
 import { AttentionList } from '#shared/attention/response.ts';
 import { DispatchStatus, JobForecasts } from '#shared/contract/dispatch.ts';
+import { PrinterJournal, SpoolLedger } from '#shared/contract/journal.ts';
 import { JobPreflight } from '#shared/contract/preflight.ts';
 import { type KindName, pageSchema, RECORDS, Settings } from '#shared/contract/v2.ts';
+import { MAX_ROWS } from '#shared/domain/journal/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { FastifyReply } from 'fastify';
@@ -48,6 +50,10 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
 
 const pageResponses = (item: z.ZodType) => ({ 200: pageSchema(item), ...problems() });
 
+function throwNotFound(kind: (typeof KIND_OF)[KindName], id: string): never {
+  throw refusalToHttpError({ code: 'notFound', params: { kind, id } });
+}
+
 export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>): void {
   const enqueue = createListQueue(changes);
   const sendPage = async <Query extends z.output<typeof ReadQuery>>(
@@ -89,10 +95,7 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
       handler: async ({ workstation, params: { id }, query }, reply) => {
         if (kind === 'orders') return sendPage(reply, query, () => readOrder(workstation, id));
         await awaitConsistency(workstation, query.consistency);
-        const found = findRecord(workstation.shop, kind, id);
-        if (found === undefined)
-          throw refusalToHttpError({ code: 'notFound', params: { kind: KIND_OF[kind], id } });
-        return found;
+        return findRecord(workstation.shop, kind, id) ?? throwNotFound(KIND_OF[kind], id);
       },
     });
   }
@@ -170,8 +173,35 @@ export function registerReads(app: ZodApp, changes: Pick<Workstation, 'watch'>):
     handler: async ({ workstation, params: { id }, query }) => {
       await awaitConsistency(workstation, query.consistency);
       const job = workstation.shop.jobs.get(id) ?? workstation.shop.archive.jobs.get(id);
-      if (job === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'job', id } });
-      return readPreflight(workstation, job);
+      return readPreflight(workstation, job ?? throwNotFound('job', id));
+    },
+  });
+
+  app.get('/api/v2/spools/:id/ledger', {
+    schema: {
+      summary: "Explain a spool's weight: its loads, prints, weighings and other use, each with the balance.",
+      description: `Only the last ${MAX_ROWS} rows are kept. Older ones are part of \`openingMg\`.`,
+      params: IdParams,
+      querystring: ReadQuery,
+      response: { 200: SpoolLedger, ...problems(404) },
+    },
+    handler: async ({ workstation, params: { id }, query }) => {
+      await awaitConsistency(workstation, query.consistency);
+      return workstation.ledger(id) ?? throwNotFound('spool', id);
+    },
+  });
+
+  app.get('/api/v2/printers/:id/journal', {
+    schema: {
+      summary: 'List what happened to a printer: loads, prints, weighings and times when it was not watched.',
+      description: `Only the last ${MAX_ROWS} rows are kept.`,
+      params: IdParams,
+      querystring: ReadQuery,
+      response: { 200: PrinterJournal, ...problems(404) },
+    },
+    handler: async ({ workstation, params: { id }, query }) => {
+      await awaitConsistency(workstation, query.consistency);
+      return workstation.journal(id) ?? throwNotFound('printer', id);
     },
   });
 

@@ -222,6 +222,13 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
     : translator.t('usage.phrases.settled', { phrase: message, id: printName(idOf(activity, 'prints')) });
 };
 
+const backdated: ActionFormatter = ({ translator }, activity) => {
+  const prints = activity.changes.filter(({ table, after }) => table === 'prints' && after?.usage);
+  const [was = [], is = []] = [prints[0]?.before, prints[0]?.after].map((side) => spoolsOf(side?.usage));
+  const id = is.find((spool, index) => spool !== was[index]) ?? idOf(activity, 'spools');
+  return translator.t('usage.phrases.backdated', { id: spoolName(translator, id), count: prints.length });
+};
+
 const corrected: ActionFormatter = ({ translator }, activity) => {
   const change = find(activity, 'prints');
   const detail = change ? formatFieldChanges(translator, change) : '';
@@ -280,7 +287,7 @@ const maintained: ActionFormatter = (context, activity) => {
   });
 };
 
-/** The spools in a print's logged `materials`. */
+/** The spools in a print's logged `materials` or `usage`. */
 const spoolsOf = (materials: unknown = []) =>
   (materials as readonly PrintMaterial[]).map(({ spool }) => spool);
 
@@ -429,6 +436,7 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.edit': edited('spools'),
   'folder.import': importedFromFolder,
   'spool.weigh': weighed,
+  'spool.backdate': backdated,
   'spool.move': moved,
   'spool.link': moved,
   'printer.changeSpool': replacedSpool,

@@ -3,7 +3,12 @@ import type { Activity, Shop } from '#shared/domain/model.ts';
 import { isUnchanged } from '#shared/domain/activity/activity.ts';
 import { isCorrection } from '#shared/domain/undo/undo-correction.ts';
 import { isUnchangedSince, isPrintAction } from '#shared/domain/undo/undo-print.ts';
-import { clearsConnectedPlate, isArchivedRejection, isUndoable } from '#shared/domain/undo/undo.ts';
+import {
+  changesRows,
+  clearsConnectedPlate,
+  isArchivedRejection,
+  isUndoable,
+} from '#shared/domain/undo/undo.ts';
 import { isStillAsLeft, subjectOf } from '#shared/domain/activity/orders.ts';
 import { withoutIsolates } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -144,6 +149,7 @@ export function isCurrent(activity: Activity, shop: Shop): boolean {
 export function shouldOfferUndo(activity: Activity, shop: Shop): boolean {
   const { action, at, changes } = activity;
   if (changes.some((change) => clearsConnectedPlate(change, shop.printers.get(change.id)))) return false;
+  if (changesRows(action)) return true;
   // The page has no archived jobs, so only the replacement job, if any, can be checked.
   if (action === 'job.reject' && isArchivedRejection(activity))
     return isCurrent({ ...activity, changes: changes.filter(({ before }) => before === null) }, shop);

@@ -15,7 +15,7 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
   const actions = () => {
     const common = getRecordActions();
     const history: MenuAction = {
-      label: t('printers.page.history'),
+      label: t('history.journal.title'),
       icon: <ClipboardList size={15} />,
       run: () => location.assign(routeHref('filament', id)),
     };

@@ -1,14 +1,15 @@
-import { ArrowLeft, SearchX } from 'lucide-react';
+import { ArrowLeft, EyeOff, SearchX } from 'lucide-react';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
-import { PrintHistory } from '../history/print-history.tsx';
+import { Journal } from '../history/journal.tsx';
+import { useJournal } from '../history/use-journal.ts';
 import { SpoolActions } from './spool-actions.tsx';
 
-/** A spool and the prints that it was charged for. */
+/** A spool and how it came to its weight. */
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
   const { t, roundedWeight } = useTranslator();
   const spool = useRecord('spools', id);
@@ -31,13 +32,31 @@ export function SpoolPage({ id }: Readonly<{ id: string }>) {
           >
             <SpoolActions spool={spool} />
           </ScreenHeader>
-          <PrintHistory spool={id} />
+          <Ledger key={id} id={id} />
         </>
       ) : (
         <EmptyState level={1} icon={<SearchX size={32} />} title={title}>
           {t('history.spool.missing')}
         </EmptyState>
       )}
+    </>
+  );
+}
+
+function Ledger({ id }: Readonly<{ id: string }>) {
+  const { t, printTime } = useTranslator();
+  const { answer, failed } = useJournal('ledger', id);
+  return (
+    <>
+      {answer && answer.unwatchedSeconds > 0 && (
+        <p className="journal-gap muted">
+          <EyeOff aria-hidden size={15} />
+          {t('history.journal.gap', { time: printTime(answer.unwatchedSeconds * 1_000) })}
+        </p>
+      )}
+      <Journal subject={id} lines={answer?.lines} openingMg={answer?.openingMg}>
+        {failed && <p role="alert">{t('components.unreachable')}</p>}
+      </Journal>
     </>
   );
 }

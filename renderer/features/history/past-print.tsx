@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { Print } from '#shared/domain/model.ts';
 import { isRemoved } from '#shared/domain/prints/correction.ts';
 import type { Figure } from '#shared/domain/prints/usage-schema.ts';
 import { FileName } from '../../components/file-name.tsx';
@@ -31,30 +32,18 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
   return (
     <li {...position} data-outcome={print.outcome}>
       <span>
-        <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
-        {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
-        {print.substitute && <span className="past-check">{t('jobs.substitute.mark')}</span>}
+        <PrintOutcome print={print} />
       </span>
       <span className="past-file">
         {(print.photoAt !== null || print.fileId !== null) && <PrintPhoto print={print} />}
-        <button
-          type="button"
-          className="past-name"
-          onClick={() => openDialog({ form: 'print.show', id: print.id })}
-        >
-          <FileName file={name} />
-        </button>
+        <PrintName id={print.id} name={name} />
         <span className="past-reason muted">{children}</span>
         {print.failureReason !== '' && (
           <span className="past-reason muted">{formatReason(translator, print)}</span>
         )}
       </span>
       <span>
-        {(print.usage.length > 0 ? print.usage.filter((figure) => !isRemoved(figure)) : NO_FIGURES).map(
-          (figure, n) => (
-            <Usage key={n} {...figure} />
-          ),
-        )}
+        <PrintFigures print={print} />
       </span>
       <span className="past-when muted">
         <Timestamp at={print.endedAt} />
@@ -66,6 +55,28 @@ export function PastPrint({ print, name, children, ...position }: PastPrintProps
     </li>
   );
 }
+
+export function PrintOutcome({ print }: Readonly<{ print: Print }>) {
+  const { t } = useTranslator();
+  return (
+    <>
+      <StatusBadge state={STATES[print.outcome]}>{t(`printers.page.outcome.${print.outcome}`)}</StatusBadge>
+      {needsChecking(print) && <span className="past-check">{t('history.filters.unchecked')}</span>}
+      {print.substitute && <span className="past-check">{t('jobs.substitute.mark')}</span>}
+    </>
+  );
+}
+
+export const PrintName = ({ id, name }: Readonly<{ id: string; name: string }>) => (
+  <button type="button" className="past-name" onClick={() => openDialog({ form: 'print.show', id })}>
+    <FileName file={name} />
+  </button>
+);
+
+export const PrintFigures = ({ print: { usage } }: Readonly<{ print: Print }>) =>
+  (usage.length > 0 ? usage.filter((figure) => !isRemoved(figure)) : NO_FIGURES).map((figure, n) => (
+    <Usage key={n} {...figure} />
+  ));
 
 function Usage(figure: Pick<Figure, 'spool' | 'usedMg' | 'source'>) {
   const translator = useTranslator();

@@ -11,7 +11,7 @@ import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { useExport } from '../imports/import-export-menu.tsx';
-import { PrintList } from './print-history.tsx';
+import { PrintList } from './print-list.tsx';
 import { isEstimate, needsChecking, uncheckedCount } from './selectors.ts';
 import type { PrintFilter } from './use-print-history.ts';
 
@@ -27,8 +27,10 @@ const SHOWS = {
 export function PrintsScreen() {
   const { t, printerName } = useTranslator();
   const { item } = useRoute();
-  const [view, setView] = useState(VIEWS.find((name) => name === item) ?? 'all');
-  const [search, setSearch] = useState('');
+  // The address names a view, or else what to search for.
+  const namedView = VIEWS.find((name) => name === item);
+  const [view, setView] = useState(namedView ?? 'all');
+  const [search, setSearch] = useState(namedView ? '' : (item ?? ''));
   const terms = splitTerms(normaliseQuery(useDeferredValue(search)));
   const unchecked = useReplica(({ tables }) => uncheckedCount(tables.prints));
   const save = useExport();
@@ -69,11 +71,7 @@ export function PrintsScreen() {
         </div>
       </div>
       <section className="card page-part" aria-label={t('printers.page.history')}>
-        <PrintList
-          filter={filter}
-          empty={t(isFiltered ? 'history.noMatch' : 'printers.page.historyEmpty')}
-          showsPrinter
-        />
+        <PrintList filter={filter} empty={t(isFiltered ? 'history.noMatch' : 'printers.page.historyEmpty')} />
       </section>
     </>
   );

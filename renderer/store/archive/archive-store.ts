@@ -27,6 +27,38 @@ const REFRESH_INTERVAL_MS = 400;
 /** Maximum pages per load, however few records match. */
 const MAX_PAGES_PER_LOAD = 50;
 
+/**
+ * Runs `read` now, and again after changes and reconnects, until the returned function is called.
+ * @param read must not reject
+ */
+export function followChanges(
+  replica: Pick<StoreApi<Replica>, 'subscribe'>,
+  read: (isStopped: () => boolean) => Promise<void>,
+  pauseMs = REFRESH_INTERVAL_MS,
+): () => void {
+  let stopped = false;
+  let busy = false;
+  let refreshQueued = false;
+  const refresh = async () => {
+    refreshQueued = busy;
+    if (busy) return;
+    busy = true;
+    await read(() => stopped);
+    setTimeout(() => {
+      busy = false;
+      if (refreshQueued && !stopped) void refresh();
+    }, pauseMs);
+  };
+  const unsubscribe = replica.subscribe((next, before) => {
+    if (next.index !== before.index || next.live !== before.live) void refresh();
+  });
+  void refresh();
+  return () => {
+    stopped = true;
+    unsubscribe();
+  };
+}
+
 export function openArchive<A extends ArchiveName>(
   reader: Pick<ArchiveReader, 'page'>,
   replica: Pick<StoreApi<Replica>, 'subscribe'>,
@@ -35,37 +67,15 @@ export function openArchive<A extends ArchiveName>(
 ): ArchiveHandle<A> {
   const store = createStore<ArchiveView<A>>(() => ({ loaded: null, loading: false, failed: false }));
 
-  const watch = () => {
-    let stopped = false;
-    let busy = false;
-    let refreshQueued = false;
-    const refresh = async () => {
-      if (busy) {
-        refreshQueued = true;
-        return;
-      }
-      busy = true;
-      refreshQueued = false;
-      try {
-        const newest = await reader.page(archive, null);
-        if (!stopped) store.setState(({ loaded }) => ({ loaded: withNewest(loaded, newest), failed: false }));
-      } catch {
-        // Retried on the next change or reconnect.
-        if (!stopped) store.setState({ failed: true });
-      }
-      setTimeout(() => {
-        busy = false;
-        if (refreshQueued && !stopped) void refresh();
-      }, pauseMs);
-    };
-    const unsubscribe = replica.subscribe((next, before) => {
-      if (next.index !== before.index || next.live !== before.live) void refresh();
-    });
-    void refresh();
-    return () => {
-      stopped = true;
-      unsubscribe();
-    };
+  const refresh = async (isStopped: () => boolean) => {
+    try {
+      const newest = await reader.page(archive, null);
+      if (!isStopped())
+        store.setState(({ loaded }) => ({ loaded: withNewest(loaded, newest), failed: false }));
+    } catch {
+      // Retried on the next change or reconnect.
+      if (!isStopped()) store.setState({ failed: true });
+    }
   };
 
   /** Loads one older page. Returns whether loading can continue. */
@@ -87,7 +97,7 @@ export function openArchive<A extends ArchiveName>(
 
   return {
     store,
-    watch,
+    watch: () => followChanges(replica, refresh, pauseMs),
     async loadOlder(isEnough = () => true) {
       const { loaded, loading } = store.getState();
       if (loading || loaded === null || loaded.next === null) return;

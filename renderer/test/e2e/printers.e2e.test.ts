@@ -63,7 +63,7 @@ describe('printer panel', () => {
     const region = (name: string) => page.getByRole('region', { name, exact: true });
     await expectText(region('Status of MK4S-1'), 'Plate to clear', 'J-OLD-bracket.gcode', 'Zed Ltd');
     await expectText(region('Next'), 'J-NAMED-bracket.gcode', 'J-ANY-bracket.gcode');
-    await expectText(region('Print history'), 'J-OLD-bracket.gcode', '20 g');
+    await expectText(region('History'), 'J-OLD-bracket.gcode', '20 g');
     await expectText(region('About'), 'Hall 1', 'Any material');
     await tabTo(page, 'Plate is clear');
     await page.keyboard.press('Enter');

@@ -57,6 +57,8 @@ export const usage: Translation<typeof english> = {
     reopened: 'Druck {{id}} zum Prüfen markiert',
     assigned: 'Druck {{id}} dem Auftrag {{job}} zugeordnet',
     unassigned: 'Druck {{id}} aus Auftrag {{job}} entfernt',
+    backdated_one: 'einen Spulenwechsel zurückdatiert: 1 Druck auf Spule {{id}} umgebucht',
+    backdated_other: 'einen Spulenwechsel zurückdatiert: {{count}} Drucke auf Spule {{id}} umgebucht',
     sameWeight: 'Spule {{id}} gewogen: unverändert',
     settled: '{{phrase}} (für Druck {{id}} übernommen)',
   },

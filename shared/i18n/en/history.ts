@@ -1,4 +1,4 @@
-/** Lists of past prints. */
+/** Lists of past prints, and the history of a printer or a spool. */
 export const history = {
   search: 'Search prints',
   show: 'Show',
@@ -33,6 +33,26 @@ export const history = {
       'Adds up to 1,000 prints that the printer remembers from before it was connected. No spool changes.',
     submit: 'Import',
     periods: { month: 'Last 30 days', year: 'Last 12 months', all: 'All' },
+  },
+  journal: {
+    title: 'History',
+    allPrints: 'All prints',
+    empty: 'Loads, prints and weighings will be listed here.',
+    opening: 'Starting weight',
+    left: 'Left:',
+    load: 'Loaded',
+    unload: 'Unloaded',
+    weigh: 'Weighed: {{weight}}',
+    use: 'Other use, reported by a Spoolman client',
+    gap: 'Not watched for {{time}}; prints in that time may be missing',
+    slot: 'slot {{slot}}',
+    backdated: 'dated back (recorded {{time}})',
+    included: 'the weighing includes {{included}} of its {{total}}',
+    restore: 'Restore',
+    move: 'Move to spool…',
+    backdate: 'Date back',
+    backdateHint: 'Choose the first print that this spool fed',
+    since: 'Since {{name}}',
   },
   spool: {
     title: 'Spool {{id}}',

@@ -56,6 +56,8 @@ export const usage = {
     reopened: 'marked print {{id}} to be checked',
     assigned: 'assigned print {{id}} to job {{job}}',
     unassigned: 'removed print {{id}} from job {{job}}',
+    backdated_one: 'dated a spool change back: 1 print moved to spool {{id}}',
+    backdated_other: 'dated a spool change back: {{count}} prints moved to spool {{id}}',
     sameWeight: 'weighed spool {{id}}: no change',
     settled: '{{phrase}} (applied to print {{id}})',
   },

@@ -48,6 +48,7 @@ export const SCREENS: readonly Scene[] = [
     fullPage: true,
     act: ({ see }) => see('.report canvas'),
   },
+  { name: 'spool-page', stage: 'busy', screen: 'filament/S-0001', act: ({ see }) => see('.journal li') },
   { name: 'prints', stage: 'history', screen: 'prints', act: ({ see }) => see('.page-prints li') },
   { name: 'reports-unpriced', stage: 'busy', screen: 'reports', act: ({ see }) => see('.report canvas') },
   { name: 'reports-empty', stage: 'empty', screen: 'reports', act: ({ see }) => see('.report .empty') },

@@ -28,7 +28,7 @@ import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
 import { PickFilesButton } from '../../files/uploads/file-picker.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
-import { PrintList } from '../../history/print-history.tsx';
+import { PrintList } from '../../history/print-list.tsx';
 import { endedPrints } from '../../history/selectors.ts';
 import { OwnerFact } from '../../orders/job-owner.tsx';
 import { useSubmitter } from '../approval.tsx';
@@ -279,7 +279,7 @@ function Prints({ job, isArchived }: JobProps & Readonly<{ isArchived: boolean }
     <section className="card page-part" aria-labelledby="job-prints">
       <h2 id="job-prints">{t('jobs.page.prints')}</h2>
       <RunningPrints job={job} />
-      {isArchived && <PrintList filter={(print) => print.job === job.id} empty="" showsPrinter />}
+      {isArchived && <PrintList filter={(print) => print.job === job.id} empty="" />}
       {prints.length > 0 && (
         <ul className="page-prints">
           {prints.map((print) => (

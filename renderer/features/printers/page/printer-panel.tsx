@@ -16,7 +16,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { freeSince, getPrinterState } from '../../../store/replica/printer-selectors.ts';
 import { useRecord, useReplica } from '../../../store/replica/replica-store.ts';
 import { EjectionStatus } from '../../ejection/ejection-status.tsx';
-import { PrintHistory } from '../../history/print-history.tsx';
+import { PrinterJournal } from '../../history/journal.tsx';
 import { PrinterMaintenance } from '../../maintenance/tasks.tsx';
 import { ClearPlate } from '../../today/plate.tsx';
 import { PlatePicture } from '../../today/print-summary.tsx';
@@ -37,9 +37,6 @@ import { useCondition } from '../use-condition.ts';
 import { NextJobs } from './next-jobs.tsx';
 import { PrinterDetails } from './printer-details.tsx';
 import { TemperatureChart } from './temperature-chart.tsx';
-
-/** Prints shown at first, and added by each click. */
-const HISTORY_STEP = 5;
 
 /** Everything about one printer: beside the others, or as a page in a narrow window. */
 export function PrinterPanel({ id }: Readonly<{ id: string }>) {
@@ -107,7 +104,7 @@ function Content({ printer }: Readonly<{ printer: Printer }>) {
       <EjectionStatus printer={printer} />
       {isConnected && <TemperatureChart printer={id} />}
       <PrinterMaintenance printer={printer} />
-      <PrintHistory printer={id} step={HISTORY_STEP} />
+      <PrinterJournal key={id} id={id} />
       <PrinterDetails printer={printer} />
     </>
   );
