@@ -18,7 +18,7 @@ const JournalLine = z.object({
       'A `run` has the id of its print, and in a ledger the `mg` that it took from the spool. `use` is what a Spoolman client has reported and no print accounts for. A `gap` ends at `at`. Undoing `activity` voids or restores a weighing, or reverses the dating of a load.',
   }),
   print: Print.nullable().meta({ description: 'The print of a `run`.' }),
-  earlierPrints: z.array(Print.pick({ id: true, name: true, startedAt: true })).meta({
+  earlierPrints: z.array(Print.pick({ id: true, name: true, endedAt: true })).meta({
     description: 'The prints that `POST /api/v2/spools/:id/backdate` can date a `load` to, newest first.',
   }),
 });
@@ -133,8 +133,8 @@ function printsBefore(rows: readonly Row[], load: MoveRow, find: FindPrint): Jou
   return [...between, ...next.slice(0, 1)].reverse().flatMap((row) => {
     const print = row.kind === 'run' ? find(row.id) : null;
     if (!print?.usage.some(isInSlot)) return [];
-    const { id, name, startedAt } = print;
+    const { id, name, startedAt, endedAt } = print;
     const isBefore = row.position < load.position || startedAt < load.at;
-    return isBefore && startedAt >= (rows[start]?.at ?? -Infinity) ? { id, name, startedAt } : [];
+    return isBefore && startedAt >= (rows[start]?.at ?? -Infinity) ? { id, name, endedAt } : [];
   });
 }

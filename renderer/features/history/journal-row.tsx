@@ -59,8 +59,12 @@ export const JournalRow = memo(function JournalRow({ line, scope }: Props) {
           )}
         </p>
         <Facts line={line} />
-        {!isLedger && print && print.outcome !== 'running' && <PrintFigures print={print} />}
       </div>
+      {!isLedger && print && print.outcome !== 'running' && (
+        <div className="journal-text journal-figures">
+          <PrintFigures print={print} />
+        </div>
+      )}
       {isLedger && (
         <>
           <span className="journal-change">
@@ -155,10 +159,10 @@ function Correction({ line: { row, print, earlierPrints }, scope }: Props) {
     <ActionMenu
       label={t('history.journal.backdateHint')}
       trigger={t('history.journal.backdate')}
-      actions={earlierPrints.map(({ id, name, startedAt }) => ({
+      actions={earlierPrints.map(({ id, name, endedAt }) => ({
         key: id,
         label: t('history.journal.since', { name: name || t('history.unnamed') }),
-        hint: timestamp(startedAt, now),
+        hint: timestamp(endedAt ?? now, now),
         icon: <History size={15} />,
         needs: 'spool.backdate',
         run: () => run({ type: 'spool.backdate', id: spool, since: id }, scope),

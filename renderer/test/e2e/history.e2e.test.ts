@@ -83,6 +83,7 @@ it('dates back a spool change that was recorded three prints late, and undoes th
   await expect.poll(() => page.getByRole('menuitem').count()).toBe(4);
   await page.getByRole('menuitem', { name: /^Since lid/ }).click();
   await expectText(history, /clip.*NEW.*knob.*NEW.*lid.*NEW.*Loaded.*dated back.*Unloaded.*base.*OLD/s);
+  expect(await history.evaluate((section) => section.contains(document.activeElement))).toBe(true);
   expect([await gramsOn('OLD'), await gramsOn('NEW')]).toEqual([oldGrams + 60, 940]);
 
   await toastOf(page, '3 prints moved to spool').getByRole('button', { name: /^Undo/ }).click();
