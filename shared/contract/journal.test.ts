@@ -74,8 +74,12 @@ it('ends a journal with the running print, and joins prints that are archived', 
 it('offers exactly the prints that a load can be dated back to', () => {
   const build = () =>
     setUp().do(
-      ...[...print('first', 'A'), change('A', 'B'), ...print('second', 'B'), ...print('third', 'B')],
-      ...[change('B', 'A'), ...print('fourth', 'A')],
+      ...print('first', 'A'),
+      change('A', 'B'),
+      ...print('second', 'B'),
+      ...print('third', 'B'),
+      change('B', 'A'),
+      ...print('fourth', 'A'),
     );
   const { earlierPrints } = ledgerOf(build(), 'A').lines.findLast(({ row }) => row.kind === 'load')!;
   expect(earlierPrints.map(({ name }) => name)).toEqual(['third', 'second']);

@@ -180,6 +180,14 @@ describe('formatActivity', () => {
     ]);
   });
 
+  it('names the spool whose load was dated back', () => {
+    const shop = new ShopFixture();
+    const end = WALKTHROUGH_LOG.findIndex(({ type }) => type === 'spool.backdate');
+    for (const command of WALKTHROUGH_LOG.slice(0, end + 1)) shop.try(command);
+    const activity = shop.archive.activity.at(shop.archive.activity.length - 1)!;
+    expect(formatAction(ENGLISH, activity)).toBe('dated a spool change back: 1 print moved to spool S-0001');
+  });
+
   it('attributes what a printer reports to PrintRaft, and commands to the person', () => {
     const shop = new ShopFixture().do(...CONNECTED_SETUP, fileJob('J'), {
       type: 'job.start',
