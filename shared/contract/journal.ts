@@ -7,7 +7,7 @@ import { nameOfPrint } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
 import type { Figure } from '../domain/prints/usage-schema.ts';
 import { worstSource } from '../domain/prints/usage.ts';
-import { distinct, sum } from '../lib/arrays.ts';
+import { sum } from '../lib/arrays.ts';
 import { clamp } from '../lib/numbers.ts';
 import { Print } from './v2.ts';
 
@@ -84,17 +84,8 @@ export function readLedger(shop: State, id: string, now: number): SpoolLedger | 
  * @param limit how many of the newest lines to return. Older prints take longer to read from the archive.
  */
 export function readJournal(shop: State, id: string, limit = Infinity): PrinterJournal | null {
-  const printer = shop.printers.get(id);
-  if (printer === undefined) return null;
-  const rows = shop.journals.get(id)?.rows ?? [];
-  const running = distinct([printer.print, printer.connection?.external?.print]).flatMap((one): Row[] => {
-    const print = shop.prints.get(one ?? '');
-    if (print?.outcome !== 'running') return [];
-    const at = print.startedAt;
-    const position = Math.max(at, rows.at(-1)?.position ?? 0);
-    return [{ kind: 'run', id: print.id, position, at, printer: id, spool: null, mg: 0, isRunning: true }];
-  });
-  return { lines: [...rows, ...running].slice(-limit).map(createJoin(shop)) };
+  if (!shop.printers.has(id)) return null;
+  return { lines: (shop.journals.get(id)?.rows ?? []).slice(-limit).map(createJoin(shop)) };
 }
 
 type FindPrint = (id: string) => JournalLine['print'];
