@@ -21,7 +21,8 @@ export const WaitingJob = z
     job: z.string(),
     held: z.boolean(),
     waits: Reasons.meta({
-      description: 'Why the job cannot start. Empty if it can start on the first printer listed.',
+      description:
+        'Why the job cannot start, or that its filament is not known to be loaded. Empty if it is ready for the first printer listed.',
     }),
     shortfalls: z
       .array(Shortfall)
@@ -56,7 +57,8 @@ function toWaitingJob(
     obstacles: explain(obstacles),
     manual: explain(manual),
   }));
-  return { job, held, waits: explain(reasons), shortfalls, printers };
+  const unknown = places[0]?.manual.filter(({ code }) => code === 'unlinked') ?? [];
+  return { job, held, waits: explain(reasons.length > 0 ? reasons : unknown), shortfalls, printers };
 }
 
 type PageQuery = Readonly<{ limit?: number | undefined; cursor?: string | undefined }>;
