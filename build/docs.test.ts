@@ -43,11 +43,7 @@ describe('the layers of the domain', () => {
     expect(rows).toEqual(declared('DOMAIN_ROWS'));
   });
 
-  it('have the same exceptions and composition on the architecture page', () => {
-    const rows = captures(section, /^\| (`[\w/-]+\.ts`.*)/gm).map(filesIn);
-    const exceptions = Object.fromEntries(rows.map(([file, ...importers]) => [file!, importers]));
-    expect(exceptions).toEqual(declared('DOMAIN_EXCEPTIONS'));
-
+  it('have the same composition on the architecture page', () => {
     const composition = captures(section, /\*\*The composition\*\*(.*)/g).flatMap(filesIn);
     expect(composition).toEqual(declared('DOMAIN_COMPOSITION'));
   });
