@@ -197,8 +197,10 @@ export class UsageRecorder {
     const current = shop().prints.get(printer.print ?? '');
     const isStarting = hasLiveAttempt(current) && ['uploading', 'starting'].includes(current.attempt.state);
     if (isStarting) this.#plans.interrupt();
+    // The files at its address may be another machine's.
+    const source = isStarting || printer.connection.identityInDoubt ? null : driver;
     const load = (subject: Subject) =>
-      void this.#plans.load(subject, isStarting ? null : driver, isInProgress(report)).catch(onError);
+      void this.#plans.load(subject, source, isInProgress(report)).catch(onError);
     if (hasLiveAttempt(current)) load({ print: current, file: current.attempt.fileName, plateIndex: null });
     else if (this.#meter?.run.seen === 'running' && !this.#meter.isOver) load(this.#subjectOf(this.#meter));
 

@@ -810,3 +810,16 @@ it('charges nothing more to a spool that ran out once another is feeding from it
   await farm.wait(20);
   expect([farm.grams, farm.questions]).toEqual([near(90, 0, 0, 0), ['spool']]);
 });
+
+it('reads no file from a machine that may be another, and reads it once that is recognised', async () => {
+  const farm = new UsageFixture('prusalink');
+  await farm.wait(3);
+  const record = farm.shop.printer('P');
+  farm.shop.printers.set('P', { ...record, connection: { ...farm.connection, identityInDoubt: true } });
+  farm.startAtPanel();
+  await farm.wait(110);
+  expect(farm.prints).toMatchObject([{ outcome: 'done', reading: { provisional: true } }]);
+  farm.shop.do({ type: 'printer.recognise', id: 'P' });
+  await farm.wait(40);
+  expect(farm.prints).toMatchObject([{ usedMg: 100_000 }]);
+});
