@@ -297,6 +297,19 @@ describe('a connected printer', () => {
     expect(shop.journals.get('P2')?.rows.at(-1)).toMatchObject({ kind: 'use', spool: 'S1', mg: 40 * G });
   });
 
+  it("tells a print's last report from the first ones of the next print", () => {
+    const { begin, end, report, used, shop } = connected();
+    begin();
+    report('S1', 85);
+    end(figure(100)).advance(2_000);
+    begin();
+    report('S1', 15).advance(5_000);
+    report('S1', 88);
+    end(figure(91)).advance(2_000);
+    report('S1', 3);
+    expect([used(), shop.print('P-0001').reports.spools]).toMatchObject([[191, 0], [{ usedMg: 100 * G }]]);
+  });
+
   it('gives a backlog to the printer that owes it, although its spool has gone to another', () => {
     const { begin, end, find, report, used, shop } = connected(false);
     begin();
