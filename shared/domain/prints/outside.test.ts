@@ -184,6 +184,14 @@ describe('with a clock that is set in between', () => {
     expect(left(shop.advance(DAY_MS).do(entry('b', shop.now)))).toBe(800);
   });
 
+  it('a result and its entry are one print, although an earlier run of the same gap is listed first', () => {
+    const shop = newShop();
+    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(DAY_MS);
+    end(shop, { seen: 'result' }).advance(DAY_MS);
+    shop.do(entry('a', shop.now - 2 * HOUR_MS, { file: 'first.gcode' }), entry('b', shop.now));
+    expect([shop.prints.size, left(shop)]).toEqual([2, 800]);
+  });
+
   it('a run is one print although a workstation dates it during the print before', () => {
     const shop = end(begin(newShop()).advance(DAY_MS));
     const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null, run: '\nnext.gcode' };

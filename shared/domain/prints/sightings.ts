@@ -139,7 +139,9 @@ export function printOfRun(
  */
 function nextToBeListed(all: readonly Print[], candidates: readonly Print[], { file, outcome }: Sighting) {
   const last = all.findLastIndex(({ run }) => run?.historyKey);
-  return all.slice(last + 1).find((print) => {
+  // A result that was found after a gap is recorded before the earlier runs of that gap.
+  const waiting = all.filter(({ run }, index) => index > last || run?.seen === 'result');
+  return waiting.find((print) => {
     const isReported = Boolean(print.run?.recordedAt) && print.outcome !== 'unknown' && Boolean(outcome);
     const isAlike = fileOf(print) === file && (print.outcome === 'done') === (outcome === 'done');
     return isReported && isAlike && candidates.includes(print);
