@@ -4,7 +4,7 @@ import { sum } from '../../lib/arrays.ts';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput, InternalCommand } from '../commands.ts';
-import { CONNECTED_SETUP, reportsOf } from '../testing/connected.ts';
+import { CONNECTED_SETUP, fileJob, reportsOf } from '../testing/connected.ts';
 import { job, printer, ShopFixture, spool } from '../testing/shop-fixture.ts';
 import { MAX_ROWS } from './schema.ts';
 
@@ -85,6 +85,13 @@ describe('a weighing', () => {
     shop.do({ type: 'job.start', id: 'J', printer: 'P1' }).advance(6 * HOUR_MS);
     shop.do(weigh('A', 980), { type: 'job.finish', id: 'J' });
     expect(left(shop, 'A')[0]).toBeCloseTo(940, 1);
+  });
+
+  it('includes the whole of a print whose ending is reported a moment later', () => {
+    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000);
+    shop.do(weigh('S1', 900)).advance(1_000).do(reportsOf(shop, 'P1').end('done'));
+    expect(left(shop, 'S1')).toEqual([900]);
   });
 
   it('can be undone after a print, and redone', () => {

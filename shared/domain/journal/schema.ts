@@ -81,6 +81,7 @@ export const Row = z.discriminatedUnion('kind', [Run, Move, Weighing, Use, Gap])
 export type Row = Readonly<z.output<typeof Row>>;
 export type RunRow = Readonly<z.output<typeof Run>>;
 export type MoveRow = Readonly<z.output<typeof Move>>;
+export type WeighingRow = Readonly<z.output<typeof Weighing>>;
 export type UseRow = Readonly<z.output<typeof Use>>;
 
 /** `id` is the printer's. */

@@ -2,7 +2,10 @@
 import type { Spool } from '../model.ts';
 import { balanceOf } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
-import type { Journal, Ledger, Row, RunRow } from './schema.ts';
+import type { Journal, Ledger, Row, RunRow, Share, WeighingRow } from './schema.ts';
+
+/** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
+export const SCALE_TOLERANCE_MG = 15_000;
 
 type LastWeighing = Ledger['openingWeighing'];
 
@@ -52,6 +55,14 @@ export const openShares = (journal: Journal | undefined, print: Id) =>
     const share = row.includes.find((one) => one.isOpen && one.print === print);
     return share ? { row, share } : [];
   });
+
+export const withShare = (row: WeighingRow, share: Share): WeighingRow => ({
+  ...row,
+  includes: [...row.includes.filter(({ print }) => print !== share.print), share],
+});
+
+/** Whether a reading at one time (epoch ms) shows where a print was when its spool was weighed at the other. */
+export const isSameMoment = (a: number, b: number): boolean => Math.abs(a - b) <= 15_000;
 
 /** The position of the last load or weighing that a run which is not recorded yet may have preceded, or null. */
 export function unreadUpTo(journal: Journal | undefined): number | null {

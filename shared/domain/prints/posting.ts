@@ -1,8 +1,15 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
-import type { RunRow } from '../journal/schema.ts';
-import { mgAfter, statementOf } from '../journal/statement.ts';
+import type { Row, RunRow } from '../journal/schema.ts';
+import {
+  isSameMoment,
+  mgAfter,
+  openShares,
+  SCALE_TOLERANCE_MG,
+  statementOf,
+  withShare,
+} from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -48,11 +55,19 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
   const start = Math.min(position, known ?? position - (at - startedAt));
   const isRunning = endedAt === null;
   putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
+  // A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint.
+  for (const { row, share } of isRunning ? [] : openShares(journal, id)) {
+    const isUnmetered = reportedOn(print, row.spool ?? '') === 0;
+    const lostMg = isUnmetered && isSameMoment(at, row.at) ? lossAt(draft, row, print) : 0;
+    const isExplained = lostMg <= postedMg(print, row.spool ?? '') + SCALE_TOLERANCE_MG;
+    const mg = Math.max(share.mg, isExplained ? lostMg : 0);
+    putRow(draft, withShare(row, { ...share, mg, isOpen: false }));
+  }
   // A weighing in the middle of a run that nobody saw includes its beginning.
   for (const row of known === undefined && !isRunning ? journal.rows : []) {
     if (row.kind !== 'weigh' || row.position <= start || row.position >= position) continue;
     const share = { print: id, mg: 0, fraction: (row.position - start) / (position - start), isOpen: false };
-    putRow(draft, { ...row, includes: [...row.includes.filter((one) => one.print !== id), share] });
+    putRow(draft, withShare(row, share));
   }
 }
 
@@ -63,15 +78,19 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
 function weighedAfter(draft: Draft, print: Print): number | undefined {
   if (print.run?.seen !== 'result') return undefined;
   const { rows, readUpTo } = journalOf(draft, print.printer);
-  const weighing = rows.find(({ kind, id, position, spool }) => {
-    const ledger = kind === 'weigh' && position > readUpTo ? ledgerOf(draft, spool ?? '') : undefined;
-    if (ledger === undefined) return false;
-    const others = ledger.rows.filter((row) => row.id !== print.id);
-    const line = statementOf({ ...ledger, rows: others }).lines.find(({ row }) => row.id === id);
-    const mg = postedMg(print, ledger.id);
-    return mg > 0 && -(line?.changeMg ?? 0) >= mg / 2;
+  const weighing = rows.find((row) => {
+    const mg = row.kind === 'weigh' && row.position > readUpTo ? postedMg(print, row.spool ?? '') : 0;
+    return mg > 0 && lossAt(draft, row, print) >= mg / 2;
   });
   return weighing && weighing.position - 0.5;
+}
+
+/** How much lighter a weighing found its spool than everything but `print` accounts for. */
+function lossAt(draft: Draft, weighing: Row, print: Print): number {
+  const ledger = ledgerOf(draft, weighing.spool ?? '');
+  if (ledger === undefined) return 0;
+  const rows = ledger.rows.filter(({ id }) => id !== print.id);
+  return -(statementOf({ ...ledger, rows }).lines.find(({ row }) => row.id === weighing.id)?.changeMg ?? 0);
 }
 
 /** Where a print ended. One that has left its journal, or that was restored from an older backup, has only its time. */

@@ -1,5 +1,6 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
 import { sumBy } from '../../lib/arrays.ts';
+import { SCALE_TOLERANCE_MG } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -8,8 +9,6 @@ import { positionOf } from './posting.ts';
 import type { Figure } from './usage-schema.ts';
 import { isUncertain, worstSource } from './usage.ts';
 
-/** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
-const TOLERANCE_MG = 15_000;
 const SCALE_STEP_MG = 1_000;
 /** About 35 mm³/s, which is more than the fastest common hotends average. */
 const MAX_MG_PER_SECOND = 45;
@@ -31,7 +30,7 @@ export function settleByWeight(draft: Draft, id: Id, lostMg: number, since: numb
   const open = print.usage.filter(isOpen);
   const mg = sumBy(open, 'usedMg') + lostMg;
   const [minMg, maxMg] = plausibleRange(print, open);
-  if (mg < minMg - TOLERANCE_MG || mg > maxMg + TOLERANCE_MG) return;
+  if (mg < minMg - SCALE_TOLERANCE_MG || mg > maxMg + SCALE_TOLERANCE_MG) return;
   // A spool that has lost nothing may not be the one that fed.
   if (mg < SCALE_STEP_MG && print.outside !== null) return;
   const weighed = shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed');
@@ -44,7 +43,8 @@ export function settleByWeight(draft: Draft, id: Id, lostMg: number, since: numb
  */
 function unexplained({ outcome, attempt, reading }: Print, open: readonly Figure[], mg: number): Figure[] {
   const isUnwatched = Boolean(attempt?.reason) || reading?.track?.hasGap === true;
-  if (outcome !== 'done' || !isUnwatched || mg <= TOLERANCE_MG || worstSource(open) === 'unknown') return [];
+  if (outcome !== 'done' || !isUnwatched || mg <= SCALE_TOLERANCE_MG || worstSource(open) === 'unknown')
+    return [];
   return [{ tool: open.at(-1)?.tool ?? 0, slot: null, spool: null, usedMg: mg, source: 'estimated' }];
 }
 

@@ -5,7 +5,7 @@ import { edit } from '../handler.ts';
 import { releasePrint, reservePrint } from '../jobs/reservations.ts';
 import { journalOf, ledgerOf, newRow, putRow } from '../journal/rows.ts';
 import type { Share } from '../journal/schema.ts';
-import { openShares, statementOf } from '../journal/statement.ts';
+import { isSameMoment, openShares, statementOf, withShare } from '../journal/statement.ts';
 import type { Print, PrintMaterial, Spool } from '../model.ts';
 import { slotOf } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -17,8 +17,6 @@ import type { Reading } from './usage-schema.ts';
 import { countedMg, split, summarise, usageBySpool, worstSource } from './usage.ts';
 import { settleByWeight } from './weighed.ts';
 
-/** A checkpoint that is this close to a weighing shows where the print was when its spool was weighed. */
-const SAME_MOMENT_MS = 15_000;
 /** The share of a print by which a checkpoint may be behind, beyond what its age suggests. */
 const CHECKPOINT_LAG = 0.1;
 
@@ -170,10 +168,10 @@ export function placeWeighings(draft: Draft, print: Print, reading: Reading): vo
   const { usage, track } = reading;
   for (const { row, share } of openShares(journalOf(draft, print.printer), print.id)) {
     const seenMg = mgOn(usage, row.spool);
-    const isTimely = Math.abs((track?.seenAt ?? Infinity) - row.at) <= SAME_MOMENT_MS;
+    const isTimely = isSameMoment(track?.seenAt ?? Infinity, row.at);
     const now = isTimely ? { mg: seenMg, fraction: fractionOf(reading) } : { mg: Math.min(seenMg, share.mg) };
     const placed = { ...share, ...now, isOpen: false };
-    putRow(draft, { ...row, includes: row.includes.map((one) => (one === share ? placed : one)) });
+    putRow(draft, withShare(row, placed));
     countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', placed.mg);
   }
 }
