@@ -427,6 +427,8 @@ class Run {
     const asked = prints.filter((print) => print.reviewed || usageQuestions(print).length > 0);
     this.#count('prints with questions', asked.length);
     for (const { reading, ...print } of this.#options.trace ? prints : []) this.#trace(JSON.stringify(print));
+    for (const ledger of this.#options.trace ? shop.ledgers.values() : [])
+      this.#trace(JSON.stringify(ledger));
     const entries = Math.max(...this.#machines.map((machine) => machine.entries.most));
     this.#trace(`at most ${entries} entries for one run`);
     if (!this.#floor.hasFaults && entries > MAX_ENTRIES)

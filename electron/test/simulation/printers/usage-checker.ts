@@ -32,8 +32,15 @@ export const fileOf = ({ attempt, outside }: Print): string | null =>
 export const takenMg = (runs: readonly Run[], spool: string): number =>
   MG_PER_MM * totalMm(runs.flatMap(({ usage }) => usage.filter((one) => (one.spool as Reel).id === spool)));
 
-/** `errors` is what each spool was charged too much. `notes` name why a difference is no violation. */
-type Verdict = Readonly<{ errors: ReadonlyMap<string, number>; violations: string[]; notes: string[] }>;
+type Verdict = Readonly<{
+  /** What each spool was charged too much. */
+  errors: ReadonlyMap<string, number>;
+  violations: string[];
+  /** Why a difference is no violation. */
+  notes: string[];
+  /** The spools whose error only another print's error can excuse. */
+  weighed?: readonly string[];
+}>;
 
 export type Books = Readonly<{
   shop: LiveState;
@@ -68,7 +75,9 @@ export function checkUsage(books: Books) {
     const errors = verdicts.map((verdict) => verdict.errors.get(id) ?? 0);
     const errorMg = SPOOL_MG - remainingMg - takenMg(runs, id);
     const [weighedMg = 0, otherMg = 0] = [true, false].map((isWeighed) =>
-      sum(errors.map((mg, n) => (verdicts[n]?.notes.includes(WEIGHED) === isWeighed ? Math.abs(mg) : 0))),
+      sum(
+        errors.map((mg, n) => (Boolean(verdicts[n]?.weighed?.includes(id)) === isWeighed ? Math.abs(mg) : 0)),
+      ),
     );
     if (weighedMg > otherMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
       violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
@@ -210,7 +219,10 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
     violations.push(`wrong duration: ${subject} has ${seconds} s ${source}, but took ${least} to ${most} s`);
   if (violations.length > 0 && mayShareWithReprint(machine, run))
     return { errors, violations: [], notes: ['unknowable: shared with an unseen reprint'] };
-  return { errors, violations, notes };
+  // Without a file, nothing shows that a slot has fed between two reports, and weighing another spool does not either.
+  const hasFile = print.materials.some(({ weightMg }) => weightMg > 0);
+  const known = [...errors.keys()].filter((id) => hasFile || print.usage.some(({ spool }) => spool === id));
+  return { errors, violations, notes, weighed: excuse === WEIGHED ? known : [] };
 }
 
 /** Names why a print's figures may stand. Undefined if they may not. */
