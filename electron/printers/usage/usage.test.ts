@@ -823,3 +823,21 @@ it('reads no file from a machine that may be another, and reads it once that is 
   await farm.wait(40);
   expect(farm.prints).toMatchObject([{ usedMg: 100_000 }]);
 });
+
+it("divides a person's total between the spools that the last checkpoint saw feeding", () => {
+  const { shop } = new UsageFixture('moonraker');
+  shop.do({ type: 'job.start', id: 'J', printer: 'P', anyway: true });
+  for (const to of ['starting', 'printing'] as const) shop.do(reportsOf(shop, 'P').advance(to));
+  const usage = ['S', 'S4'].map((id) => ({
+    tool: 0,
+    slot: 1,
+    spool: id,
+    usedMg: 20_000,
+    source: 'estimated' as const,
+  }));
+  const reading = { usage, duration: null, skippedParts: 0, ifDone: { usage, duration: null } };
+  const { print, connection } = shop.printer('P');
+  shop.do({ type: 'print.meter', print: print ?? '', generation: connection?.generation ?? 0, reading });
+  shop.do(reportsOf(shop, 'P').advance('unknown'), { type: 'job.fail', id: 'J', usedMg: 70_000 });
+  expect(['S', 'S4'].map((id) => shop.spool(id).remainingMg)).toEqual([980_000, 950_000]);
+});

@@ -40,9 +40,15 @@ export class Allocation {
   /**
    * Adds an amount from a person or the plan. It takes no more than the spools hold.
    * @param mg the usage since the last spool change, including what is counted already
+   * @param metered the tool's last checkpoint, which may show a spool change that nobody has recorded
    */
-  addStated(material: PrintMaterial, mg: number, source: Source): void {
-    this.#spread(material, mg, source, false);
+  addStated(material: PrintMaterial, mg: number, source: Source, metered: readonly Figure[]): void {
+    const last = metered.at(-1);
+    const earlier = metered.slice(0, -1).map((figure) => ({ ...figure, source }));
+    const restMg = mg - sumBy(earlier, 'usedMg');
+    if (last && earlier.length > 0 && material.earlier.length === 0 && restMg >= 0)
+      this.figures.push(...earlier, { ...last, usedMg: restMg, source });
+    else this.#spread(material, mg, source, false);
   }
 
   /** Adds metered figures. The meter knows a tool's total, but not a spool change that the printer did not show. */

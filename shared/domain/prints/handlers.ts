@@ -110,7 +110,13 @@ export function endPrint(
     markUsed(draft, material.spool);
     const metered = reading?.usage.filter((figure) => figure.tool === tool) ?? [];
     if (metered.length > 0 && !isStated(tool)) allocation.addMetered(material, metered);
-    else allocation.addStated(material, usage.get(tool) ?? 0, isStated(tool) ? sourceOf(tool) : planned);
+    else
+      allocation.addStated(
+        material,
+        usage.get(tool) ?? 0,
+        isStated(tool) ? sourceOf(tool) : planned,
+        metered,
+      );
   }
   const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);
   occupyPlate(draft, printer, print.id);
