@@ -32,6 +32,7 @@ import { changedParts } from './parts/plates.ts';
 import { reviewSlots } from './printers/slot-handlers.ts';
 import { followPlates } from './prints/follow-plates.ts';
 import { postPrints } from './prints/posting.ts';
+import { reviewWeighed } from './prints/weighed.ts';
 import { matchReports } from './spoolman/matching.ts';
 import { trimJournals } from './journal/rows.ts';
 import { settle } from './orders/settle.ts';
@@ -124,6 +125,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   reviewSlots(draft);
   postPrints(draft);
   matchReports(draft);
+  reviewWeighed(draft);
   reviewOutput(draft);
   applyShopColours(draft);
   followPrinterControl(draft);

@@ -94,6 +94,35 @@ describe('a weighing', () => {
     expect(left(shop, 'S1')).toEqual([900]);
   });
 
+  it('does not include the rest of a print whose owner has a slow clock', () => {
+    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    const { print, connection } = shop.printer('P1');
+    const { usage, duration } = readingOf(100);
+    const reading = { ...readingOf(0), ifDone: { usage, duration } };
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000).do(weigh('S1', 900));
+    shop.do({ type: 'print.meter', print: print ?? '', generation: connection?.generation ?? 0, reading });
+    shop.advance(HOUR_MS).do(reportsOf(shop, 'P1').end('done', { endedAt: shop.now - DAY_MS }));
+    expect(left(shop, 'S1')).toEqual([800]);
+  });
+
+  it('does not include a run that the history did not list just after it, whatever its date', () => {
+    const shop = connected()
+      .advance(2 * HOUR_MS)
+      .do(weigh('S1', 900));
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    const readUpTo = shop.journals.get('P1')?.rows.at(-1)?.position;
+    shop.do({ type: 'printer.markHistory', printer: 'P1', generation, readUpTo });
+    expect(left(shop.do(listed(1, shop.now - HOUR_MS)), 'S1')).toEqual([800]);
+  });
+
+  it('gives an uncertain print only what a run that is found later leaves', () => {
+    const shop = connected().advance(3 * HOUR_MS);
+    const guess = { ...readingOf(0), usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }] };
+    shop.do({ ...listed(1, shop.now - 2 * HOUR_MS), reading: guess }, weigh('S1', 930));
+    shop.do(listed(2, shop.now - HOUR_MS, 40));
+    expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 30 * G]);
+  });
+
   it('can be undone after a print, and redone', () => {
     const shop = byHand().do(weigh('A', 100));
     const mistake = lastActivity(shop);
@@ -135,7 +164,7 @@ describe('a weighing', () => {
 describe('a spool change that was recorded three prints late', () => {
   function late() {
     const shop = byHand();
-    const [, since = ''] = [print(shop), print(shop), print(shop), print(shop)];
+    const [, since] = [print(shop), print(shop), print(shop), print(shop)] as const;
     shop.do(load('B'));
     print(shop, 'B');
     return { shop, backdate: { type: 'spool.backdate', id: 'B', since } as const };

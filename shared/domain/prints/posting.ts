@@ -1,22 +1,15 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
-import type { Row, RunRow } from '../journal/schema.ts';
-import {
-  isSameMoment,
-  mgAfter,
-  openShares,
-  SCALE_TOLERANCE_MG,
-  statementOf,
-  withShare,
-} from '../journal/statement.ts';
+import type { Journal, Row, RunRow, Share } from '../journal/schema.ts';
+import { isSameMoment, mgAfter, SCALE_TOLERANCE_MG, statementOf, withShare } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { isUndoneStart } from './lookup.ts';
 import { reportedOn, mgOn } from './reports.ts';
-import { usageBySpool } from './usage.ts';
+import { usageBySpool, worstSource } from './usage.ts';
 
 /**
  * Posts the prints that the command has changed. Each replaces its own rows, so this can be repeated. `apply` calls it
@@ -50,25 +43,43 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
     return draft.put('journals', { ...journal, rows: journal.rows.filter((row) => row !== old) });
   const at = endedAt ?? startedAt;
   const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
-  const position = (endedAt === null ? undefined : weighedAfter(draft, print)) ?? byAge;
+  const position =
+    endedAt === null ? byAge : Math.max(weighedAfter(draft, print) ?? byAge, earliestEnd(journal, print));
   const known = startedAt === before?.startedAt ? old?.start : undefined;
   const start = Math.min(position, known ?? position - (at - startedAt));
   const isRunning = endedAt === null;
   putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
-  // A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint.
-  for (const { row, share } of isRunning ? [] : openShares(journal, id)) {
-    const isUnmetered = reportedOn(print, row.spool ?? '') === 0;
-    const lostMg = isUnmetered && isSameMoment(at, row.at) ? lossAt(draft, row, print) : 0;
-    const isExplained = lostMg <= postedMg(print, row.spool ?? '') + SCALE_TOLERANCE_MG;
-    const mg = Math.max(share.mg, isExplained ? lostMg : 0);
-    putRow(draft, withShare(row, { ...share, mg, isOpen: false }));
+  for (const row of isRunning ? [] : journal.rows) {
+    if (row.kind !== 'weigh') continue;
+    const isUnseen = known === undefined && row.position > start && row.position < position;
+    const fraction = isSameMoment(at, row.at) ? 1 : (row.position - start) / (position - start);
+    const open = row.includes.find((share) => share.print === id && share.isOpen);
+    // A weighing in the middle of a run that nobody saw includes its beginning.
+    if (isUnseen) putRow(draft, withShare(row, { print: id, mg: 0, fraction, isOpen: false }));
+    else if (open) putRow(draft, withShare(row, closedShare(draft, row, open, print)));
   }
-  // A weighing in the middle of a run that nobody saw includes its beginning.
-  for (const row of known === undefined && !isRunning ? journal.rows : []) {
-    if (row.kind !== 'weigh' || row.position <= start || row.position >= position) continue;
-    const share = { print: id, mg: 0, fraction: (row.position - start) / (position - start), isOpen: false };
-    putRow(draft, withShare(row, share));
-  }
+}
+
+/** A position that a print is known to have outlasted, whatever the clocks say. */
+function earliestEnd({ rows, readUpTo }: Journal, { id, run }: Print): number {
+  const old = runIn(rows, id);
+  const outlasted = rows.findLast(
+    (row) => row.kind === 'weigh' && row.includes.some(({ print, isOpen }) => print === id && !isOpen),
+  );
+  if (old?.isRunning && outlasted) return outlasted.position + 0.5;
+  // An earlier reading of the history would have found it.
+  return run?.historyKey && (old?.position ?? Infinity) > readUpTo ? readUpTo + 0.5 : -Infinity;
+}
+
+/** A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint. */
+function closedShare(draft: Draft, weighing: Row, share: Share, print: Print): Share {
+  const spool = weighing.spool ?? '';
+  const closed = { ...share, isOpen: false };
+  if (!isSameMoment(print.endedAt ?? NaN, weighing.at) || reportedOn(print, spool) > 0) return closed;
+  if (worstSource(print.usage) === 'unknown') return { ...closed, fraction: 1 };
+  const lostMg = lossAt(draft, weighing, print);
+  const isExplained = lostMg > share.mg && lostMg <= postedMg(print, spool) + SCALE_TOLERANCE_MG;
+  return isExplained ? { ...closed, mg: lostMg } : closed;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
 import { sumBy } from '../../lib/arrays.ts';
-import { SCALE_TOLERANCE_MG } from '../journal/statement.ts';
+import type { Ledger, Row } from '../journal/schema.ts';
+import { SCALE_TOLERANCE_MG, statementOf } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -36,6 +37,32 @@ export function settleByWeight(draft: Draft, id: Id, lostMg: number, since: numb
   const weighed = shareOut(print.usage, isOpen, Math.max(0, mg), 'weighed');
   book(draft, print, print, [...weighed, ...unexplained(print, open, -lostMg)]);
 }
+
+/** Call after each command. A figure from a weighing is what the other prints leave, so it follows when they change. */
+export function reviewWeighed(draft: Draft): void {
+  for (const { table, id, before } of [...draft.touched()]) {
+    if (table !== 'ledgers' || before === undefined) continue;
+    const ledger = draft.get(table, id) ?? before;
+    const [previous, last] = [undefined, ...weighingsOf(ledger)].slice(-2);
+    const changeMg = weighingsOf(before).find(({ row }) => row.id === last?.row.id)?.changeMg;
+    if (last === undefined || changeMg === undefined || changeMg === last.changeMg) continue;
+    const isBetween = ({ position }: Row) =>
+      position > (previous?.row.position ?? -Infinity) && position < last.row.position;
+    const isWeighed = ({ spool, source }: Figure) => spool === id && source === 'weighed';
+    const prints = ledger.rows.filter(isBetween).flatMap((row) => draft.get('prints', row.id) ?? []);
+    const print = prints.find(({ usage }) => usage.some(isWeighed));
+    const isEdited = draft.touched().some((one) => one.table === 'prints' && one.id === print?.id);
+    if (print === undefined || isEdited) continue;
+    const mg = Math.max(0, sumBy(print.usage.filter(isWeighed), 'usedMg') - (last.changeMg - changeMg));
+    const isShared = prints.some(({ usage }) =>
+      usage.some((one) => one.spool === id && isUncertain(one.source)),
+    );
+    book(draft, print, print, shareOut(print.usage, isWeighed, mg, isShared ? 'estimated' : 'weighed'));
+  }
+}
+
+const weighingsOf = (ledger: Ledger) =>
+  statementOf(ledger).lines.filter(({ row }) => row.kind === 'weigh' && !row.isVoid);
 
 /**
  * Returns a figure without a spool for the missing amount, if any. A print that finished unwatched on less than its

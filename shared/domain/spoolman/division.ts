@@ -58,7 +58,8 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
     for (const entry of entries) {
       // A print's last report comes after its end, and may be the first in the row of the next print.
       const isTail = (run: Run) => entry.from <= run.end + DELAY_MS && isMatch(entry.firstMg, owedMg(run));
-      if (entry.isCount) for (const run of earlier(entry).filter(isTail)) takeDue(run, entry);
+      if (entry.isCount && !idle.includes(entry))
+        for (const run of earlier(entry).filter(isTail)) takeDue(run, entry);
       for (const run of ended) if (isDuring(run, entry) && fits(run, entry)) takeDue(run, entry);
     }
     for (const entry of idle) takeLate(earlier(entry), entry, undefined);
