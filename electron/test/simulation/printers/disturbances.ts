@@ -13,6 +13,8 @@ export type Floor = Readonly<{
   machines: readonly Machine[];
   /** The spools that are in no printer. */
   shelf: Reel[];
+  /** By spool, the mg that were fed between a weighing and its entry in the books. */
+  fedSinceWeighed: Map<string, number>;
   /** Whether things fail. People use the printers either way. */
   hasFaults: boolean;
   count: (kind: string, detail?: string) => void;

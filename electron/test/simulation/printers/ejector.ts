@@ -133,7 +133,9 @@ export class Ejector {
     const last = unattended.at(-1);
     if (!isAutomatic || last === undefined) return [];
     ensure(last.state === 'done', wrong(`no person after a print that was ${last.state}`));
-    ensure(!this.#complained.has(last), wrong('no person after a complaint'));
+    // The console then tells only of the reprint, for which a person was at the printer.
+    const isReplaced = printer.history[last.id]?.file.name === last.file.name;
+    ensure(!this.#complained.has(last) || isReplaced, wrong('no person after a complaint'));
     ensure(last.skipped.size === 0 || !isShown(last), wrong('no person after a skipped object'));
     ensure(lapsedAt <= (last.endedAt ?? 0), wrong('no person after an unseen ending'));
     ensure(

@@ -13,6 +13,7 @@ import { totalMm } from '../../../printers/simulator/program.ts';
 import { MG_PER_MM, ORDERS, type Reel, SPOOL_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';
 import type { Machine } from './machine.ts';
+import { addTo } from '#shared/lib/maps.ts';
 import { descriptionIn } from './start-checker.ts';
 import { fileOf, takenMg } from './usage-checker.ts';
 
@@ -59,7 +60,6 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const asked = random.chance(0.4) ? answerScreen(machine, record, shop, floor) : null;
   if (asked !== null) return asked;
   if (mood === 'busy' && random.chance(0.01)) return keepBooks(machine, shop, floor);
-  // No print can start while they weigh, since the plate has yet to be cleared.
   const isAtRest = record.state === 'plate' && print === undefined && machine.printer.active === null;
   const loaded =
     mood === 'busy' && isAtRest && random.chance(0.1) && machine.reelIn(random.pick(machine.slots));
@@ -196,13 +196,21 @@ function settle(
 }
 
 /** Weighs a spool. Now and then they mistype its weight, and undo that some time later. */
-function weigh(machine: Machine, { id }: Reel, { random, machines }: Floor): Request {
-  const runs = machines.flatMap(({ printer }) => printer.history);
-  const remainingMg = Math.round(SPOOL_MG - takenMg(runs, id));
-  if (random.chance(0.8)) return { command: { type: 'spool.weigh', id, remainingMg } };
+function weigh(machine: Machine, { id }: Reel, { random, machines, fedSinceWeighed }: Floor): Request {
+  const leftMg = () =>
+    SPOOL_MG -
+    takenMg(
+      machines.flatMap(({ printer }) => printer.history),
+      id,
+    );
+  const foundMg = leftMg();
+  const isMistyped = !random.chance(0.8);
   return {
-    command: { type: 'spool.weigh', id, remainingMg: remainingMg - MISTYPED_MG },
-    onAnswer: (_, activity) => activity !== undefined && machine.mistakes.push(activity),
+    command: { type: 'spool.weigh', id, remainingMg: Math.round(foundMg) - (isMistyped ? MISTYPED_MG : 0) },
+    onAnswer: (_, activity) => {
+      addTo(fedSinceWeighed, id, foundMg - leftMg());
+      if (isMistyped && activity !== undefined) machine.mistakes.push(activity);
+    },
   };
 }
 

@@ -103,6 +103,7 @@ class Run {
       random,
       machines: this.#machines,
       shelf: options.night ? nightStock() : newStock(),
+      fedSinceWeighed: new Map(),
       hasFaults: options.calm !== true,
       count: (kind, detail = '') => {
         this.#count(kind);
@@ -420,6 +421,7 @@ class Run {
       shop,
       machines: this.#machines,
       repeatedMg,
+      fedSinceWeighed: this.#floor.fedSinceWeighed,
       freezes: this.#faults.freezes,
     });
     for (const note of notes) this.#count(note);

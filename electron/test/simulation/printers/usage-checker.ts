@@ -47,6 +47,8 @@ export type Books = Readonly<{
   machines: readonly Machine[];
   /** By spool, what Spoolman clients may have reported twice. */
   repeatedMg: ReadonlyMap<string, number>;
+  /** By spool, what it fed between a weighing and its entry. Nothing tells that from a wrong record. */
+  fedSinceWeighed: ReadonlyMap<string, number>;
   /** The times at which a workstation was frozen, by the printers' clock. */
   freezes: readonly Readonly<{ from: number; to: number }>[];
 }>;
@@ -79,11 +81,12 @@ export function checkUsage(books: Books) {
         errors.map((mg, n) => (Boolean(verdicts[n]?.weighed?.includes(id)) === isWeighed ? Math.abs(mg) : 0)),
       ),
     );
-    if (weighedMg > otherMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
+    const lateMg = books.fedSinceWeighed.get(id) ?? 0;
+    if (weighedMg > otherMg + lateMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
       violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
     // A weighing may have put any of them right.
     const overMg = sum(errors.filter((mg) => mg > 0));
-    const underMg = sum(errors.filter((mg) => mg < 0));
+    const underMg = sum(errors.filter((mg) => mg < 0)) - lateMg;
     if (errorMg < underMg - ROUNDING_MG)
       violations.push(`not deducted: ${grams(underMg - errorMg)} from ${id}`);
     else if (errorMg > overMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))

@@ -3,6 +3,7 @@
  * See docs/development/testing.md.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';
 import { hasRunIds, listsEveryRun } from '../../../printers/testing/memory-driver.ts';
 import type { Reel } from './catalogue.ts';
@@ -96,6 +97,7 @@ class UsageEvidence {
       ...[...story.lookalikes.values()].flatMap((some) =>
         [...some.values()].includes(true) ? story.running : [],
       ),
+      ...(this.#showsStaleResults && !panelRuns.has(run.id) ? [story.running] : []),
       ...(this.miscounted.has(run) ? [story.stop] : []),
       ...story.changes.values(),
     ].filter(({ isEvident, isShownBy }) => !isEvident && isShownBy(report));
@@ -127,9 +129,14 @@ class UsageEvidence {
   isHiddenUpload(run: Run): boolean {
     const { build, panelRuns, printer } = this.#machine;
     const isReprinted = printer.history[run.id]?.file.name === run.file.name;
-    return (
-      !listsEveryRun(build.kind) && !panelRuns.has(run.id) && isReprinted && !this.#storyOf(run).wasShown
-    );
+    const { wasShown, running } = this.#storyOf(run);
+    const hasTrace = this.#showsStaleResults ? running.isEvident : wasShown;
+    return !listsEveryRun(build.kind) && !panelRuns.has(run.id) && isReprinted && !hasTrace;
+  }
+
+  /** Such a printer shows the last result under the new file's name as it starts, so a result alone proves no run. */
+  get #showsStaleResults(): boolean {
+    return MANIFESTS[this.#machine.build.kind].quirks?.includes('staleResultDuringStart') ?? false;
   }
 
   isEvident(run: Run): boolean {
