@@ -223,6 +223,25 @@ describe('after more rows than are kept', () => {
   });
 });
 
+describe('Spoolman reports of prints that are recorded by hand', () => {
+  const report = (grams: number) =>
+    ({ type: 'spoolman.use', id: 'A', mg: grams * G, isLength: true }) as const;
+
+  /** Prints 100 g. A person records the start after 60 g, and then the end. */
+  function startLate(shop: ShopFixture, ...beforeStart: CommandInput[]) {
+    const id = `J${lastActivity(shop)}`;
+    shop.do(report(60), ...beforeStart, job(id), { type: 'job.start', id, printer: 'P1', cleared: true });
+    shop.advance(HOUR_MS).do(report(40)).advance(HOUR_MS);
+    shop.do({ type: 'job.finish', id }).advance(3 * HOUR_MS);
+    return left(shop, 'A');
+  }
+
+  it('count once if every start is recorded late', () => {
+    const shop = byHand();
+    expect([startLate(shop), startLate(shop), startLate(shop)]).toEqual([[900], [800], [700]]);
+  });
+});
+
 it('gives the same weight however late, often and in whatever order the runs are told', () => {
   const event = fc.record({
     isWeighing: fc.boolean(),

@@ -62,9 +62,15 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
         for (const run of earlier(entry).filter(isTail)) takeDue(run, entry);
       for (const run of ended) if (isDuring(run, entry) && fits(run, entry)) takeDue(run, entry);
     }
-    for (const entry of idle) takeLate(earlier(entry), entry, undefined);
-    for (const entry of idle.toReversed())
-      for (const run of ended) if (entry.from < run.start && fits(run, entry)) takeEarly(run, entry);
+    // A print takes the reports from before its start first, or it would take the next print's as late ones.
+    for (const [n, entry] of idle.entries()) {
+      takeLate(earlier(entry), entry, undefined);
+      const next = ended.filter(
+        ({ start }) => entry.from < start && start <= (idle[n + 1]?.from ?? Infinity),
+      );
+      for (const early of idle.slice(0, n + 1).reverse())
+        for (const run of next) if (fits(run, early)) takeEarly(run, early);
+    }
     for (const entry of entries) if (entry.leftMg > 0) takeLate(earlier(entry), entry, during(entry).at(-1));
   }
   for (const entry of entries) {
