@@ -240,6 +240,10 @@ describe('Spoolman reports of prints that are recorded by hand', () => {
     const shop = byHand();
     expect([startLate(shop), startLate(shop), startLate(shop)]).toEqual([[900], [800], [700]]);
   });
+
+  it('count once if the spool was weighed before the start was recorded', () => {
+    expect(startLate(byHand(), weigh('A', 930))).toEqual([890]);
+  });
 });
 
 it('gives the same weight however late, often and in whatever order the runs are told', () => {

@@ -2,10 +2,11 @@
  * Divides the Spoolman reports in a printer's journal between its prints. It starts afresh whenever either has changed,
  * so the order in which they arrived does not matter. What no print takes is other use. See docs/development/usage.md.
  */
-import { distinct, sumBy } from '../../lib/arrays.ts';
+import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
-import { currentPosition, journalOf, putRow } from '../journal/rows.ts';
+import { currentPosition, journalOf, ledgerOf, putRow } from '../journal/rows.ts';
 import type { Report, Row, UseRow } from '../journal/schema.ts';
+import { withShare } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { bookWithReports } from '../prints/booking.ts';
 import { isUndoneStart } from '../prints/lookup.ts';
@@ -53,7 +54,28 @@ function matchOn(draft: Draft, printer: Id): void {
     const next = { ...row, mg: leftMg, ...(row.report && { report: { ...row.report, claims } }) };
     if (!isSameValue(next, row)) putRow(draft, next);
   }
-  for (const run of runs) store(draft, run);
+  for (const run of runs) {
+    const early = entries.filter(({ from, claims }) => from < run.start && mgFor(claims, run) > 0);
+    for (const spool of distinct(early.map((one) => one.spool))) includeEarly(draft, run, spool, early);
+    store(draft, run);
+  }
+}
+
+const mgFor = (claims: Report['claims'], run: Run) =>
+  claims.find(({ print }) => print === run.print.id)?.mg ?? 0;
+
+/** A weighing includes what had been reported of a print whose start was recorded only after it. */
+function includeEarly(draft: Draft, run: Run, spool: Id, entries: readonly Entry[]): void {
+  // Unless its reports went on, the earlier ones may as well have been another print's.
+  if (run.lastReport === null) return;
+  for (const row of ledgerOf(draft, spool)?.rows ?? []) {
+    if (row.kind !== 'weigh' || row.position > run.start) continue;
+    const before = entries.filter((one) => one.spool === spool && one.from < row.position);
+    const mg = sum(before.map(({ claims }) => mgFor(claims, run)));
+    const share = { print: run.print.id, mg, fraction: 0, isOpen: false };
+    if (mg > (row.includes.find(({ print }) => print === share.print)?.mg ?? 0))
+      putRow(draft, withShare(row, share));
+  }
 }
 
 /** The printer's live prints that a report may be about, in order. */
