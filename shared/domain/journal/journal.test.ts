@@ -244,6 +244,15 @@ describe('Spoolman reports of prints that are recorded by hand', () => {
   it('count once if the spool was weighed before the start was recorded', () => {
     expect(startLate(byHand(), weigh('A', 930))).toEqual([890]);
   });
+
+  it.each([1, 3])('count once if one is sent %i more times, also when they leave the journal', (repeats) => {
+    const shop = byHand().do(load('C', 2));
+    print(shop);
+    for (let n = 0; n <= repeats; n++) shop.advance(5_000).do(report(100));
+    shop.advance(HOUR_MS);
+    for (let n = 0; n < MAX_ROWS + 5; n++) print(shop, 'C', 1);
+    expect(left(shop, 'A')).toEqual([900]);
+  });
 });
 
 it('gives the same weight however late, often and in whatever order the runs are told', () => {

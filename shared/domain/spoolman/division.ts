@@ -97,7 +97,7 @@ function takeRest(ended: readonly Run[], entry: Entry, entries: readonly Entry[]
   }
   // The rest of a backlog belongs to prints too, even if their reports seemed to be lost for good.
   for (const run of entry.claims.length > 0 ? before : []) if (isOwn(run, entry)) takeDue(run, entry);
-  if (isRepeat(entry, entries[entries.indexOf(entry) - 1])) entry.leftMg = 0;
+  if (isRepeat(entry, entries)) entry.leftMg = 0;
 }
 
 const amountOf = ({ spool, leftMg }: Entry) => ({ spool, usedMg: leftMg });
@@ -186,8 +186,12 @@ function takeEarly(run: Run, entry: Entry): void {
 }
 
 /** Moonraker sends a report again if it misses the answer. With nothing extruded since, it differs only by rounding. */
-const isRepeat = (entry: Entry, previous: Entry | undefined) =>
-  previous?.spool === entry.spool &&
-  previous.claims.length > 0 &&
-  Math.abs(previous.mg - entry.mg) <= 1 &&
-  entry.from - previous.from <= DELAY_MS;
+function isRepeat(entry: Entry, entries: readonly Entry[]): boolean {
+  const previous = entries[entries.indexOf(entry) - 1];
+  return (
+    previous?.spool === entry.spool &&
+    Math.abs(previous.mg - entry.mg) <= 1 &&
+    entry.from - previous.from <= DELAY_MS &&
+    (previous.claims.length > 0 || isRepeat(previous, entries))
+  );
+}

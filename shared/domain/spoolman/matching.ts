@@ -5,7 +5,7 @@
 import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';
 import { currentPosition, journalOf, ledgerOf, putRow } from '../journal/rows.ts';
-import type { Report, Row, UseRow } from '../journal/schema.ts';
+import { MAX_ROWS, type Report, type Row, type UseRow } from '../journal/schema.ts';
 import { withShare } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { bookWithReports } from '../prints/booking.ts';
@@ -17,6 +17,9 @@ import { setMaterials } from '../prints/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
 import { divide, type Entry, type Run } from './division.ts';
+
+/** Reports before this many rows stay as they are divided, since the rows that explain them are about to be dropped. */
+const OPEN_ROWS = MAX_ROWS - 20;
 
 /** Call after each command. */
 export function matchReports(draft: Draft): void {
@@ -33,9 +36,11 @@ function matchOn(draft: Draft, printer: Id): void {
   const { rows } = journalOf(draft, printer);
   if (!rows.some(isReport)) return;
   const runs = runsOf(draft, rows);
+  const settled = new Set(rows.slice(0, -OPEN_ROWS));
   const entries = rows.filter(isReport).map((row): Entry => {
     const { report, position } = row;
     const spool = row.spool ?? '';
+    if (settled.has(row)) return { ...report, row, spool, from: position, loaded: -Infinity, leftMg: 0 };
     // A print that has been archived, or has left the journal, keeps what it has.
     const claims = report.claims.filter(({ print, mg }) => {
       const run = runs.find((one) => one.print.id === print);
@@ -52,7 +57,7 @@ function matchOn(draft: Draft, printer: Id): void {
   divide(runs, entries);
   for (const { row, claims, leftMg } of entries) {
     const next = { ...row, mg: leftMg, ...(row.report && { report: { ...row.report, claims } }) };
-    if (!isSameValue(next, row)) putRow(draft, next);
+    if (!settled.has(row) && !isSameValue(next, row)) putRow(draft, next);
   }
   for (const run of runs) {
     const early = entries.filter(({ from, claims }) => from < run.start && mgFor(claims, run) > 0);
