@@ -1,7 +1,7 @@
 /** A spool's ledger and a printer's journal as clients read them: the rows, joined with their prints. Pure. */
 import { z } from 'zod';
 import { type MoveRow, Row } from '../domain/journal/schema.ts';
-import { openingLedger, statementOf } from '../domain/journal/statement.ts';
+import { isTakenBack, openingLedger, statementOf } from '../domain/journal/statement.ts';
 import type { Print as PrintRecord, State } from '../domain/model.ts';
 import { nameOfPrint } from '../domain/prints/names.ts';
 import { usageQuestions } from '../domain/prints/questions.ts';
@@ -111,7 +111,7 @@ function printsBefore(rows: readonly Row[], load: MoveRow, find: FindPrint): Jou
   const end = rows.findIndex(({ kind, id }) => kind === 'load' && id === load.id);
   if (end < 0) return [];
   const isPrevious = (row: Row) =>
-    row.kind === 'load' && (row.slot === load.slot || row.spool === load.spool);
+    row.kind === 'load' && (row.slot === load.slot || row.spool === load.spool) && !isTakenBack(rows, row);
   const start = rows.slice(0, end).findLastIndex(isPrevious);
   const between = rows.slice(start + 1, end);
   const removed = between.flatMap((row) =>

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { readLedger } from '../../contract/journal.ts';
 import { sum } from '../../lib/arrays.ts';
 import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
@@ -190,6 +191,18 @@ describe('a spool change that was recorded three prints late', () => {
     print(shop, 'C');
     shop.do(load('B'), { type: 'spool.backdate', id: 'B', since });
     expect(left(shop, 'A', 'B', 'C')).toEqual([1_000, 900, 900]);
+  });
+
+  it.each([
+    ['another spool', load('C')],
+    ['another slot', load('B', 2)],
+  ])('passes over a load with %s that was undone', (_, mistake) => {
+    const shop = byHand();
+    const since = print(shop);
+    shop.do(mistake);
+    shop.do(undo(lastActivity(shop)), load('B'));
+    expect(readLedger(shop, 'B', shop.now)?.lines.at(-1)?.earlierPrints).toMatchObject([{ id: since }]);
+    expect(left(shop.do({ type: 'spool.backdate', id: 'B', since }), 'A', 'B')).toEqual([1_000, 900]);
   });
 
   it('is refused for a spool that was not the next in that slot', () => {

@@ -69,3 +69,10 @@ export function unreadUpTo(journal: Journal | undefined): number | null {
   const last = journal?.rows.findLast(({ kind }) => ['load', 'unload', 'weigh'].includes(kind));
   return journal && last && last.position > journal.readUpTo ? last.position : null;
 }
+
+/** Whether a row is a load that was taken back before anything was printed, as a mistaken one is. */
+export function isTakenBack(rows: readonly Row[], load: Row): boolean {
+  const later = load.kind === 'load' ? rows.slice(rows.indexOf(load)) : [];
+  const unload = later.find(({ kind, spool }) => kind === 'unload' && spool === load.spool);
+  return !!unload && !later.some((row) => row.kind === 'run' && (row.start ?? 0) < unload.position);
+}

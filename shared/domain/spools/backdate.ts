@@ -2,6 +2,7 @@
 import { accept, ById, command, notFound, refuse } from '../handler.ts';
 import { currentActivity, journalOf, putRow, runIn } from '../journal/rows.ts';
 import type { MoveRow, Row } from '../journal/schema.ts';
+import { isTakenBack } from '../journal/statement.ts';
 import { book } from '../prints/booking.ts';
 import type { Figure } from '../prints/usage-schema.ts';
 import { Id } from '../text.ts';
@@ -24,10 +25,12 @@ export const backdateLoad = command(
     const run = runIn(rows, since);
     const start = run?.start ?? Infinity;
     const moves = rows.filter(isMove).filter(({ position }) => position > start);
-    const load = moves.find(({ kind, spool }) => kind === 'load' && spool === id);
+    const isLasting = (row: Row) => row.kind === 'load' && !isTakenBack(rows, row);
+    const loads = moves.filter(({ kind, spool }) => kind === 'load' && spool === id);
+    const load = loads.find(isLasting) ?? loads[0];
     const before = moves.slice(0, load && moves.indexOf(load));
     const inSlot = before.filter(({ slot }) => slot === load?.slot);
-    if (run === undefined || load === undefined || inSlot.some(({ kind }) => kind === 'load'))
+    if (run === undefined || load === undefined || inSlot.some(isLasting))
       return refuse({ code: 'notNextLoad', params: { spool: id, print: since } });
 
     const isMoved = ({ slot, spool }: Figure) =>
