@@ -230,6 +230,15 @@ describe('after more rows than are kept', () => {
     expect(left(shop.do(undo(lastActivity(shop))), 'A')).toEqual([894]);
   });
 
+  it('a print follows an earlier weighing, although the clock was once wrong', () => {
+    const shop = byHand().advance(DAY_MS).do(load('C', 2)).advance(-DAY_MS).do(weigh('B', 1_000));
+    const id = print(shop);
+    for (let n = 0; n < MAX_ROWS; n++) print(shop, 'C', 1);
+    expect(left(shop.do({ type: 'print.correct', id, usage: [{ spool: 'B' }] }), 'A', 'B')).toEqual([
+      1_000, 900,
+    ]);
+  });
+
   it('a weighing still includes the prints before it', () => {
     const { shop, correct } = busy(weigh('A', 900));
     expect(left(shop.do(correct), 'A')).toEqual([795]);

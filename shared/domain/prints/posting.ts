@@ -104,9 +104,11 @@ function lossAt(draft: Draft, weighing: Row, print: Print): number {
   return -(statementOf({ ...ledger, rows }).lines.find(({ row }) => row.id === weighing.id)?.changeMg ?? 0);
 }
 
-/** Where a print ended. One that has left its journal, or that was restored from an older backup, has only its time. */
-export const positionOf = (draft: Draft, { id, printer, endedAt, startedAt }: Print): number =>
-  runIn(journalOf(draft, printer).rows, id)?.position ?? endedAt ?? startedAt;
+/** Where a print ended. One that has left its journal and its ledgers, or is from an older backup, has only its time. */
+export function positionOf(draft: Draft, { id, printer, usage, endedAt, startedAt }: Print): number {
+  const books = [journalOf(draft, printer), ...usage.map(({ spool }) => ledgerOf(draft, spool ?? ''))];
+  return books.flatMap((book) => runIn(book?.rows ?? [], id) ?? [])[0]?.position ?? endedAt ?? startedAt;
+}
 
 /** @param isPlaced whether the print ends where it did before this command */
 function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, isPlaced: boolean): void {
@@ -119,7 +121,7 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
   const rowOf = (one: Print, oneMg: number): RunRow => ({
     kind: 'run',
     id: one.id,
-    position: isPlaced && old ? old.position : positionOf(draft, one),
+    position: isPlaced ? (old?.position ?? positionOf(draft, before ?? one)) : positionOf(draft, one),
     at: one.endedAt ?? one.startedAt,
     printer: null,
     spool,
