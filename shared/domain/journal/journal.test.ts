@@ -267,6 +267,14 @@ describe('Spoolman reports of prints that are recorded by hand', () => {
     expect(startLate(byHand(), weigh('A', 930))).toEqual([890]);
   });
 
+  it('leave a print its figures when a correction from before them is undone', () => {
+    const shop = byHand();
+    const id = print(shop);
+    const correction = lastActivity(shop.do({ type: 'print.correct', id, usage: [{ spool: 'B' }] }));
+    shop.do(report(60), undo(correction)).advance(5_000).do(report(-60));
+    expect([left(shop, 'A', 'B'), shop.print(id).usedMg]).toEqual([[900, 1_000], 100 * G]);
+  });
+
   it.each([1, 3])('count once if one is sent %i more times, also when they leave the journal', (repeats) => {
     const shop = byHand().do(load('C', 2));
     print(shop);

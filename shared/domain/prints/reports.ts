@@ -132,7 +132,9 @@ function place(figures: readonly Figure[], amounts: readonly Amount[]): readonly
 export function ownFigures(print: Print): readonly BookedFigure[] | null {
   const { usage, reports, reviewed } = print;
   if (reviewed || usage.some(({ spoolChosen }) => spoolChosen)) return null;
-  if (reports.spools.length === 0) return usage;
+  // Reports name no slot. They have left these figures alone, for a correction that has been undone since.
+  const isUntouched = reports.own.length === 0 && usage.some(({ slot }) => slot !== null);
+  if (reports.spools.length === 0 || isUntouched) return usage;
   const stated = (figures: readonly Figure[]) =>
     JSON.stringify(figures.filter(isStated).map(({ tool, spool, usedMg }) => [tool, spool, usedMg]));
   return stated(resolve(print, reports.own)) === stated(usage) ? reports.own : null;
