@@ -275,6 +275,13 @@ describe('Spoolman reports of prints that are recorded by hand', () => {
     expect([left(shop, 'A', 'B'), shop.print(id).usedMg]).toEqual([[900, 1_000], 100 * G]);
   });
 
+  it('count once if the start is undone and redone', () => {
+    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    const start = lastActivity(shop);
+    shop.do(report(30), undo(start)).do(undo(lastActivity(shop)));
+    expect(left(shop.do(report(70), { type: 'job.finish', id: 'J' }), 'A')).toEqual([900]);
+  });
+
   it.each([1, 3])('count once if one is sent %i more times, also when they leave the journal', (repeats) => {
     const shop = byHand().do(load('C', 2));
     print(shop);
