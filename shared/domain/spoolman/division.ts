@@ -53,13 +53,13 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
   const idle = entries.filter((entry) => during(entry).length === 0);
   // A print's own spool is the better explanation, so the others get only what is left.
   for (const fits of [isOwn, mayBeOf]) {
-    const earlier = (entry: Entry) =>
-      ended.filter((run) => isLateFor(run, entry, entries) && fits(run, entry)).reverse();
+    const earlier = (entry: Entry, among = ended) =>
+      among.filter((run) => entry.leftMg > 0 && isLateFor(run, entry, entries) && fits(run, entry)).reverse();
     for (const entry of entries) {
       // A print's last report comes after its end, and may be the first in the row of the next print.
       const isTail = (run: Run) => entry.from <= run.end + DELAY_MS && isMatch(entry.firstMg, owedMg(run));
-      if (entry.isCount && !idle.includes(entry))
-        for (const run of earlier(entry).filter(isTail)) takeDue(run, entry);
+      const tails = entry.isCount && !idle.includes(entry) ? ended.filter(isTail) : [];
+      for (const run of earlier(entry, tails)) takeDue(run, entry);
       for (const run of ended) if (isDuring(run, entry) && fits(run, entry)) takeDue(run, entry);
     }
     // A print takes the reports from before its start first, or it would take the next print's as late ones.
@@ -71,7 +71,7 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
       for (const early of idle.slice(0, n + 1).reverse())
         for (const run of next) if (fits(run, early)) takeEarly(run, early);
     }
-    for (const entry of entries) if (entry.leftMg > 0) takeLate(earlier(entry), entry, during(entry).at(-1));
+    for (const entry of entries) takeLate(earlier(entry), entry, during(entry).at(-1));
   }
   for (const entry of entries) {
     // A print that is not recorded yet may have followed one whose end was missed.
@@ -83,7 +83,7 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
         entry,
         run.end !== Infinity && hasGuess(run.print, run.own) ? roomMg(run.print, run.own) : Infinity,
       );
-    if (entry.isCount && idle.includes(entry)) takeRest(ended, entry, entries);
+    if (entry.isCount && entry.leftMg > 0 && idle.includes(entry)) takeRest(ended, entry, entries);
   }
 }
 
