@@ -201,8 +201,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^print without a run/,
     ...SHORT_RUN,
     file: '../shared/domain/prints/outside.ts',
-    find: 'const known = findPrint(draft, id, told, at);',
-    replace: 'const known = told.historyKey ? undefined : findPrint(draft, id, told, at);',
+    find: 'align(runs, told, at);',
+    replace: 'align(told.historyKey ? [] : runs, told, at);',
   },
   {
     name: 'report-and-reading-added',

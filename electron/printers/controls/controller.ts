@@ -1,5 +1,6 @@
 /** Carries out people's controls on one connected printer. */
 import { CONTROLS } from '#shared/contract/controls.ts';
+import { mayBeSameRun } from '#shared/domain/journal/align.ts';
 import { type ControlRequest, PlateLayout, type PrintObjects } from '#shared/contract/printer-control.ts';
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
@@ -9,7 +10,7 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { within } from '../../platform/deadline.ts';
 import { type Driver, DriverError } from '../drivers/driver.ts';
 import type { LoopPorts } from '../print-loop/loop-ports.ts';
-import { isRunning, mayBeSameRun } from '../print-loop/runs.ts';
+import { isRunning } from '../print-loop/runs.ts';
 import type { Session } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from '../usage/file-reader.ts';
 import { PreheatTimer } from './preheat-timer.ts';

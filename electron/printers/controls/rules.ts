@@ -1,12 +1,13 @@
 /** When a control may be sent, and when it has worked. Pure. See docs/development/printers.md. */
 import { CONTROLS } from '#shared/contract/controls.ts';
+import { mayBeSameRun } from '#shared/domain/journal/align.ts';
 import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
-import { isRunning, matchesKey, mayBeSameRun } from '../print-loop/runs.ts';
+import { isRunning, matchesKey } from '../print-loop/runs.ts';
 
 type Refusal = readonly [code: PrinterProblemCode, detail?: string];
 

@@ -6,7 +6,7 @@ import { isConnected } from '#shared/domain/machines/connected.ts';
 import { FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
 import { Reading } from '#shared/domain/prints/usage-schema.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
-import { Sighting } from '#shared/domain/prints/sightings.ts';
+import { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 
 /** Access to replicated state. `submit` and `barrier` reject if there is no majority. */

@@ -3,6 +3,7 @@
  * See docs/development/printers.md.
  */
 import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { mayBeSameRun } from '#shared/domain/journal/align.ts';
 import { stateBlocker } from '#shared/domain/preflight/availability.ts';
 import type { Machine } from '#shared/domain/machines/schema.ts';
 import type { AttemptReason, Connection } from '#shared/domain/printers/connection-schema.ts';
@@ -19,7 +20,6 @@ import {
   isInProgress,
   isRunning,
   matchesKey,
-  mayBeSameRun,
   resultsLookAlike,
   type Run,
 } from './runs.ts';

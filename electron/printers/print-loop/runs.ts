@@ -1,5 +1,6 @@
 /** Turns a printer's reports into runs. A run is one print as the printer reports it, whoever started it. */
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
+import { mayBeSameRun } from '#shared/domain/journal/align.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
 
@@ -38,12 +39,6 @@ export const isHalted = ({ state, file, outcome }: PrinterReport): boolean =>
 
 /** For a printer that is not running a print: whether it also has no print that it might continue. */
 export const hasLeftPrint = (report: PrinterReport): boolean => report.state !== 'busy' && !isHalted(report);
-
-const agree = (a: string | null, b: string | null) => a === null || b === null || a === b;
-
-/** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
-export const mayBeSameRun = (a: RunIdentity, b: RunIdentity): boolean =>
-  agree(a.file, b.file) && agree(a.runId, b.runId);
 
 export const isBlank = ({ state, outcome }: PrinterReport): boolean => state === 'idle' && outcome === null;
 

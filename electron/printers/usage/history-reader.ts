@@ -3,7 +3,7 @@ import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { unreadUpTo } from '#shared/domain/journal/statement.ts';
 import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
-import { printOfRun } from '#shared/domain/prints/sightings.ts';
+import { align, runsIn } from '#shared/domain/journal/align.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
@@ -145,7 +145,7 @@ export class HistoryReader {
   }
 
   #printOf(entry: DatedEntry, printer: string) {
-    return printOfRun(this.#ports.shop().prints.values(), printer, sightingOf(entry), this.#ports.shopTime());
+    return align(runsIn(this.#ports.shop(), printer), sightingOf(entry), this.#ports.shopTime()).print;
   }
 
   /**

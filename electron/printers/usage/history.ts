@@ -1,7 +1,7 @@
 /** Decides which entries of a printer's history have yet to be recorded, and what they tell. Pure. */
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
-import type { Sighting } from '#shared/domain/prints/sightings.ts';
+import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import type { Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import type { HistoryEntry } from '../drivers/driver.ts';

@@ -2,7 +2,7 @@
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { Reading, Stretch } from '#shared/domain/prints/usage-schema.ts';
-import type { Sighting } from '#shared/domain/prints/sightings.ts';
+import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';
 import type { Run } from '../print-loop/runs.ts';
 import { isPastLastLayer } from './last-layer.ts';

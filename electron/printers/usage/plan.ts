@@ -3,7 +3,7 @@ import { USUAL_DIAMETER_UM } from '#shared/domain/filaments/schema.ts';
 import type { Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity, weightOf } from '#shared/domain/files/weight.ts';
 import type { Filament, LiveState, Print } from '#shared/domain/model.ts';
-import type { FileDetails } from '#shared/domain/prints/sightings.ts';
+import type { FileDetails } from '#shared/domain/prints/sighting-schema.ts';
 import { MAX_MG, Parts, Seconds } from '#shared/domain/quantities.ts';
 import { extrudedMm, type UsageProfile } from '../../files/usage/profile.ts';
 import type { StoredFileInfo } from '../drivers/driver.ts';

@@ -4,14 +4,14 @@
  */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
+import { runsIn } from '#shared/domain/journal/align.ts';
 import { openShares } from '#shared/domain/journal/statement.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { reportedMachine } from '#shared/domain/machines/status.ts';
 import type { Reading, Track } from '#shared/domain/prints/usage-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
-import type { Sighting } from '#shared/domain/prints/sightings.ts';
-import { inIdOrder } from '#shared/domain/text.ts';
+import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
@@ -241,7 +241,7 @@ export class UsageRecorder {
   }
 
   #orderOf({ file }: Run, printer: string): Sighting['order'] {
-    const prints = this.#printsOn(printer);
+    const prints = runsIn(this.#ports.shop(), printer);
     // A print from the history can be recorded after one that has yet to run.
     const open = prints.findIndex(({ endedAt }) => endedAt === null);
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
@@ -329,12 +329,6 @@ export class UsageRecorder {
     const index = (refill?.slot ?? 0) - 1;
     const isNew = track.stretches.at(-1)?.spools[index] === null && spools[index] === refill?.to;
     return isNew ? spools.with(index, EMPTY) : null;
-  }
-
-  #printsOn(printer: string): Print[] {
-    return [...this.#ports.shop().prints.values()]
-      .filter((print) => print.printer === printer)
-      .sort(inIdOrder);
   }
 
   /** Ends a run that has vanished. An attempt's run is left open, because a person settles it. */

@@ -27,8 +27,9 @@ import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
+import { isLastRun } from '../journal/align.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, Id } from '../text.ts';
+import { Id } from '../text.ts';
 import {
   ByPrint,
   checkSettleable,
@@ -41,7 +42,7 @@ import {
   runningPrint,
 } from './handlers.ts';
 import { countCheckpoint } from './weighing.ts';
-import { runningPrints } from './lookup.ts';
+import { runsOf, runningPrints } from './lookup.ts';
 import { addJobFailure, forgetFailedStarts } from './trouble.ts';
 import { Reading } from './usage-schema.ts';
 import { BadParts } from './rejects.ts';
@@ -264,14 +265,10 @@ export const endAttempt = command(
     const at = Math.max(print.startedAt + 1, Math.min(Math.round(ending.endedAt ?? meta.at), meta.at));
     const refusal = endPrint(draft, { ...print, failureReason }, outcome, {}, { ...meta, at });
     if (refusal !== null) return refusal;
-    const { lastRun } = printer.connection;
     // The ending may come from a journal after the printer's next run has been recorded.
-    const isOvertaken = [...draft.printsOf(null)].some(
-      ({ id, printer: other, run }) =>
-        other === printer.id && byId(id, print.id) > 0 && run?.file && lastRun?.endsWith(`\n${run.file}`),
-    );
+    const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.run : null;
     editConnection(draft, printer.id, {
-      lastRun: isOvertaken ? lastRun : (ending.run ?? lastRun),
+      lastRun: shown ?? printer.connection.lastRun,
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     renewConsent(draft, printer.id, 'print');

@@ -1,4 +1,5 @@
 /** Finds the prints of a job or a printer. */
+import { runsOn } from '../journal/align.ts';
 import type { Job, Print, Printer } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
@@ -28,6 +29,10 @@ export const lastPrintOf = (draft: Draft, job: Id) => lastOf(draft.printsOf(job)
 /** The printer's most recently started print, ignoring archived ones. */
 export const lastPrintOn = (draft: Draft, printer: Id) =>
   lastOf([...draft.all('prints')].filter((print) => print.printer === printer));
+
+/** The printer's live prints that have run, in order. */
+export const runsOf = (draft: Draft, printer: Id) =>
+  runsOn(draft.all('prints'), printer, draft.get('journals', printer));
 
 /** The prints whose outcome the current command has changed. */
 export const changedOutcomes = (draft: Draft): Readonly<{ before: Print; print: Print }>[] =>

@@ -188,7 +188,7 @@ describe('with a clock that is set in between', () => {
     const shop = newShop();
     shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(DAY_MS);
     end(shop, { seen: 'result' }).advance(DAY_MS);
-    shop.do(entry('a', shop.now - 2 * HOUR_MS, { file: 'first.gcode' }), entry('b', shop.now));
+    shop.do(entry('a', shop.now - 2 * HOUR_MS, { file: 'first.gcode', newest: false }), entry('b', shop.now));
     expect([shop.prints.size, left(shop)]).toEqual([2, 800]);
   });
 

@@ -5,14 +5,9 @@ import { groupBy } from '../../lib/maps.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import type { Print, Printer } from '../model.ts';
-import {
-  type ConnectedPrinter,
-  editConnection,
-  occupyPlate,
-  printerAt,
-  STALE_REPORT,
-} from '../machines/connected.ts';
+import { align } from '../journal/align.ts';
+import type { Print } from '../model.ts';
+import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -22,11 +17,11 @@ import { book, bookWithReports, improve } from './booking.ts';
 import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
 import { advanceHistory } from './history.ts';
-import { isUndoneStart } from './lookup.ts';
+import { runsOf } from './lookup.ts';
 import { ownFigures } from './reports.ts';
 import { isUnresolved } from './resolution.ts';
 import { printFields } from './schema.ts';
-import { FileDetails, hasRun, mayBeRunOf, printOfRun, Sighting } from './sightings.ts';
+import { FileDetails, Sighting } from './sighting-schema.ts';
 import { placeWeighings } from './weighing.ts';
 
 /** The number of prints without a job that stay in the live table, which every client holds. */
@@ -41,38 +36,24 @@ export const recordRun = command(
   { permission: null },
   Sighting.extend({ printer: Id, generation: Count, run: RunKey, active: z.boolean() }),
   (draft, { printer: id, generation, run, active, ...sighting }, { at, index }) => {
-    const printer = printerAt(draft, id, generation);
-    if (printer === undefined) return STALE_REPORT;
-    const { external, lastRun } = printer.connection;
+    const connection = printerAt(draft, id, generation)?.connection;
+    if (connection === undefined) return STALE_REPORT;
+    const { external, lastRun } = connection;
     editConnection(draft, id, { lastRun: run });
     // The last result was dismissed, and nothing has run.
     if (run === '' && external === null) return accept(id);
     // The first report only says what the printer did before it was connected.
     if (!active && lastRun === null) return accept(id);
     occupyPlate(draft, id, `run-${index}`);
-    const current = draft.get('prints', external?.print ?? '');
-    const isSame = current !== undefined && run !== '' && mayBeRunOf(current, sighting);
+    const { print, after } = align(runsOf(draft, id), sighting, at, { connection, isActive: active });
+    const isSame = run !== '' && print !== undefined && print.id === external?.print;
     if (!isSame) endExternal(draft, id, at);
-    if (active) beginRun(draft, printer, isSame ? current : undefined, sighting, at);
-    else if (isSame) endRun(draft, current, sighting, at);
-    else if (run !== '' && run !== lastRun) {
-      const known = findPrint(draft, id, sighting, at);
-      const isKnown = known !== undefined && !isReprintOf(draft, known, sighting, lastRun);
-      endRun(draft, isKnown ? known : newPrint(draft, id, sighting, at), sighting, at);
-    }
+    if (active) beginRun(draft, print ?? newPrint(draft, id, sighting, at, after), sighting, at);
+    else if (isSame || (run !== '' && run !== lastRun))
+      endRun(draft, print ?? newPrint(draft, id, sighting, at, after), sighting, at);
     return accept(id);
   },
 );
-
-/** Whether the result that a printer shows is not that of `print`, because it has shown another since, or none. */
-function isReprintOf(draft: Draft, print: Print, { seen, runId }: Sighting, lastRun: string | null): boolean {
-  const { endedAt, run } = print;
-  if (seen !== 'result' || runId || endedAt === null) return false;
-  if (lastRun === '') return Boolean(run?.recordedAt) && print.outcome !== 'unknown';
-  const isLater = ({ id, startedAt, run: other }: Print) =>
-    byId(id, print.id) > 0 && startedAt >= endedAt && other?.file && lastRun?.endsWith(`\n${other.file}`);
-  return othersOn(draft, print).some(isLater);
-}
 
 /**
  * Records a run that is over, from a journal or from the printer's history. Any workstation may send it, any number of
@@ -84,58 +65,42 @@ export const recordPastRun = command(
     printer: Id,
     run: RunKey.optional(),
     imported: z.boolean().optional(),
-    /** The history lists no later run. */
-    newest: z.boolean().optional(),
   }),
-  (draft, { printer: id, run, imported = false, newest = false, ...told }, { at, index }) => {
+  (draft, { printer: id, run, imported = false, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
-    const known = findPrint(draft, id, told, at);
-    const sighting = known || imported ? told : inHistoryOrder(draft, printer, told, at);
-    if (sighting.historyKey) advanceHistory(draft, id, sighting.historyKey, imported);
-    if (known && isSplit(draft, known, sighting)) return accept(id);
-    const print = known ?? newPrint(draft, id, sighting, at, imported);
-    if (!imported || known === undefined) endRun(draft, print, sighting, at);
+    const runs = runsOf(draft, id);
+    const { print: known, after, isLast } = align(runs, told, at);
+    if (told.historyKey) advanceHistory(draft, id, told.historyKey, imported);
+    if (known && (imported || isSplit(runs, known, told))) return accept(id);
+    const sighting = known || imported ? told : datedAfter(after, told, at);
+    endRun(draft, known ?? newPrint(draft, id, sighting, at, after, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
-    // Clocks get set back, so a later date counts only if nothing else shows that the other print came first.
-    const isLater = (other: Print) =>
-      hasRun(other) &&
-      other.startedAt > print.startedAt &&
-      other.startedAt <= at &&
-      (!sighting.order?.after || byId(other.id, sighting.order.after) > 0) &&
-      (!newest || other.outcome === 'running');
-    // Earlier runs in the same journal may have displaced the result that the printer still shows.
-    if (known?.run?.seen === 'result' && run !== undefined && printer.connection?.external === null)
-      editConnection(draft, id, { lastRun: run });
-    if (known !== undefined || imported || othersOn(draft, print).some(isLater)) return accept(id);
+    const isShown = known
+      ? known.run?.seen === 'result' && !printer.connection?.external
+      : isLast && !imported;
     // The printer may still show this result, which a later owner must not take for another run.
-    if (run !== undefined) editConnection(draft, id, { lastRun: run });
-    occupyPlate(draft, id, `run-${index}`);
+    if (isShown && run !== undefined) editConnection(draft, id, { lastRun: run });
+    if (isShown && known === undefined) occupyPlate(draft, id, `run-${index}`);
     return accept(id);
   },
 );
 
-/**
- * Corrects a history entry's times. A clock that stood still in an outage dates a run too early, but the run cannot
- * have ended before the previous entry's began.
- */
-function inHistoryOrder(draft: Draft, { id, connection }: Printer, sighting: Sighting, at: number): Sighting {
-  const { historyKey, endedAt = at, startedAt = endedAt } = sighting;
-  const lastKey = historyKey ? connection?.history.keys?.[0] : undefined;
-  const last = [...draft.all('prints')].find(
-    ({ printer, run }) => printer === id && run && run.historyKey === lastKey,
-  );
+/** A clock that stood still in an outage dates a run too early, but it cannot have ended before the previous one began. */
+function datedAfter(last: Print | undefined, sighting: Sighting, at: number): Sighting {
+  const { endedAt = at, startedAt = endedAt } = sighting;
   if (!last?.endedAt || endedAt > last.startedAt || last.endedAt >= at) return sighting;
   const begun = last.endedAt;
   return { ...sighting, startedAt: begun, endedAt: Math.min(at, begun + Math.max(1, endedAt - startedAt)) };
 }
 
 /** Whether the rest of the run is already another print, because a restart was taken for a new run. */
-function isSplit(draft: Draft, print: Print, { historyKey, runId, file, endedAt = 0 }: Sighting): boolean {
-  const isRest = ({ id, run, startedAt }: Print) =>
-    byId(id, print.id) > 0 && run?.file === file && startedAt < endedAt;
-  return print.outcome === 'unknown' && !historyKey && !runId && othersOn(draft, print).some(isRest);
+function isSplit(runs: readonly Print[], print: Print, sighting: Sighting): boolean {
+  const { historyKey, runId, file, endedAt = 0 } = sighting;
+  const rest = runs[runs.indexOf(print) + 1];
+  const isContinued = rest?.run?.file === file && rest.startedAt < endedAt;
+  return print.outcome === 'unknown' && !historyKey && !runId && isContinued;
 }
 
 /**
@@ -161,40 +126,34 @@ function checkedReading(
   return { ...reading, usage, ...(track && { track }) };
 }
 
-const findPrint = (draft: Draft, printer: Id, sighting: Sighting, at: number) =>
-  printOfRun(draft.all('prints'), printer, sighting, at);
-
-const othersOn = (draft: Draft, { id, printer }: Pick<Print, 'id' | 'printer'>) =>
-  [...draft.all('prints')].filter((print) => print.printer === printer && print.id !== id);
-
-/** Limits an estimated start time, which cannot lie before the end of the printer's previous print. */
-function startOf(
-  draft: Draft,
-  print: Pick<Print, 'id' | 'printer'>,
-  startedAt: number,
-  until: number,
-): number {
-  const ends = othersOn(draft, print).flatMap(({ endedAt }) =>
-    endedAt !== null && endedAt < until ? endedAt : [],
-  );
-  return Math.max(0, Math.round(Math.min(until, Math.max(startedAt, ...ends))));
+/** Limits an estimated start time, which cannot lie before the end of the run that it followed. */
+function startOf(draft: Draft, after: Id | undefined, startedAt: number, until: number): number {
+  const freeAt = draft.get('prints', after ?? '')?.endedAt ?? until;
+  return Math.max(0, Math.round(Math.min(until, Math.max(startedAt, freeAt < until ? freeAt : 0))));
 }
 
-function newPrint(draft: Draft, printer: Id, sighting: Sighting, at: number, imported = false): Print {
-  const { file, startedAt = at, endedAt = at, historyKey, seen } = sighting;
-  const id = draft.newId('prints');
+function newPrint(
+  draft: Draft,
+  printer: Id,
+  sighting: Sighting,
+  at: number,
+  after: Print | undefined,
+  imported = false,
+): Print {
+  const { file, startedAt = at, endedAt = at, historyKey, seen = 'start' } = sighting;
   const until = Math.min(at, endedAt);
   const print = newRecord(printFields, {
-    id,
+    id: draft.newId('prints'),
     job: null,
     printer,
     spool: '',
     outside: { file, ...(imported && { imported }) },
+    run: { file, runId: null, historyKey: null, seen, recordedAt: null, ...(after && { after: after.id }) },
     reviewed: imported,
     startedAt:
       historyKey || seen === 'end'
         ? Math.max(0, Math.round(Math.min(startedAt, until - 1)))
-        : startOf(draft, { id, printer }, startedAt, until),
+        : startOf(draft, after?.id, startedAt, until),
   });
   draft.put('prints', print);
   if (!imported) takePlate(draft, printer);
@@ -208,6 +167,7 @@ function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sig
     ...print,
     outside: outside && { ...outside, file: outside.file ?? file },
     run: {
+      ...run,
       file: run?.file ?? file,
       runId: run?.runId ?? runId ?? null,
       historyKey: run?.historyKey ?? historyKey ?? null,
@@ -217,58 +177,15 @@ function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sig
   };
 }
 
-/** @param record the printer before this report */
-function beginRun(
-  draft: Draft,
-  record: ConnectedPrinter,
-  current: Print | undefined,
-  sighting: Sighting,
-  at: number,
-): void {
-  const printer = record.id;
-  const found =
-    current ?? continuedPrint(draft, record, sighting, at) ?? newPrint(draft, printer, sighting, at);
+function beginRun(draft: Draft, found: Print, sighting: Sighting, at: number): void {
   const print = identify(found, { ...sighting, seen: 'start' });
+  const { printer } = print;
   draft.put('prints', print);
   const file = print.run?.file ?? null;
   const startedAt = print.outside ? print.startedAt : at;
   const before = draft.get('printers', printer)?.connection?.external;
   editConnection(draft, printer, { external: { startedAt, print: print.id, ...before, file } });
-  if (current === undefined) draft.event = { action: 'printer.runStart', printer, note: file ?? '' };
-}
-
-/**
- * Finds the existing print that a run under way continues: one that a person records by hand, or one that was given up
- * for lost.
- */
-function continuedPrint(
-  draft: Draft,
-  record: ConnectedPrinter,
-  sighting: Sighting,
-  at: number,
-): Print | undefined {
-  const { owedFiles, history, lastRun } = record.connection;
-  const current = draft.get('prints', record.print ?? '');
-  if (current?.attempt === null && current.run === null) return current;
-  const { file, runId, startedAt = at } = sighting;
-  return [...draft.all('prints')].findLast((print) => {
-    if (print.printer !== record.id || !mayBeRunOf(print, sighting)) return false;
-    // If the printer has reported the end of an attempt, then a run that is under way is a reprint.
-    if (print.attempt !== null) {
-      const { fileName, reason, runId: attemptId } = print.attempt;
-      const isSame = print.id === sighting.print || (Boolean(runId) && runId === attemptId);
-      // The run is also a reprint once the owner has found the file unused. The file stays on a printer that cannot
-      // delete it.
-      const isOwed = owedFiles.includes(fileName);
-      // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
-      // this connection began.
-      const isEarlier = print.startedAt <= history.since && (lastRun === null || startedAt < history.since);
-      const mayGoOn = isSame || isOwed || isEarlier;
-      return file !== null && reason !== null && !print.run?.recordedAt && !isUndoneStart(print) && mayGoOn;
-    }
-    const isSame = print.id === sighting.print || (Boolean(runId) && print.run?.runId === runId);
-    return isSame && (print.outcome === 'unknown' || startedAt < (print.endedAt ?? 0) - 1_000);
-  });
+  if (!before) draft.event = { action: 'printer.runStart', printer, note: file ?? '' };
 }
 
 /** Ends the printer's outside run, if it has one, with an unknown outcome. The last checkpoint gives its figures. */
@@ -305,7 +222,12 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
     const seconds = reading?.duration?.seconds ?? 0;
     const startedAt =
       before.outside && (before.run?.seen ?? seen) === 'result'
-        ? startOf(draft, print, Math.min(sighting.startedAt ?? at, endedAt - seconds * 1_000), endedAt - 1)
+        ? startOf(
+            draft,
+            print.run?.after,
+            Math.min(sighting.startedAt ?? at, endedAt - seconds * 1_000),
+            endedAt - 1,
+          )
         : print.startedAt;
     if (isRunning || endedAt > startedAt)
       print = { ...print, startedAt, endedAt: Math.max(startedAt + 1, endedAt) };

@@ -42,12 +42,16 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
   if (isUndoneStart(print))
     return draft.put('journals', { ...journal, rows: journal.rows.filter((row) => row !== old) });
   const at = endedAt ?? startedAt;
-  const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
-  const position =
-    endedAt === null ? byAge : Math.max(weighedAfter(draft, print) ?? byAge, earliestEnd(journal, print));
-  const known = startedAt === before?.startedAt ? old?.start : undefined;
-  const start = Math.min(position, known ?? position - (at - startedAt));
   const isRunning = endedAt === null;
+  if (old?.at === at && old.isRunning === isRunning) return;
+  const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
+  const dated = isRunning ? byAge : (weighedAfter(draft, print) ?? byAge);
+  const known = startedAt === before?.startedAt ? old?.start : undefined;
+  const [earliestStart, earliestEnd] = boundsOf(journal, print);
+  const position = Math.max(dated, earliestEnd, known ?? earliestStart);
+  // If the date is too early, nothing says how long before its end the run began.
+  const begun = position > dated ? position : position - (at - startedAt);
+  const start = known ?? Math.max(begun, earliestStart);
   putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
   for (const row of isRunning ? [] : journal.rows) {
     if (row.kind !== 'weigh') continue;
@@ -60,15 +64,21 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
   }
 }
 
-/** A position that a print is known to have outlasted, whatever the clocks say. */
-function earliestEnd({ rows, readUpTo }: Journal, { id, run }: Print): number {
+/** The earliest positions of a print's start and end that its journal allows, whatever the clocks say. */
+function boundsOf({ rows, readUpTo }: Journal, { id, run, outside }: Print): [number, number] {
   const old = runIn(rows, id);
-  const outlasted = rows.findLast(
+  const others = rows.flatMap((row) => (row.kind === 'run' && row.id !== id ? row : []));
+  const earlier = outside ? others.filter((row) => row.id === run?.after) : old ? [] : others;
+  const outlasted = rows.filter(
     (row) => row.kind === 'weigh' && row.includes.some(({ print, isOpen }) => print === id && !isOpen),
   );
-  if (old?.isRunning && outlasted) return outlasted.position + 0.5;
-  // An earlier reading of the history would have found it.
-  return run?.historyKey && (old?.position ?? Infinity) > readUpTo ? readUpTo + 0.5 : -Infinity;
+  const ends = [
+    ...earlier.flatMap(({ isRunning, position }) => (isRunning ? [] : position)),
+    ...(old?.isRunning ? outlasted.map(({ position }) => position) : []),
+    // An earlier reading of the history would have found it.
+    ...(run?.historyKey && (old?.position ?? Infinity) > readUpTo ? [readUpTo] : []),
+  ];
+  return [Math.max(...earlier.map(({ start = 0 }) => start)) + 0.5, Math.max(...ends) + 0.5];
 }
 
 /** A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint. */

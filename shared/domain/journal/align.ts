@@ -1,0 +1,199 @@
+/**
+ * Says whether a sighting is a run that the journal already has, and otherwise where it belongs. Ids decide first, and
+ * then the order in which its witness saw things. Times only choose between what is left, since clocks get set. Pure.
+ */
+import type { LiveState, Print } from '../model.ts';
+import type { Connection } from '../printers/connection-schema.ts';
+import type { Sighting } from '../prints/sighting-schema.ts';
+import { byId, type Id } from '../text.ts';
+import type { Journal } from './schema.ts';
+
+/** The error in a history's times, since a printer dates it in whole seconds and is polled. */
+const HISTORY_TOLERANCE_MS = 5_000;
+/** The workstation that read the history and the one that dated the print may disagree about the time. */
+const CLOCK_TOLERANCE_MS = 300_000;
+
+type Identity = Readonly<{ file: string | null; runId?: string | null | undefined }>;
+
+const agree = (a: string | null | undefined, b: string | null | undefined) => !a || !b || a === b;
+
+/** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
+export const mayBeSameRun = (a: Identity, b: Identity): boolean =>
+  agree(a.file, b.file) && agree(a.runId, b.runId);
+
+const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
+const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
+
+/** Whether the printer has said how a run ended. Any other run may have been interrupted and repeated. */
+const hasResult = ({ run, outcome }: Print) => Boolean(run?.recordedAt) && outcome !== 'unknown';
+
+/** A printer's live prints that have run or been sent, in the order in which they began. */
+export function runsOn(prints: Iterable<Print>, printer: Id, journal: Journal | undefined): Print[] {
+  const starts = new Map(journal?.rows.map((row) => [row.id, row.kind === 'run' ? row.start : undefined]));
+  const startOf = ({ id }: Print) => starts.get(id) ?? 0;
+  return [...prints]
+    .filter((print) => print.printer === printer && print.attempt?.state !== 'uploading')
+    .filter(({ startedAt, endedAt }) => endedAt !== startedAt)
+    .sort((a, b) => startOf(a) - startOf(b) || byId(a.id, b.id));
+}
+
+export const runsIn = ({ prints, journals }: LiveState, printer: Id): Print[] =>
+  runsOn(prints.values(), printer, journals.get(printer));
+
+export type Alignment = Readonly<{
+  /** The print that already stands for the run. */
+  print: Print | undefined;
+  /** For a new run, the one before it. */
+  after: Print | undefined;
+  /** Whether the printer is not known to have run anything since. */
+  isLast: boolean;
+}>;
+
+type Evidence = Readonly<{
+  runs: readonly Print[];
+  /** The runs that the sighting does not contradict. */
+  candidates: readonly Print[];
+  /** The runs after the last one that the witness has accounted for. */
+  open: readonly Print[];
+  sighting: Sighting & Readonly<{ startedAt: number; endedAt: number }>;
+}>;
+
+/**
+ * @param runs from `runsOn`
+ * @param now epoch ms
+ * @param live given if the printer's owner is reporting what the printer shows now
+ */
+export function align(
+  runs: readonly Print[],
+  told: Sighting,
+  now: number,
+  live?: Readonly<{ connection: Connection; isActive: boolean }>,
+): Alignment {
+  const { historyKey, endedAt = now, startedAt = endedAt } = told;
+  const sighting = { ...told, startedAt, endedAt };
+  const candidates = runs.filter(
+    (print) =>
+      mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, sighting) &&
+      agree(print.run?.historyKey, historyKey),
+  );
+  const evidence = { runs, candidates, open: openRuns(runs, sighting), sighting };
+  const print =
+    candidates.find(({ id }) => id === live?.connection.external?.print) ??
+    (live?.isActive
+      ? resumed(evidence, live.connection)
+      : (identified(evidence) ??
+        (historyKey ? listed(evidence) : (shown(evidence, live?.connection) ?? witnessed(evidence)))));
+  const next = live || print ? undefined : evidence.open.find((other) => isLater(other, sighting, now));
+  const earlier = next ? runs.slice(0, runs.indexOf(next)) : runs;
+  return { print, after: earlier.at(-1), isLast: print ? isLastRun(runs, print) : next === undefined };
+}
+
+/** Whether the printer has reported no later run. An upload that it never reported may not have run. */
+export const isLastRun = (runs: readonly Print[], { id }: Print): boolean =>
+  runs.findLast((print) => print.id === id || print.run !== null)?.id === id;
+
+function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): readonly Print[] {
+  if (historyKey) return runs.slice(runs.findLastIndex(({ run }) => run?.historyKey) + 1);
+  const known = runs.findIndex(({ id }) => id === order?.after);
+  // An archived print has lost its place, but not its number.
+  return known >= 0 ? runs.slice(known + 1) : runs.filter(({ id }) => byId(id, order?.after ?? '') > 0);
+}
+
+/** Whether a recorded run followed a new one. */
+function isLater({ run, outcome, startedAt }: Print, sighting: Evidence['sighting'], now: number): boolean {
+  // A result that is found after a gap is recorded before the earlier runs of that gap.
+  if (sighting.newest === false && run?.seen === 'result') return true;
+  return startedAt > sighting.startedAt && startedAt <= now && (!sighting.newest || outcome === 'running');
+}
+
+function identified({ candidates, sighting: { print, historyKey, runId } }: Evidence): Print | undefined {
+  const hasId = (one: Print) =>
+    (Boolean(historyKey) && one.run?.historyKey === historyKey) || (Boolean(runId) && runIdOf(one) === runId);
+  return candidates.find(({ id }) => id === print) ?? candidates.findLast(hasId);
+}
+
+/** A run that is under way may be one that a person records by hand, or one that was given up for lost. */
+function resumed(evidence: Evidence, { owedFiles, history, lastRun }: Connection): Print | undefined {
+  const { file, startedAt } = evidence.sighting;
+  const known = identified(evidence);
+  return evidence.candidates.findLast((print) => {
+    const { attempt, run, outcome, endedAt } = print;
+    if (attempt === null && run === null) return outcome === 'running';
+    if (attempt === null)
+      return print === known && (outcome === 'unknown' || startedAt < (endedAt ?? 0) - 1_000);
+    // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
+    // this connection began.
+    const isEarlier = print.startedAt <= history.since && (lastRun === null || startedAt < history.since);
+    // Once the printer has reported an upload's end, or the owner has found its file unused, this is a reprint.
+    const mayGoOn = print === known || owedFiles.includes(attempt.fileName) || isEarlier;
+    return file !== null && attempt.reason !== null && !run?.recordedAt && mayGoOn;
+  });
+}
+
+/** A printer goes on showing the result of its last run, until that is dismissed. */
+function shown({ runs, candidates, sighting }: Evidence, connection?: Connection): Print | undefined {
+  if (sighting.seen !== 'result' || sighting.file === null) return undefined;
+  const print = candidates.findLast((one) => fileOf(one) === sighting.file);
+  if (print === undefined) return undefined;
+  // Another workstation may tell late of an upload's result, and no other run has that name.
+  if (connection === undefined && print.attempt !== null) return print;
+  const isDismissed = connection?.lastRun === '' && !sighting.runId && hasResult(print);
+  return (print.endedAt === null || isLastRun(runs, print)) && !isDismissed ? print : undefined;
+}
+
+const hasBegun = (print: Print, { endedAt }: Evidence['sighting']) =>
+  print.run?.seen === 'result' || endedAt > print.startedAt;
+
+const overlaps = (print: Print, sighting: Evidence['sighting']) =>
+  hasBegun(print, sighting) && sighting.startedAt < (print.endedAt ?? Infinity);
+
+function nearest(prints: readonly Print[], at: number): Print | undefined {
+  const distance = ({ endedAt }: Print) => Math.abs((endedAt ?? at) - at);
+  return prints.toSorted((a, b) => distance(a) - distance(b))[0];
+}
+
+/** A workstation that was cut off or asleep may be wrong about the time, but has counted the runs of each file. */
+function witnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
+  const { file, order, endedAt } = sighting;
+  const same =
+    order && file !== null ? open.filter((one) => candidates.includes(one) && fileOf(one) === file) : [];
+  const told = same.slice(0, order?.index);
+  const found = nearest(
+    candidates.filter((print) => !told.includes(print) && overlaps(print, sighting)),
+    endedAt,
+  );
+  const next = same[told.length];
+  if (found !== undefined || next === undefined) return found;
+  // One of the clocks was wrong if the printer was busy with another print at that time.
+  const isMisdated = runs.some(
+    (one) => one !== next && one.startedAt < endedAt && endedAt < (one.endedAt ?? 0),
+  );
+  return next.attempt !== null ||
+    isMisdated ||
+    hasBegun(next, { ...sighting, endedAt: endedAt + CLOCK_TOLERANCE_MS })
+    ? next
+    : undefined;
+}
+
+/** A history's entries come in order, and a run with a result must have one, however a clock was set in between. */
+function listed({ candidates, open, sighting }: Evidence): Print | undefined {
+  const { file, runId, outcome, startedAt, endedAt } = sighting;
+  const fits = (print: Print) => {
+    if (fileOf(print) === null) return overlaps(print, sighting);
+    if (print.endedAt === null)
+      return print.attempt !== null || endedAt > print.startedAt + HISTORY_TOLERANCE_MS;
+    // If the run was in fact interrupted and repeated so soon, little is lost by counting it once.
+    if (print.outcome === 'unknown' && Math.abs(startedAt - print.startedAt) <= CLOCK_TOLERANCE_MS)
+      return true;
+    const recordedAt = print.run?.recordedAt ?? print.endedAt;
+    return endedAt <= recordedAt + (hasResult(print) ? CLOCK_TOLERANCE_MS : HISTORY_TOLERANCE_MS);
+  };
+  const isDue = (print: Print) =>
+    hasResult(print)
+      ? open.includes(print) && Boolean(outcome) && (print.outcome === 'done') === (outcome === 'done')
+      : // A printer with ids lists every run, so its first entry for an upload is that upload's.
+        print.attempt?.reason?.code === 'endUnseen' && Boolean(runId ?? print.attempt.runId);
+  return (
+    nearest(candidates.filter(fits), endedAt) ?? candidates.find((one) => fileOf(one) === file && isDue(one))
+  );
+}
