@@ -129,6 +129,9 @@ export function feedsOf(
         spool = filament.spool;
         guessed.add(tool);
       }
+      // The tube holds little, so a print that went on unwatched from an empty slot was probably given another spool.
+      const isEmpty = stretches[index]?.spools[(slot ?? 0) - 1] === EMPTY;
+      if (track.hasGap && isEmpty && !isPoint(stretches[index])) guessed.add(tool);
       feed.set(tool, { slot, spool });
     });
   }
