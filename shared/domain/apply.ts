@@ -144,7 +144,6 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   followChoices(draft, parts);
   settle(draft, parts, meta, isUndo);
   excludeOtherColours(draft);
-  postPrints(draft);
   trimJournals(draft);
   return answer;
 }

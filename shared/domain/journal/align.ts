@@ -43,10 +43,8 @@ export const runsIn = ({ prints, journals }: LiveState, printer: Id): Print[] =>
 export type Alignment = Readonly<{
   /** The print that already stands for the run. */
   print: Print | undefined;
-  /** For a new run, the one before it. */
-  after: Print | undefined;
-  /** Whether the printer is not known to have run anything since. */
-  isLast: boolean;
+  /** For a new run, the first that is known to have followed it. */
+  next: Print | undefined;
 }>;
 
 type Evidence = Readonly<{
@@ -84,8 +82,7 @@ export function align(
       : (identified(evidence) ??
         (historyKey ? listed(evidence) : (shown(evidence, live?.connection) ?? witnessed(evidence)))));
   const next = live || print ? undefined : evidence.open.find((other) => isLater(other, sighting, now));
-  const earlier = next ? runs.slice(0, runs.indexOf(next)) : runs;
-  return { print, after: earlier.at(-1), isLast: print ? isLastRun(runs, print) : next === undefined };
+  return { print, next };
 }
 
 /** Whether the printer has reported no later run. An upload that it never reported may not have run. */

@@ -18,6 +18,7 @@ import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
 import { advanceHistory } from './history.ts';
 import { runsOf } from './lookup.ts';
+import { placeRun } from './posting.ts';
 import { ownFigures } from './reports.ts';
 import { isUnresolved } from './resolution.ts';
 import { printFields } from './schema.ts';
@@ -45,12 +46,12 @@ export const recordRun = command(
     // The first report only says what the printer did before it was connected.
     if (!active && lastRun === null) return accept(id);
     occupyPlate(draft, id, `run-${index}`);
-    const { print, after } = align(runsOf(draft, id), sighting, at, { connection, isActive: active });
+    const { print } = align(runsOf(draft, id), sighting, at, { connection, isActive: active });
     const isSame = run !== '' && print !== undefined && print.id === external?.print;
     if (!isSame) endExternal(draft, id, at);
-    if (active) beginRun(draft, print ?? newPrint(draft, id, sighting, at, after), sighting, at);
+    if (active) beginRun(draft, print ?? newPrint(draft, id, sighting, at), sighting, at);
     else if (isSame || (run !== '' && run !== lastRun))
-      endRun(draft, print ?? newPrint(draft, id, sighting, at, after), sighting, at);
+      endRun(draft, print ?? newPrint(draft, id, sighting, at), sighting, at);
     return accept(id);
   },
 );
@@ -71,15 +72,15 @@ export const recordPastRun = command(
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
     const runs = runsOf(draft, id);
-    const { print: known, after, isLast } = align(runs, told, at);
+    const { print: known, next } = align(runs, told, at);
     if (told.historyKey) advanceHistory(draft, id, told.historyKey, imported);
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
-    const sighting = known || imported ? told : datedAfter(after, told, at);
-    endRun(draft, known ?? newPrint(draft, id, sighting, at, after, imported), sighting, at);
+    const sighting = known || imported ? told : datedAfter(runBefore(runs, next), told, at);
+    endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
     const isShown = known
       ? known.run?.seen === 'result' && !printer.connection?.external
-      : isLast && !imported;
+      : !next && !imported;
     // The printer may still show this result, which a later owner must not take for another run.
     if (isShown && run !== undefined) editConnection(draft, id, { lastRun: run });
     if (isShown && known === undefined) occupyPlate(draft, id, `run-${index}`);
@@ -113,6 +114,8 @@ function checkedReading(
   { print, historyKey, reading }: Sighting,
 ): Reading | null {
   if (print || historyKey || !reading) return reading ?? null;
+  // Nor did it know that the printer's file has a snippet, so its positions in that file are wrong.
+  if (known.attempt?.ejection?.addedBytes) return null;
   const loaded = draft.get('printers', known.printer)?.loaded ?? [];
   const isStale = ({ spool, slot }: Figure) => spool !== null && slot !== null && loaded[slot - 1] !== spool;
   if (!reading.usage.some(isStale)) return reading;
@@ -126,9 +129,13 @@ function checkedReading(
   return { ...reading, usage, ...(track && { track }) };
 }
 
-/** Limits an estimated start time, which cannot lie before the end of the run that it followed. */
-function startOf(draft: Draft, after: Id | undefined, startedAt: number, until: number): number {
-  const freeAt = draft.get('prints', after ?? '')?.endedAt ?? until;
+/** @param next by default, a run that has yet to begin */
+const runBefore = (runs: readonly Print[], next?: Print): Print | undefined =>
+  next ? runs[runs.findIndex(({ id }) => id === next.id) - 1] : runs.at(-1);
+
+/** Limits an estimated start time, which cannot lie before the end of the previous run. */
+function startOf(previous: Print | undefined, startedAt: number, until: number): number {
+  const freeAt = previous?.endedAt ?? until;
   return Math.max(0, Math.round(Math.min(until, Math.max(startedAt, freeAt < until ? freeAt : 0))));
 }
 
@@ -137,10 +144,10 @@ function newPrint(
   printer: Id,
   sighting: Sighting,
   at: number,
-  after: Print | undefined,
+  next?: Print,
   imported = false,
 ): Print {
-  const { file, startedAt = at, endedAt = at, historyKey, seen = 'start' } = sighting;
+  const { file, startedAt = at, endedAt = at, historyKey, seen } = sighting;
   const until = Math.min(at, endedAt);
   const print = newRecord(printFields, {
     id: draft.newId('prints'),
@@ -148,15 +155,16 @@ function newPrint(
     printer,
     spool: '',
     outside: { file, ...(imported && { imported }) },
-    run: { file, runId: null, historyKey: null, seen, recordedAt: null, ...(after && { after: after.id }) },
     reviewed: imported,
     startedAt:
       historyKey || seen === 'end'
         ? Math.max(0, Math.round(Math.min(startedAt, until - 1)))
-        : startOf(draft, after?.id, startedAt, until),
+        : startOf(runBefore(runsOf(draft, printer), next), startedAt, until),
   });
   draft.put('prints', print);
-  if (!imported) takePlate(draft, printer);
+  if (imported) return print;
+  placeRun(draft, undefined, print, next);
+  takePlate(draft, printer);
   return print;
 }
 
@@ -167,7 +175,6 @@ function identify(print: Print, { file, runId, historyKey, seen = 'start' }: Sig
     ...print,
     outside: outside && { ...outside, file: outside.file ?? file },
     run: {
-      ...run,
       file: run?.file ?? file,
       runId: run?.runId ?? runId ?? null,
       historyKey: run?.historyKey ?? historyKey ?? null,
@@ -223,8 +230,7 @@ function endRun(draft: Draft, before: Print, sighting: Sighting, at: number): vo
     const startedAt =
       before.outside && (before.run?.seen ?? seen) === 'result'
         ? startOf(
-            draft,
-            print.run?.after,
+            runBefore(runsOf(draft, print.printer), print),
             Math.min(sighting.startedAt ?? at, endedAt - seconds * 1_000),
             endedAt - 1,
           )

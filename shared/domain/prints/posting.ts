@@ -7,7 +7,7 @@ import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
-import { isUndoneStart } from './lookup.ts';
+import { isUndoneStart, runsOf } from './lookup.ts';
 import { reportedOn, mgOn } from './reports.ts';
 import { usageBySpool, worstSource } from './usage.ts';
 
@@ -34,8 +34,12 @@ export function postPrints(draft: Draft): void {
 const postedMg = (print: Print, spool: Id) =>
   Math.max(mgOn(usageBySpool(print), spool), print.endedAt === null ? reportedOn(print, spool) : 0);
 
-/** Enters a print in its printer's journal by its age, or takes it out if it never ran. */
-function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
+/**
+ * Enters a print in its printer's journal, or takes it out if it never ran. Its age places it among loads and weighings,
+ * but cannot change its order among runs.
+ * @param next for a new run, the first that followed it
+ */
+export function placeRun(draft: Draft, before: Print | undefined, print: Print, next?: Print): void {
   const { id, printer, startedAt, endedAt } = print;
   const journal = journalOf(draft, printer);
   const old = runIn(journal.rows, id);
@@ -47,11 +51,13 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
   const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
   const dated = isRunning ? byAge : (weighedAfter(draft, print) ?? byAge);
   const known = startedAt === before?.startedAt ? old?.start : undefined;
-  const [earliestStart, earliestEnd] = boundsOf(journal, print);
-  const position = Math.max(dated, earliestEnd, known ?? earliestStart);
+  const [previous, following] = neighboursOf(draft, print, next);
+  const earliestEnd = isRunning ? -Infinity : outlasted(journal, before, print, previous) + 0.5;
   // If the date is too early, nothing says how long before its end the run began.
-  const begun = position > dated ? position : position - (at - startedAt);
-  const start = known ?? Math.max(begun, earliestStart);
+  const begun = earliestEnd > dated ? earliestEnd : dated - (at - startedAt);
+  const start =
+    known ?? Math.min(Math.max(begun, (previous?.start ?? 0) + 0.5), (following?.start ?? Infinity) - 0.25);
+  const position = Math.max(dated, earliestEnd, start);
   putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
   for (const row of isRunning ? [] : journal.rows) {
     if (row.kind !== 'weigh') continue;
@@ -64,21 +70,30 @@ function placeRun(draft: Draft, before: Print | undefined, print: Print): void {
   }
 }
 
-/** The earliest positions of a print's start and end that its journal allows, whatever the clocks say. */
-function boundsOf({ rows, readUpTo }: Journal, { id, run, outside }: Print): [number, number] {
-  const old = runIn(rows, id);
-  const others = rows.flatMap((row) => (row.kind === 'run' && row.id !== id ? row : []));
-  const earlier = outside ? others.filter((row) => row.id === run?.after) : old ? [] : others;
-  const outlasted = rows.filter(
-    (row) => row.kind === 'weigh' && row.includes.some(({ print, isOpen }) => print === id && !isOpen),
-  );
-  const ends = [
-    ...earlier.flatMap(({ isRunning, position }) => (isRunning ? [] : position)),
-    ...(old?.isRunning ? outlasted.map(({ position }) => position) : []),
+/** The rows of the runs before and after a print's. */
+function neighboursOf(draft: Draft, { id, printer }: Print, next: Print | undefined) {
+  const { rows } = journalOf(draft, printer);
+  const runs = runsOf(draft, printer).flatMap((print) => runIn(rows, print.id) ?? []);
+  const index = runs.findIndex((row) => row.id === (next?.id ?? id));
+  return index < 0 ? [runs.at(-1)] : [runs[index - 1], runs[next ? index : index + 1]];
+}
+
+/** The last position that a print is known to have ended after, whatever the clocks say. */
+function outlasted(
+  { rows, readUpTo }: Journal,
+  before: Print | undefined,
+  print: Print,
+  previous?: RunRow,
+): number {
+  const isPlaced = ({ print: id, isOpen }: Share) => id === print.id && !isOpen;
+  const weighing = rows.findLast((row) => row.kind === 'weigh' && row.includes.some(isPlaced));
+  const isNew = before === undefined || (runIn(rows, print.id)?.position ?? 0) > readUpTo;
+  return Math.max(
+    previous && !previous.isRunning && print.outside ? previous.position : 0,
+    weighing && before?.endedAt === null ? weighing.position : 0,
     // An earlier reading of the history would have found it.
-    ...(run?.historyKey && (old?.position ?? Infinity) > readUpTo ? [readUpTo] : []),
-  ];
-  return [Math.max(...earlier.map(({ start = 0 }) => start)) + 0.5, Math.max(...ends) + 0.5];
+    print.run?.historyKey && isNew ? readUpTo : 0,
+  );
 }
 
 /** A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint. */

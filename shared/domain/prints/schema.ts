@@ -94,8 +94,6 @@ const RunIdentity = z.strictObject({
    * When the run's end was recorded, in epoch ms, by the later of the reporting workstation's clock and the leader's.
    */
   recordedAt: z.number().nullable(),
-  /** The print that the printer ran before it, for a run that PrintRaft did not start. */
-  after: z.string().optional(),
 });
 
 const Resolution = z.strictObject({

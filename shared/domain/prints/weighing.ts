@@ -54,7 +54,7 @@ function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
     hasFed(print, id) ||
     isReserved(print, id) ||
     reportedOn(print, id) > 0 ||
-    (print.printer === printer && print.outside !== null && print.reading === null);
+    (print.printer === printer && print.outside !== null);
   return distinct(running)
     .flatMap((print) => draft.get('prints', print ?? '') ?? [])
     .filter((print) => print.outcome === 'running' && mayUse(print))
