@@ -29,7 +29,7 @@ function OpenChecklist({ shop }: Readonly<{ shop: string }>) {
   const progress = useDeepSelector(({ tables, health }) =>
     setupProgress(tables, health?.members.length ?? 1),
   );
-  const left = STEPS.filter((step) => !progress.done[step]);
+  const left = REQUIRED.filter((step) => !progress.done[step]);
   const isComplete = left.length === 0;
   useEffect(() => {
     // Otherwise, disconnecting a printer would bring the checklist back.
@@ -41,7 +41,10 @@ function OpenChecklist({ shop }: Readonly<{ shop: string }>) {
       <header>
         <strong>{t('checklist.title')}</strong>
         <p className="muted">
-          {t('checklist.progress', { done: number(STEPS.length - left.length), total: number(STEPS.length) })}
+          {t('checklist.progress', {
+            done: number(REQUIRED.length - left.length),
+            total: number(REQUIRED.length),
+          })}
         </p>
         <button type="button" className="button quiet" onClick={() => useClosed.setState({ shop })}>
           {t('checklist.hide')}
@@ -95,6 +98,7 @@ function OpenStep({ step, progress: { onlyPrinter, hasOpenJob }, isNext }: OpenS
 
 const STEPS = ['printer', 'spool', 'print', 'computer'] as const;
 type Step = (typeof STEPS)[number];
+const REQUIRED = STEPS.filter((step) => step !== 'spool');
 
 type SetupProgress = Readonly<{
   done: Readonly<Record<Step, boolean>>;

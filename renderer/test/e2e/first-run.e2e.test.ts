@@ -95,7 +95,7 @@ it('adds and removes sample data', async () => {
   await button(page, 'Try it with sample data').click();
   await expectText(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
   await goTo(page, 'Today');
-  await expectText(page.getByRole('main'), '0 of 4 steps done');
+  await expectText(page.getByRole('main'), '0 of 3 steps done');
   await goTo(page, 'Shop');
   await button(page, 'Remove sample data').click();
   await button(dialogOf(page, 'Remove sample data'), 'Remove sample data').click();

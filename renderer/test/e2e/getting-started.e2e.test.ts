@@ -44,12 +44,13 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await expectText(printer, 'The connection works');
   await fill(printer, { Manufacturer: 'Voron', Model: '2.4', Name: 'Trial' });
   await submit(printer, 'Add printer');
-  await expectText(checklist, '1 of 4');
+  await expectText(checklist, '1 of 3');
 
   const spool = await openByButton(checklist, 'Add a spool', 'Add spool');
   await fill(spool, { Material: 'PLA', Colour: 'Red', 'Initial weight (g)': '1000' });
   await submit(spool, 'Add spool');
-  await expectText(checklist, '2 of 4');
+  await waitForDetached(button(checklist, 'Add a spool'));
+  await expectText(checklist, '1 of 3');
 
   const chooser = office.waitForEvent('filechooser');
   await button(checklist, 'Print a file').click();
@@ -61,7 +62,7 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
     'Plate is clear and spool is loaded, start',
   );
   await goTo(office, 'Today');
-  await checklist.getByText('3 of 4').waitFor(SLOW);
+  await checklist.getByText('2 of 3').waitFor(SLOW);
 
   await openByButton(checklist, 'Add a second computer', 'Add a workstation');
   await office.keyboard.press('Escape');

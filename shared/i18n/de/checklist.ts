@@ -14,7 +14,7 @@ export const checklist: Translation<typeof english> = {
   },
   help: {
     printer: '{{kinds}}. Andere Drucker werden von Hand erfasst.',
-    spool: 'PrintRaft zieht das Filament ab, das jeder Druck verbraucht.',
+    spool: 'Optional. PrintRaft zieht dann das Filament ab, das jeder Druck verbraucht.',
     print: 'Eine Druckdatei wählen oder auf dieses Fenster ziehen.',
     start: 'Einen Auftrag starten. Der Schritt ist erledigt, sobald der Druck fertig ist.',
     computer: 'Zwei Computer halten zwei Kopien der Daten. Erst mit dreien darf ein beliebiger ausfallen.',

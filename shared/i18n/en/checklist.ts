@@ -12,7 +12,7 @@ export const checklist = {
   },
   help: {
     printer: '{{kinds}}. Track any other printer by hand.',
-    spool: 'PrintRaft deducts the filament that each print uses.',
+    spool: 'Optional. PrintRaft then deducts the filament that each print uses.',
     print: 'Choose a sliced file, or drop one on this window.',
     start: 'Start a job. This step is done when the print finishes.',
     computer:
