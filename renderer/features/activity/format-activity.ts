@@ -291,17 +291,20 @@ const maintained: ActionFormatter = (context, activity) => {
 const spoolsOf = (materials: unknown = []) =>
   (materials as readonly PrintMaterial[]).map(({ spool }) => spool);
 
-const started: ActionFormatter = ({ translator, printer }, activity) =>
-  translator.t('activity.phrases.started', {
-    // Starting another copy of a running job changes no job field.
-    id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
-    printer: printer(text(after(activity, 'prints', 'printer'))),
-    spool: translator.andList(
-      distinct(spoolsOf(after(activity, 'prints', 'materials'))).map(
-        (id) => filamentOn(translator, id) || translator.t('materials.unknownSpool'),
+const started: ActionFormatter = ({ translator, printer }, activity) => {
+  const spools = distinct(spoolsOf(after(activity, 'prints', 'materials')));
+  return translator.t(
+    spools.some(Boolean) ? 'activity.phrases.started' : 'activity.phrases.startedWithoutSpool',
+    {
+      // Starting another copy of a running job changes no job field.
+      id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
+      printer: printer(text(after(activity, 'prints', 'printer'))),
+      spool: translator.andList(
+        spools.map((id) => filamentOn(translator, id) || translator.t('materials.unknownSpool')),
       ),
-    ),
-  });
+    },
+  );
+};
 
 const changedSpool: ActionFormatter = ({ translator, printer }, activity) => {
   const { t } = translator;

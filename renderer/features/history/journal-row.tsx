@@ -10,7 +10,7 @@ import { Timestamp, useNow } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useRunCommand, useUndo } from '../../store/commands/command-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useRecord } from '../../store/replica/replica-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { SpoolLabel } from '../filament/spool-label.tsx';
 import { formatReason } from '../prints/format-reason.ts';
@@ -133,6 +133,7 @@ function Correction({ line: { row, print, earlierPrints }, scope }: Props) {
   const now = useNow();
   const run = useRunCommand();
   const undo = useUndo();
+  const hasSpools = useReplica(({ tables }) => tables.spools.size > 0);
   const { activity, spool } = row;
   if (row.kind === 'weigh' && activity !== undefined)
     return (
@@ -142,7 +143,7 @@ function Correction({ line: { row, print, earlierPrints }, scope }: Props) {
         </button>
       </Allowed>
     );
-  if (print && print.outcome !== 'running')
+  if (print && print.outcome !== 'running' && hasSpools)
     return (
       <Allowed needs="print.correct">
         <button

@@ -1,4 +1,5 @@
 import { variantFor } from '#shared/domain/preflight/facts.ts';
+import { unrecordedIn } from '#shared/domain/machines/slot-states.ts';
 import type { Job, Print } from '#shared/domain/model.ts';
 import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
@@ -16,7 +17,7 @@ type JobSummaryProps = Readonly<{
   printer: string;
   /** The print in progress, if the job has started on this printer. */
   print?: Print;
-  /** The actual or proposed spools. If any is missing, the job's requirements are shown instead. */
+  /** The actual or proposed spools and slots. If any filament is not known, the job's requirements are shown instead. */
   spools?: readonly Omit<MappedMaterial, 'loadInto'>[];
 }>;
 
@@ -26,8 +27,13 @@ export function JobSummary({ job, printer: printerId, print, spools = [] }: JobS
   const printer = useRecord('printers', printerId);
   const library = useLibrary();
   const variant = printer === undefined ? job : variantFor(library, job, printer);
+  const known = spools.flatMap((one): ShownMaterial | [] => {
+    if (one.spool) return one;
+    const filament = printer && unrecordedIn(printer)[(one.slot ?? 0) - 1];
+    return filament ? { ...one, spool: null, material: filament.material, colour: filament.colour } : [];
+  });
   const materials: readonly ShownMaterial[] =
-    spools.length > 0 && spools.every(({ spool }) => spool !== null) ? spools : variant.materials;
+    known.length > 0 && known.length === spools.length ? known : variant.materials;
   const runOut = formatRunOut(translator, spools);
   return (
     <div className="job-facts">

@@ -1,8 +1,10 @@
 import { ArrowUpFromLine, Link, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { Swatch } from '../../components/swatch.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -104,8 +106,10 @@ function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
   const { t } = translator;
   const runCommand = useRunCommand();
   const printer = record.id;
-  const { content, isStated, tray } =
+  const { content, isStated, tray, empty } =
     useDeepSelector(({ tables }) => recordedSlots(tables, record)[slot - 1]) ?? {};
+  // Without records, or during a print, no record does not mean no filament.
+  const mayHoldFilament = useReplica(({ tables }) => record.print !== null || !keepsSpools(tables));
   const change = () => openDialog({ form: 'printer.changeSpool', id: printer, slot });
   if (question)
     return (
@@ -144,7 +148,9 @@ function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
     );
   return (
     <>
-      <span className="muted slot-label">{t('printers.slots.empty')}</span>
+      <span className="muted slot-label">
+        {t(!empty && mayHoldFilament ? 'printers.slots.unrecorded' : 'printers.slots.empty')}
+      </span>
       <Allowed needs="spool.move">
         <button
           type="button"
@@ -196,9 +202,9 @@ function LoadedSpool({
       <span className="truncate slot-label" title={`${id}: ${filament?.maker ?? ''}`}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>
-      <span className="amount">
+      <a className="amount" href={routeHref('filament', id)} title={t('history.spool.title', { id })}>
         {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
-      </span>
+      </a>
       <Allowed needs="printer.changeSpool">
         <SlotButton
           icon={RefreshCcw}

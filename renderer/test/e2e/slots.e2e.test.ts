@@ -15,6 +15,7 @@ import {
   fill,
   todayRow,
   goTo,
+  toastOf,
 } from '../support/pages.ts';
 
 const fixture = setupE2e();
@@ -45,12 +46,20 @@ it('prints in a shop without spools, and takes a word on what a slot holds', asy
   expect(await get('printers/M')).toMatchObject({ stated: [{ slot: 1, material: 'PLA', colour: 'Red' }] });
 
   await button(card, 'Unload slot 1').click();
-  await expectText(card, 'Empty');
+  await expectText(card, 'Not recorded');
   await page.keyboard.press('Escape');
   await goTo(page, 'Today');
   await button(todayRow(page, 'M Ready to start'), 'Start…').click();
   await submit(page.getByRole('dialog'), 'Start');
   await expect.poll(() => get('jobs/J'), WAIT).toMatchObject({ running: 1 });
+  expect(await toastOf(page, 'You started job').innerText()).not.toContain('spool');
+
+  await goTo(page, 'Printers');
+  const running = (await openPanel(page, 'M')).getByRole('group', { name: /^Printing/ });
+  await expectText(running, 'PLA');
+  const filament = { material: 'PLA', colour: 'Green' };
+  await seedAsOwner(url, [{ type: 'printer.setFilament', id: 'M', slot: 1, filament }]);
+  await expectText(running, 'PLA Green');
 });
 
 it('sets a tray, asks about a changed one, and follows a tag', async () => {

@@ -139,6 +139,7 @@ export const activity: Translation<typeof english> = {
     held: 'Auftrag {{id}} angehalten',
     resumed: 'Auftrag {{id}} fortgesetzt',
     started: 'Auftrag {{id}} auf {{printer}} mit {{spool}} gestartet',
+    startedWithoutSpool: 'Auftrag {{id}} auf {{printer}} gestartet',
     replacedSpool: 'Spule {{is}} statt {{was}} in {{printer}} eingelegt',
     changedSpool: 'Spule mitten im Druck gewechselt: {{was}} → {{is}}',
     changedSpoolOn: 'Spule von {{printer}} mitten im Druck gewechselt: {{was}} → {{is}}',

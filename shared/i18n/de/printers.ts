@@ -48,6 +48,7 @@ export const printers: Translation<typeof english> = {
     label: 'Eingelegt in {{printer}}',
     slot: 'Platz',
     empty: 'Leer',
+    unrecorded: 'Nicht eingetragen',
     load: 'Einlegen …',
     loadSlot: 'Platz {{slot}} belegen',
     loadInto: 'Eine Spule in Platz {{slot}} einlegen',

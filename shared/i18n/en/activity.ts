@@ -141,6 +141,7 @@ export const activity = {
     held: 'put job {{id}} on hold',
     resumed: 'resumed job {{id}}',
     started: 'started job {{id}} on {{printer}} with {{spool}}',
+    startedWithoutSpool: 'started job {{id}} on {{printer}}',
     replacedSpool: 'loaded spool {{is}} into {{printer}} in place of {{was}}',
     changedSpool: 'swapped spool {{was}} for {{is}} mid-print',
     changedSpoolOn: 'swapped spool {{was}} for {{is}} on {{printer}} mid-print',

@@ -47,6 +47,7 @@ export const printers = {
     label: 'Loaded in {{printer}}',
     slot: 'Slot',
     empty: 'Empty',
+    unrecorded: 'Not recorded',
     load: 'Load…',
     loadSlot: 'Load slot {{slot}}',
     loadInto: 'Load a spool into slot {{slot}}',
