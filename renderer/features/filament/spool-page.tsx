@@ -54,6 +54,9 @@ function Ledger({ id }: Readonly<{ id: string }>) {
           {t('history.journal.gap', { time: printTime(answer.unwatchedSeconds * 1_000) })}
         </p>
       )}
+      {(answer?.lines.at(-1)?.balanceMg ?? 0) < 0 && (
+        <p className="journal-gap muted">{t('history.spool.overdrawn')}</p>
+      )}
       <Journal subject={id} lines={answer?.lines} openingMg={answer?.openingMg}>
         {failed && <p role="alert">{t('components.unreachable')}</p>}
       </Journal>

@@ -8,6 +8,7 @@ import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
+import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatSpoolLocation, type SpoolGroup, stock } from './selectors.ts';
 import { SpoolActions } from './spool-actions.tsx';
@@ -30,7 +31,9 @@ export const SpoolRow = memo(function SpoolRow({
       data-state={retired ? 'retired' : 'usable'}
     >
       <th role="rowheader" scope="row" className="spool-id">
-        <span className="id">{id}</span>
+        <a className="id" href={routeHref('filament', id)}>
+          {id}
+        </a>
       </th>
       <td role="cell" className="spool-level">
         <SpoolBar spool={spool} />

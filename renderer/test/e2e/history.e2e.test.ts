@@ -29,13 +29,16 @@ const fixture = setupE2e(
   [
     printer('A'),
     printer('B'),
-    ...['S1', 'OLD', 'NEW'].map((id) => spool(id)),
+    printer('C'),
+    ...['S1', 'OLD', 'NEW', 'LOW'].map((id) => spool(id)),
     { type: 'spool.move', id: 'S1', printer: 'A', slot: 1 },
     { type: 'spool.weigh', id: 'S1', remainingMg: 95_000 },
     ...print('hook', 'A', 'S1'),
     { type: 'spool.move', id: 'OLD', printer: 'B', slot: 1 },
     ...['base', 'lid', 'knob', 'clip'].flatMap((name) => print(name, 'B', 'OLD')),
     { type: 'printer.changeSpool', id: 'B', from: 'OLD', spool: 'NEW' },
+    { type: 'spool.move', id: 'LOW', printer: 'C', slot: 1 },
+    ...print('cap', 'C', 'LOW'),
   ],
   { workstations: 1 },
 );
@@ -51,8 +54,7 @@ async function gramsOn(id: string): Promise<number> {
 it('undoes a mistyped weighing after a print, restores it, and moves the print', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Filament');
-  await button(spoolOf(page, 'S1'), 'More actions for S1').click();
-  await page.getByRole('menuitem', { name: 'History' }).click();
+  await spoolOf(page, 'S1').getByRole('link', { name: 'S1' }).click();
   const history = page.getByRole('region', { name: 'History', exact: true });
   const weighing = rowOf(history, 'Weighed: 95 g');
   await expectText(history, /hook.*−20 g.*75 g.*Weighed.*−905 g.*95 g.*Loaded.*Starting weight.*1000 g/s);
@@ -69,6 +71,7 @@ it('undoes a mistyped weighing after a print, restores it, and moves the print',
   await button(rowOf(history, 'hook'), 'Move to spool…').click();
   const dialog = dialogOf(page, 'hook.gcode');
   await fill(dialog, { Spool: 'OLD' });
+  await expectText(dialog, 'OLD');
   await submit(dialog, 'Save');
   await rowOf(history, 'hook').waitFor({ state: 'detached' });
   expect(await gramsOn('S1')).toBe(95);
@@ -89,4 +92,16 @@ it('dates back a spool change that was recorded three prints late, and undoes th
   await toastOf(page, '3 prints moved to spool').getByRole('button', { name: /^Undo/ }).click();
   await expectText(history, /Loaded.*NEW.*Unloaded.*clip.*OLD/s);
   expect([await gramsOn('OLD'), await gramsOn('NEW')]).toEqual([oldGrams, 1_000]);
+});
+
+it("leads from a printer to its spool, and says why an overdrawn one's rows end below 0 g", async () => {
+  const corrected = await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/prints/P-0006/correct`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'idempotency-key': 'overdraw' },
+    body: JSON.stringify({ usage: [{ usedMg: 1_050_000 }] }),
+  });
+  expect(corrected.status).toBe(200);
+  const page = await fixture().ui.open(1);
+  await (await openPanel(page, 'C')).getByRole('link', { name: '0 g', exact: true }).click();
+  await expectText(page.getByRole('main'), /0 g left.*More was used than this spool held.*-50 g/s);
 });

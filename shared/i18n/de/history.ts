@@ -60,6 +60,8 @@ export const history: Translation<typeof english> = {
     title: 'Spule {{id}}',
     back: 'Alle Filamente',
     left: '{{product}}, noch {{weight}}',
+    overdrawn:
+      'Es wurde mehr verbraucht, als auf der Spule war. Vielleicht ist eine Wägung falsch, oder ein Spulenwechsel wurde zu spät eingetragen.',
     missing: 'Bitte die Kennung der Spule in der Adresse prüfen.',
   },
 };

@@ -58,6 +58,8 @@ export const history = {
     title: 'Spool {{id}}',
     back: 'All filament',
     left: '{{product}}, {{weight}} left',
+    overdrawn:
+      'More was used than this spool held. A weighing may be wrong, or a spool change recorded late.',
     missing: 'Check the spool ID in the address.',
   },
 } as const;

@@ -5,6 +5,7 @@ import { actionsColumn, type Column, DataTable } from '../../../components/data-
 import { SavingIndicator } from '../../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Swatch } from '../../../components/swatch.tsx';
+import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatSpoolLocation, freeMg } from '../selectors.ts';
@@ -63,7 +64,11 @@ function spoolColumns(translator: Translator): Column<SpoolEntry, SpoolColumn>[]
       ...header('id'),
       width: 'minmax(4.6rem, 1.5fr)',
       isRowHeader: true,
-      cell: ({ spool }) => <span className="id">{spool.id}</span>,
+      cell: ({ spool }) => (
+        <a className="id" href={routeHref('filament', spool.id)}>
+          {spool.id}
+        </a>
+      ),
     },
     {
       ...header('remaining'),
