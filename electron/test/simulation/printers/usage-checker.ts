@@ -210,7 +210,10 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   const most = Math.max(elapsedMs, endedAt - startedAt) / 1_000;
   const isNear = (slack: number) => seconds >= least - slack && seconds <= most + slack;
   const frozen = sum(
-    books.freezes.map(({ from, to }) => (from <= endedAt && to >= startedAt ? (to - from) / 1_000 : 0)),
+    // The last report may arrive one of the printer's steps after the end.
+    books.freezes.map(({ from, to }) =>
+      from <= endedAt + 2_000 && to >= startedAt ? (to - from) / 1_000 : 0,
+    ),
   );
   const { kind } = machine.build;
   const isUntimed = kind === 'bambu' || elapsedMs < 1_000 || (kind === 'octoprint' && run.state !== 'done');
