@@ -256,7 +256,8 @@ export class UsageRecorder {
   }
 
   /** Returns the current meter, linked to its print once the log has one. */
-  #attach(run: Run, { printer, attempt, attemptRun }: Observation): Meter {
+  #attach(run: Run, seen: Observation): Meter {
+    const { printer, attempt, attemptRun } = seen;
     const meter = (this.#meter ??= new Meter(run));
     const { external, lastRun } = printer.connection;
     const attach = (print: Print) => {
@@ -275,6 +276,11 @@ export class UsageRecorder {
     ) {
       // While an ending is in the journal, the printer's record may still name the run before.
       const print = this.#ports.shop().prints.get(external.print);
+      // Another workstation has seen the attempt's run end, so this one is a reprint.
+      if (print && meter.isAttempt && meter.print !== print.id) {
+        this.#meter = null;
+        return this.#attach(run, seen);
+      }
       if (print) attach(print);
     }
     return meter;
