@@ -76,7 +76,7 @@ describe("a person's start", () => {
       { type: 'job.start', id: 'A', printer: 'P1' },
       { type: 'job.finish', id: 'A' },
     );
-    expect(shop.print('P-0001').usage).toMatchObject([{ spool: null, usedMg: 20_000 }]);
+    expect(shop.print('P-0001').usage).toMatchObject([{ spool: null, usedMg: 20_000, material: 'PLA' }]);
   });
 
   it('warns of another colour', () => {

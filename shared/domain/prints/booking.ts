@@ -2,6 +2,7 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';
+import { slotsIn } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
 import { postPrints } from './posting.ts';
@@ -35,12 +36,14 @@ export function bookWithReports(
 ): Print {
   if (print.reports.spools.length === 0)
     return store(draft, before, { ...print, reports: NO_REPORTS }, figures);
-  const own = figures.map((figure) => priced(draft, figure, [...print.usage, ...print.reports.own]));
+  const own = figures.map((figure) => priced(draft, print, figure, [...print.usage, ...print.reports.own]));
   return store(draft, before, { ...print, reports: { ...print.reports, own } }, resolve(print, own));
 }
 
 function store(draft: Draft, before: Print | undefined, next: Print, figures: readonly Figure[]): Print {
-  const usage = figures.map((figure) => priced(draft, figure, [...next.usage, ...(before?.usage ?? [])]));
+  const usage = figures.map((figure) =>
+    priced(draft, next, figure, [...next.usage, ...(before?.usage ?? [])]),
+  );
   const rates = next.rates ?? ratesOf(draft.get('printers', next.printer), draft.settings);
   const timeZone = next.timeZone ?? draft.settings.timeZone;
   const print = { ...next, ...summarise(materialsFrom(next.materials, usage)), usage, rates, timeZone };
@@ -56,14 +59,27 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
 }
 
 /** Adds a price and material to a figure. A spool keeps those with which the print first charged it. */
-function priced(draft: Draft, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
+function priced(draft: Draft, print: Print, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
   const spool = draft.get('spools', figure.spool ?? '');
   const filament = draft.get('filaments', spool?.filament ?? '');
-  const { centsPerKg, material } = booked.find((one) => one.spool === figure.spool) ?? {
+  const isSame = (one: Figure) =>
+    one.spool === figure.spool && (spool !== undefined || one.tool === figure.tool);
+  const { centsPerKg, material } = booked.find(isSame) ?? {
     centsPerKg: centsPerKgOf(spool, filament),
-    material: filament?.material ?? '',
+    material: filament?.material ?? materialWithoutSpool(draft, print, figure),
   };
   return { ...figure, spool: spool?.id ?? null, centsPerKg, material };
+}
+
+/** What a slot without a spool record holds, or else what the job asks for. Empty if neither is known. */
+function materialWithoutSpool(
+  draft: Draft,
+  { printer, job, withoutSpool }: Print,
+  { slot, tool }: Figure,
+): string {
+  if (!withoutSpool.includes(slot)) return '';
+  const wanted = draft.get('jobs', job ?? '')?.materials.find((one) => one.tool === tool);
+  return slotsIn(draft, printer)[(slot ?? 0) - 1]?.unrecorded?.material ?? wanted?.material ?? '';
 }
 
 const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
