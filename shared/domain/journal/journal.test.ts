@@ -124,6 +124,25 @@ describe('a weighing', () => {
     expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 30 * G]);
   });
 
+  it('includes a result of unknown weight that is found just after it', () => {
+    const shop = connected();
+    const reading = { ...readingOf(0), usage: [{ ...readingOf(0).usage[0]!, source: 'unknown' as const }] };
+    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(HOUR_MS);
+    shop.do(weigh('S1', 900)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading }));
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    shop.do({ type: 'print.meter', print: 'P-0001', generation, reading: readingOf(100) });
+    expect(left(shop, 'S1')).toEqual([900]);
+  });
+
+  it('still includes a print whose finish is undone, and recorded again', () => {
+    const shop = byHand();
+    const { job: id } = shop.print(print(shop));
+    const finish = lastActivity(shop);
+    shop.do(weigh('A', 900), undo(finish), { type: 'job.finish', id: id ?? '' });
+    expect(left(shop, 'A')).toEqual([900]);
+  });
+
   it('can be undone after a print, and redone', () => {
     const shop = byHand().do(weigh('A', 100));
     const mistake = lastActivity(shop);

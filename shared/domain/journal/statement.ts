@@ -6,6 +6,7 @@ import type { Journal, Ledger, Row, RunRow, Share, WeighingRow } from './schema.
 
 /** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
 export const SCALE_TOLERANCE_MG = 15_000;
+export const SCALE_STEP_MG = 1_000;
 
 type LastWeighing = Ledger['openingWeighing'];
 

@@ -192,6 +192,16 @@ describe('with a clock that is set in between', () => {
     expect([shop.prints.size, left(shop)]).toEqual([2, 800]);
   });
 
+  it('an upload follows a run that is recorded before the printer reports the upload', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(2 * HOUR_MS);
+    shop.do(entry('', shop.now, { historyKey: null, run: '\nown.gcode' }));
+    const file = shop.print(id).attempt?.fileName;
+    shop.do(reportsOf(shop, 'P1').advance('printing')).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').end('done', { run: `\n${file}` })).advance(HOUR_MS);
+    expect(end(shop, { file, run: `\n${file}`, seen: 'result' }).prints.size).toBe(2);
+  });
+
   it('a run is one print although a workstation dates it during the print before', () => {
     const shop = end(begin(newShop()).advance(DAY_MS));
     const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null, run: '\nnext.gcode' };

@@ -1,8 +1,16 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
 import type { Journal, Row, RunRow, Share } from '../journal/schema.ts';
-import { isSameMoment, mgAfter, SCALE_TOLERANCE_MG, statementOf, withShare } from '../journal/statement.ts';
+import {
+  isSameMoment,
+  mgAfter,
+  SCALE_STEP_MG,
+  SCALE_TOLERANCE_MG,
+  statementOf,
+  withShare,
+} from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -22,6 +30,7 @@ export function postPrints(draft: Draft): void {
     if (print === undefined || print.outside?.imported) continue;
     const isPlaced = print.endedAt === before?.endedAt;
     if (!isPlaced) placeRun(draft, before, print);
+    else if (print.attempt?.began && before?.attempt?.began === false) putLast(draft, print);
     const uses = [print, before].flatMap((one) => (one ? [...usageBySpool(one), ...one.reports.spools] : []));
     // An earlier call may have posted figures that have been replaced since.
     const posted = draft.touched().flatMap((one) => (one.table === 'ledgers' ? one.id : []));
@@ -49,12 +58,15 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   const isRunning = endedAt === null;
   if (old?.at === at && old.isRunning === isRunning) return;
   const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
-  const dated = isRunning ? byAge : (weighedAfter(draft, print) ?? byAge);
-  const known = startedAt === before?.startedAt ? old?.start : undefined;
   const [previous, following] = neighboursOf(draft, print, next);
+  const latestEnd = Math.min(
+    recordedBy(old, before),
+    following?.isRunning === false ? following.position - 0.25 : Infinity,
+  );
+  const dated = isRunning ? byAge : Math.min(latestEnd, weighedAfter(draft, print) ?? byAge);
+  const known = startedAt === before?.startedAt ? old?.start : undefined;
   const earliestEnd = isRunning ? -Infinity : outlasted(journal, before, print, previous) + 0.5;
-  // If the date is too early, nothing says how long before its end the run began.
-  const begun = earliestEnd > dated ? earliestEnd : dated - (at - startedAt);
+  const begun = Math.max(earliestEnd, dated - (at - startedAt));
   const start =
     known ?? Math.min(Math.max(begun, (previous?.start ?? 0) + 0.5), (following?.start ?? Infinity) - 0.25);
   const position = Math.max(dated, earliestEnd, start);
@@ -70,12 +82,27 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   }
 }
 
+/** An upload that the printer now reports has followed every run that was recorded since its start was sent. */
+function putLast(draft: Draft, { id, printer }: Print): void {
+  const { rows } = journalOf(draft, printer);
+  const row = runIn(rows, id);
+  const start =
+    Math.max(...rows.map((one) => (one.kind === 'run' && one !== row ? (one.start ?? 0) : 0))) + 0.5;
+  if (row && start > (row.start ?? 0)) putRow(draft, { ...row, start });
+}
+
 /** The rows of the runs before and after a print's. */
 function neighboursOf(draft: Draft, { id, printer }: Print, next: Print | undefined) {
   const { rows } = journalOf(draft, printer);
   const runs = runsOf(draft, printer).flatMap((print) => runIn(rows, print.id) ?? []);
   const index = runs.findIndex((row) => row.id === (next?.id ?? id));
   return index < 0 ? [runs.at(-1)] : [runs[index - 1], runs[next ? index : index + 1]];
+}
+
+/** The position at which a print's end was first recorded. Infinity if it has not been. */
+function recordedBy(row: RunRow | undefined, print: Print | undefined): number {
+  const recordedAt = row?.isRunning === false ? print?.run?.recordedAt : null;
+  return row && recordedAt ? row.position + Math.max(0, recordedAt - row.at) : Infinity;
 }
 
 /** The last position that a print is known to have ended after, whatever the clocks say. */
@@ -109,14 +136,16 @@ function closedShare(draft: Draft, weighing: Row, share: Share, print: Print): S
 
 /**
  * A result that is found after a gap does not say when its run ended. If a spool was weighed in that gap, and had lost
- * at least half of what the run took, this returns the position just before that weighing.
+ * at least half of what the run took, or anything if that is not known, this returns the position just before that weighing.
  */
 function weighedAfter(draft: Draft, print: Print): number | undefined {
   if (print.run?.seen !== 'result') return undefined;
   const { rows, readUpTo } = journalOf(draft, print.printer);
+  const isUnknown = worstSource(print.usage) === 'unknown';
   const weighing = rows.find((row) => {
-    const mg = row.kind === 'weigh' && row.position > readUpTo ? postedMg(print, row.spool ?? '') : 0;
-    return mg > 0 && lossAt(draft, row, print) >= mg / 2;
+    if (row.kind !== 'weigh' || row.position <= readUpTo) return false;
+    const leastMg = isUnknown ? SCALE_STEP_MG : postedMg(print, row.spool ?? '') / 2;
+    return leastMg > 0 && lossAt(draft, row, print) >= leastMg;
   });
   return weighing && weighing.position - 0.5;
 }
@@ -158,6 +187,13 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
     const openingMg = ledger.openingMg + mgAfter(ledger.openingWeighing, rowOf(before, beforeMg));
     draft.put('ledgers', { ...ledger, openingMg });
   }
+  // A finish has been undone, but a weighing since then still includes what the spool had lost.
+  const since =
+    old?.isRunning === false && print.endedAt === null ? ledger.rows.slice(ledger.rows.indexOf(old)) : [];
+  const weighings = since.flatMap((row) => (row.kind === 'weigh' ? row : []));
+  const lostMg = weighings[0] ? clamp(lossAt(draft, weighings[0], print), 0, beforeMg) : 0;
+  for (const row of weighings)
+    putRow(draft, withShare(row, { print: print.id, mg: lostMg, fraction: 0, isOpen: false }));
   putRow(draft, rowOf(print, mg));
   if (mg > beforeMg) markUsed(draft, spool);
 }

@@ -1,7 +1,7 @@
 /** Replaces an uncertain figure with what a weighing of its spool shows. */
 import { sumBy } from '../../lib/arrays.ts';
 import type { Ledger, Row } from '../journal/schema.ts';
-import { SCALE_TOLERANCE_MG, statementOf } from '../journal/statement.ts';
+import { SCALE_STEP_MG, SCALE_TOLERANCE_MG, statementOf } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
@@ -10,7 +10,6 @@ import { positionOf } from './posting.ts';
 import type { Figure } from './usage-schema.ts';
 import { isUncertain, worstSource } from './usage.ts';
 
-const SCALE_STEP_MG = 1_000;
 /** About 35 mm³/s, which is more than the fastest common hotends average. */
 const MAX_MG_PER_SECOND = 45;
 /** The limit for a print of which nothing is known. */

@@ -55,10 +55,12 @@ export function divide(runs: readonly Run[], entries: readonly Entry[]): void {
   for (const fits of [isOwn, mayBeOf]) {
     const earlier = (entry: Entry, among = ended) =>
       among.filter((run) => entry.leftMg > 0 && isLateFor(run, entry, entries) && fits(run, entry)).reverse();
-    for (const entry of entries) {
+    for (const [n, entry] of entries.entries()) {
       // A print's last report comes after its end, and may be the first in the row of the next print.
       const isTail = (run: Run) =>
-        run.lastReport !== null && entry.from <= run.end + DELAY_MS && isMatch(entry.firstMg, owedMg(run));
+        run.lastReport !== null &&
+        run.end > (entries[n - 1]?.from ?? 0) &&
+        isMatch(entry.firstMg, owedMg(run));
       const tails = entry.isCount && !idle.includes(entry) ? ended.filter(isTail) : [];
       for (const run of earlier(entry, tails)) takeDue(run, entry);
       for (const run of ended) if (isDuring(run, entry) && fits(run, entry)) takeDue(run, entry);
