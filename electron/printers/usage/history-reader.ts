@@ -102,8 +102,10 @@ export class HistoryReader {
 
   state({ id, connection }: ConnectedPrinter): HistoryState {
     if (connection.identityInDoubt) return 'read';
-    if (this.#hasGap || this.#unrecorded.some((entry) => this.#printOf(entry, id) === undefined))
-      return 'unread';
+    if (this.#hasGap) return 'unread';
+    // Two entries that fit one print are a run and its reprint.
+    const prints = new Set(this.#unrecorded.flatMap((entry) => this.#printOf(entry, id) ?? []));
+    if (prints.size < this.#unrecorded.length) return 'unread';
     return this.#isReading || this.#ports.now() >= this.#readAt ? 'due' : 'read';
   }
 

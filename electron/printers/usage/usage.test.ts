@@ -687,6 +687,21 @@ describe('a start on a printer that shows no result', () => {
     expect([farm.prints.length, farm.summary.printer]).toEqual([2, 'plate']);
   });
 
+  it('starts nothing on an unseen reprint whose entry is read together with that of the run before', async () => {
+    const farm = new UsageFixture('elegoo-mqtt');
+    await farm.wait(3);
+    farm.startAtPanel();
+    await farm.wait(101);
+    farm.shop.do(clearPlate(farm.shop, 'P'));
+    farm.shop.do({ type: 'job.start', id: 'J', printer: 'P', spool: 'S', anyway: true });
+    await farm.outage(() => {
+      farm.startAtPanel();
+      farm.machine.advance(200_000);
+    });
+    await farm.wait(30);
+    expect(farm.summary).toMatchObject({ starts: 0, printer: 'plate' });
+  });
+
   it('is called off if the history is unreadable after a gap, until a person has looked again', async () => {
     const farm = new UsageFixture('elegoo-mqtt');
     farm.driver = { listRuns: () => Promise.reject(new DriverError('badResponse')) };
