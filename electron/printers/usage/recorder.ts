@@ -242,8 +242,8 @@ export class UsageRecorder {
 
   #orderOf({ file }: Run, printer: string): Sighting['order'] {
     const prints = runsIn(this.#ports.shop(), printer);
-    // A print from the history can be recorded after one that has yet to run.
-    const open = prints.findIndex(({ endedAt }) => endedAt === null);
+    // A print that has not ended may have yet to run, unless it is the attempt whose run was seen before this one.
+    const open = prints.findIndex(({ id, endedAt }) => endedAt === null && id !== this.#attemptMeter?.print);
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
     if (after !== this.#since.after) this.#since = { after, files: [] };
     const seen = this.#since.files.filter((other) => other === file).length;

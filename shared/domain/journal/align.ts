@@ -135,7 +135,9 @@ function shown({ runs, candidates, sighting }: Evidence, connection?: Connection
   // Another workstation may tell late of an upload's result, and no other run has that name.
   if (connection === undefined && print.attempt !== null) return print;
   const isDismissed = connection?.lastRun === '' && !sighting.runId && hasResult(print);
-  return (print.endedAt === null || isLastRun(runs, print)) && !isDismissed ? print : undefined;
+  // A witness with a slow clock may have dated the newest run before another.
+  const isNewest = runs.every(({ id }) => byId(id, print.id) <= 0);
+  return (print.endedAt === null || isNewest || isLastRun(runs, print)) && !isDismissed ? print : undefined;
 }
 
 const hasBegun = (print: Print, { endedAt }: Evidence['sighting']) =>

@@ -28,6 +28,8 @@ const Run = Base.extend({
   isRunning: z.boolean(),
   /** The position at which it began. Only in a journal. */
   start: z.number().optional(),
+  /** The position by which it is known to have been over. Only in a journal. */
+  latest: z.number().optional(),
 });
 
 const Move = Base.extend({

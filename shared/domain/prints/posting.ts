@@ -57,20 +57,20 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   const at = endedAt ?? startedAt;
   const isRunning = endedAt === null;
   if (old?.at === at && old.isRunning === isRunning) return;
-  const byAge = nextPosition(draft) - Math.max(0, Math.round(draft.at - at));
+  const now = nextPosition(draft);
+  const byAge = now - Math.max(0, Math.round(draft.at - at));
   const [previous, following] = neighboursOf(draft, print, next);
-  const latestEnd = Math.min(
-    recordedBy(old, before),
-    following?.isRunning === false ? following.position - 0.25 : Infinity,
-  );
-  const dated = isRunning ? byAge : Math.min(latestEnd, weighedAfter(draft, print) ?? byAge);
+  const isRedated = before?.run?.recordedAt === print.run?.recordedAt;
+  const latest = Math.min((isRedated ? old?.latest : undefined) ?? now, following?.latest ?? now);
+  const dated = isRunning ? byAge : Math.min(latest, weighedAfter(draft, print) ?? byAge);
   const known = startedAt === before?.startedAt ? old?.start : undefined;
   const earliestEnd = isRunning ? -Infinity : outlasted(journal, before, print, previous) + 0.5;
   const begun = Math.max(earliestEnd, dated - (at - startedAt));
   const start =
     known ?? Math.min(Math.max(begun, (previous?.start ?? 0) + 0.5), (following?.start ?? Infinity) - 0.25);
   const position = Math.max(dated, earliestEnd, start);
-  putRow(draft, { kind: 'run', id, position, start, at, printer, spool: null, mg: 0, isRunning });
+  const place = { position, start, ...(!isRunning && { latest }) };
+  putRow(draft, { kind: 'run', id, ...place, at, printer, spool: null, mg: 0, isRunning });
   for (const row of isRunning ? [] : journal.rows) {
     if (row.kind !== 'weigh') continue;
     const isUnseen = known === undefined && row.position > start && row.position < position;
@@ -97,12 +97,6 @@ function neighboursOf(draft: Draft, { id, printer }: Print, next: Print | undefi
   const runs = runsOf(draft, printer).flatMap((print) => runIn(rows, print.id) ?? []);
   const index = runs.findIndex((row) => row.id === (next?.id ?? id));
   return index < 0 ? [runs.at(-1)] : [runs[index - 1], runs[next ? index : index + 1]];
-}
-
-/** The position at which a print's end was first recorded. Infinity if it has not been. */
-function recordedBy(row: RunRow | undefined, print: Print | undefined): number {
-  const recordedAt = row?.isRunning === false ? print?.run?.recordedAt : null;
-  return row && recordedAt ? row.position + Math.max(0, recordedAt - row.at) : Infinity;
 }
 
 /** The last position that a print is known to have ended after, whatever the clocks say. */
