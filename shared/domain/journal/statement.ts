@@ -11,7 +11,7 @@ export const SCALE_STEP_MG = 1_000;
 type LastWeighing = Ledger['openingWeighing'];
 
 /** A row with its effect on the spool. The balance is negative if more was used than the spool held. */
-export type Line = Readonly<{ row: Row; changeMg: number; balanceMg: number }>;
+type Line = Readonly<{ row: Row; changeMg: number; balanceMg: number }>;
 
 export type Statement = Readonly<{ lines: readonly Line[]; balanceMg: number; weighing: LastWeighing }>;
 
