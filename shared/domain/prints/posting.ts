@@ -30,7 +30,7 @@ export function postPrints(draft: Draft): void {
     if (print === undefined || print.outside?.imported) continue;
     const isPlaced = print.endedAt === before?.endedAt;
     if (!isPlaced) placeRun(draft, before, print);
-    else if (print.attempt?.began && before?.attempt?.began === false) putLast(draft, print);
+    else if (print.attempt?.began && before.attempt?.began === false) putLast(draft, print);
     const uses = [print, before].flatMap((one) => (one ? [...usageBySpool(one), ...one.reports.spools] : []));
     // An earlier call may have posted figures that have been replaced since.
     const posted = draft.touched().flatMap((one) => (one.table === 'ledgers' ? one.id : []));
