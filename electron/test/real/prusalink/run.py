@@ -24,6 +24,7 @@ from prusa.link.printer_adapter import prusa_link, state_manager
 from prusa.link.printer_adapter.file_printer import FilePrinter
 from prusa.link.printer_adapter.filesystem import storage
 from prusa.link.serial import serial_adapter
+from prusa.link.serial.serial_queue import SerialQueue
 
 InterestingLogRotator()
 storage.BLACKLISTED_PATHS.clear()
@@ -56,6 +57,20 @@ def ignoring_errors(handler):
 
 
 InotifyHandler.HANDLERS = {flag: ignoring_errors(handler) for flag, handler in InotifyHandler.HANDLERS.items()}
+
+
+def exclusive(method, lock=threading.RLock()):
+    """A confirmation that overlaps the flush at a print's end would drop the next instruction. See README.md."""
+
+    def call(*arguments, **options):
+        with lock:
+            return method(*arguments, **options)
+
+    return call
+
+
+SerialQueue._confirmed = exclusive(SerialQueue._confirmed)
+SerialQueue.flush_print_queue = exclusive(SerialQueue.flush_print_queue)
 
 
 class Panel(Firmware):
