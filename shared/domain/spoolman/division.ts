@@ -99,7 +99,10 @@ function takeRest(ended: readonly Run[], entry: Entry, entries: readonly Entry[]
       take(run, entry, surplusMg(run.print, run.own, amountOf(entry), hasClaim(run, entry)));
   }
   // The rest of a backlog belongs to prints too, even if their reports seemed to be lost for good.
-  for (const run of entry.claims.length > 0 ? before : []) if (isOwn(run, entry)) takeDue(run, entry);
+  const isBacklog = (run: Run) =>
+    entry.claims.length > 0 ||
+    (run.lastReport !== null && Math.abs(owedMg(run) - entry.mg) <= 0.01 * entry.mg);
+  for (const run of before) if (isBacklog(run) && isOwn(run, entry)) takeDue(run, entry);
   if (isRepeat(entry, entries)) entry.leftMg = 0;
 }
 

@@ -310,6 +310,18 @@ describe('a connected printer', () => {
     expect([used(), shop.print('P-0001').reports.spools]).toMatchObject([[191, 0], [{ usedMg: 100 * G }]]);
   });
 
+  it("counts a late report once if the next print has taken an earlier print's in its place", () => {
+    const { begin, end, report, used, shop } = connected();
+    begin();
+    report('S1', 48).advance(HOUR_MS);
+    end(figure(100)).advance(HOUR_MS);
+    begin();
+    report('S1', 52 + 67).advance(HOUR_MS);
+    end(figure(100)).advance(HOUR_MS);
+    report('S1', 33);
+    expect(used()).toEqual([200, 0]);
+  });
+
   it('gives a backlog to the printer that owes it, although its spool has gone to another', () => {
     const { begin, end, find, report, used, shop } = connected(false);
     begin();
