@@ -184,7 +184,9 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
   // A finish has been undone, but a weighing since then still includes what the spool had lost.
   const since =
     old?.isRunning === false && print.endedAt === null ? ledger.rows.slice(ledger.rows.indexOf(old)) : [];
-  const weighings = since.flatMap((row) => (row.kind === 'weigh' ? row : []));
+  const weighings = since.flatMap((row) =>
+    row.kind === 'weigh' && !row.includes.some((share) => share.print === print.id) ? row : [],
+  );
   const lostMg = weighings[0] ? clamp(lossAt(draft, weighings[0], print), 0, beforeMg) : 0;
   for (const row of weighings)
     putRow(draft, withShare(row, { print: print.id, mg: lostMg, fraction: 0, isOpen: false }));
