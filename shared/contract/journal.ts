@@ -85,7 +85,10 @@ export function readLedger(shop: State, id: string, now: number): SpoolLedger | 
  */
 export function readJournal(shop: State, id: string, limit = Infinity): PrinterJournal | null {
   if (!shop.printers.has(id)) return null;
-  return { lines: (shop.journals.get(id)?.rows ?? []).slice(-limit).map(createJoin(shop)) };
+  const isStarting = (row: Row) =>
+    ['uploading', 'starting'].includes(shop.prints.get(row.id)?.attempt?.state ?? '');
+  const rows = shop.journals.get(id)?.rows.filter((row) => !isStarting(row)) ?? [];
+  return { lines: rows.slice(-limit).map(createJoin(shop)) };
 }
 
 type FindPrint = (id: string) => JournalLine['print'];

@@ -6,6 +6,7 @@ import { formatLateness, formatOrderObstacle } from '#shared/dispatch/messages.t
 import type { Delay, OrderEstimate } from '#shared/dispatch/order-estimate.ts';
 import type { OrderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
@@ -61,6 +62,7 @@ function Figures({ estimate, now }: EstimateProps) {
   const { cost, money } = useReportFormats(useShopSetting('currency'));
   const { summary, toBuy, makesLate } = estimate;
   const { margin, fromStock } = summary;
+  const hasSpools = useReplica(({ tables }) => keepsSpools(tables));
   return (
     <dl>
       <Figure label={t('estimate.finish')}>
@@ -75,15 +77,17 @@ function Figures({ estimate, now }: EstimateProps) {
           </p>
         )}
       </Figure>
-      <Figure label={t('estimate.toBuy')}>
-        {toBuy.length === 0 && <p>{t('estimate.nothing')}</p>}
-        {toBuy.map(({ material, colour, shortMg }) => (
-          <p key={`${material} ${colour}`} className="job-tone" data-tone="task">
-            {colour !== null && <Swatch colour={colour} />}
-            {`${roundedWeight(shortMg)} ${formatMaterial(translator, { material, colour })}`}
-          </p>
-        ))}
-      </Figure>
+      {hasSpools && (
+        <Figure label={t('estimate.toBuy')}>
+          {toBuy.length === 0 && <p>{t('estimate.nothing')}</p>}
+          {toBuy.map(({ material, colour, shortMg }) => (
+            <p key={`${material} ${colour}`} className="job-tone" data-tone="task">
+              {colour !== null && <Swatch colour={colour} />}
+              {`${roundedWeight(shortMg)} ${formatMaterial(translator, { material, colour })}`}
+            </p>
+          ))}
+        </Figure>
+      )}
       <Figure label={t('estimate.makesLate')}>
         {makesLate.length === 0 && <p>{t('estimate.nothing')}</p>}
         {makesLate.slice(0, MAX_DELAYS).map((delay) => (

@@ -484,7 +484,7 @@ const FORMS: {
     title: 'c.gcode',
     async open(page) {
       await printerOf(page, 'XL-1').getByRole('link', { name: 'XL-1', exact: true }).click();
-      await page.locator('.past-name').first().click();
+      await page.locator('.past-name', { hasText: 'c.gcode' }).first().click();
       const dialog = dialogOf(page, 'c.gcode');
       await dialog.waitFor();
       return dialog;

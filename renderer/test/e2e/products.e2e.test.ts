@@ -20,6 +20,13 @@ import {
 const fixture = setupE2e(
   [
     { type: 'filament.create', maker: 'eSun', material: 'PETG', colour: 'Lilac', hex: null },
+    // Only a shop that keeps spools has shortages.
+    {
+      type: 'spool.create',
+      filament: { product: { material: 'ABS', colour: 'Grey' } },
+      totalMg: 1_000,
+      remainingMg: 1_000,
+    },
     { type: 'order.create', customer: 'Ada', lines: [{ sku: 'kit', quantity: 1 }] },
   ],
   {
