@@ -101,11 +101,13 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
 
   await printerOf(page, 'Panda').getByRole('link', { name: 'Panda' }).click();
   const camera = page.locator('.camera[data-place=page]');
-  await camera.scrollIntoViewIfNeeded();
   const picture = camera.getByRole('img', { name: 'Camera picture of Panda' });
-  await expect
-    .poll(() => picture.evaluate((image: HTMLImageElement) => image.naturalWidth), WAIT)
-    .toBeGreaterThan(0);
+  const pictureWidth = async () => {
+    // A camera loads only while it is in view, and the rest of the page may still be moving it.
+    await camera.scrollIntoViewIfNeeded();
+    return picture.evaluateAll(([image]: HTMLImageElement[]) => image?.naturalWidth ?? 0);
+  };
+  await expect.poll(pictureWidth, WAIT).toBeGreaterThan(0);
 
   await page.evaluate(() => (location.hash = '#/printers'));
   await page.getByRole('button', { name: 'Cameras' }).press('Enter');

@@ -184,7 +184,10 @@ describe('a weighing', () => {
 describe('a spool change that was recorded three prints late', () => {
   function late() {
     const shop = byHand();
-    const [, since] = [print(shop), print(shop), print(shop), print(shop)] as const;
+    print(shop);
+    const since = print(shop);
+    print(shop);
+    print(shop);
     shop.do(load('B'));
     print(shop, 'B');
     return { shop, backdate: { type: 'spool.backdate', id: 'B', since } as const };

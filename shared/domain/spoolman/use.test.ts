@@ -311,7 +311,7 @@ describe('a connected printer', () => {
   });
 
   it("counts a late report once if the next print has taken an earlier print's in its place", () => {
-    const { begin, end, report, used, shop } = connected();
+    const { begin, end, report, used } = connected();
     begin();
     report('S1', 48).advance(HOUR_MS);
     end(figure(100)).advance(HOUR_MS);
