@@ -179,9 +179,10 @@ describe.runIf(canCreateNetworks)('a member', () => {
     const second = await addMember(lan, 2, first, 2);
     expect(await add(second, 'before')).toBe(true);
     const copy = await createComputer(lan, 3);
-    // Skip the lock, because these hosts share a PID namespace.
+    // Skip the lock, because these hosts share a PID namespace. A temporary file may be renamed during the copy.
+    const filter = (path: string) => !path.endsWith('.tmp');
     for (const part of ['identity', 'records', 'shop.json'])
-      await cp(join(second.data, part), join(copy.data, part), { recursive: true });
+      await cp(join(second.data, part), join(copy.data, part), { recursive: true, filter });
     copy.start();
     await until('the original to be refused', () => reportsClone(second));
     await until('the shop to stay available', () => add(copy, 'after'));

@@ -19,8 +19,9 @@ export class Player {
   readonly #identity: string | null;
   readonly #observe: (seen: Observation) => void;
   readonly #lifetime = new AbortController();
-  /** The states since the last one that was waited for. */
+  /** The states after the last one that was waited for. */
   readonly #states: string[] = [];
+  #state: string | undefined;
   #quietTurns = 0;
   #now: number | undefined;
   #close: (() => void) | undefined;
@@ -64,7 +65,8 @@ export class Player {
       timeoutMs: 600_000,
       signal: this.#lifetime.signal,
       onReport: (report) => {
-        this.#states.push(report.state);
+        if (report.state !== this.#state) this.#states.push(report.state);
+        this.#state = report.state;
         this.#observe(report);
       },
       onAlive: () => undefined,
@@ -77,9 +79,12 @@ export class Player {
   async reach({ t, reported }: RecordedLine): Promise<void> {
     if (t !== undefined) vi.advanceTimersByTime(Math.max(0, t - (this.#now ?? t)));
     this.#now = t ?? this.#now;
-    if (reported === undefined) return;
-    await this.waitFor(() => this.#states.includes(reported));
-    this.#states.splice(0, this.#states.indexOf(reported));
+    if (reported !== undefined) await this.waitForState(reported);
+  }
+
+  async waitForState(state: string): Promise<void> {
+    await this.waitFor(() => this.#state === state || this.#states.includes(state));
+    this.#states.splice(0, this.#states.indexOf(state) + 1);
     await this.settle();
   }
 

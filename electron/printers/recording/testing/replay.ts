@@ -83,6 +83,8 @@ async function playAnswers(player: Player, script: Script): Promise<void> {
   script.advances = true;
 
   const opened = steps.findIndex(({ line }) => line.connection === 'open');
+  // The states of the opening must not pass for later ones.
+  for (const { line } of steps.slice(0, opened)) if (line.reported) await player.waitForState(line.reported);
   for (const [index, { line, key }] of steps.entries()) {
     if (index <= opened || player.hasEnded) continue;
     script.position = index;
