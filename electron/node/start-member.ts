@@ -15,7 +15,7 @@ import { readNotices } from './recovery/notice.ts';
 import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
 import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
-import { openContacts, openControlJournal, openJournal } from '../printers/journal/journal-file.ts';
+import { openContacts, openControlOutbox, openOutbox } from '../printers/outbox/outbox-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage, restoreReserve } from '../cluster/storage/open.ts';
@@ -72,8 +72,8 @@ export async function startMember(
       sync: await SyncTracker.open(recordsDir(directory), log),
       knownBoots: await openKnownBoots(directory, log),
       divergences: await DivergenceReporter.open(directory),
-      openJournal: () => openJournal(directory, log),
-      controls: await openControlJournal(directory, log),
+      openOutbox: () => openOutbox(directory, log),
+      controls: await openControlOutbox(directory, log),
       contacts: await openContacts(directory, log),
       isDiskFull: () => spaceWarnings().some(({ code }) => code === 'diskFull'),
       trustsClock: process.env.PRINTRAFT_TRUST_CLOCK === '1',

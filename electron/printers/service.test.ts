@@ -10,8 +10,8 @@ import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
-import { ControlJournal } from './journal/control-journal.ts';
-import { Journal } from './journal/journal.ts';
+import { ControlOutbox } from './outbox/control-outbox.ts';
+import { Outbox } from './outbox/outbox.ts';
 import { PrinterService } from './service.ts';
 import { MEMORY_LIBRARY } from './testing/memory-driver.ts';
 
@@ -98,8 +98,8 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
       library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
       photos: { read: unused, write: unused },
       findPrint: (id) => solo.shop.prints.get(id),
-      journal: new Journal([], () => Promise.resolve()),
-      controls: new ControlJournal([], () => Promise.resolve()),
+      outbox: new Outbox([], () => Promise.resolve()),
+      controls: new ControlOutbox([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },
       isSuperseded: () => world.isSuperseded,
       drivers: new Map(

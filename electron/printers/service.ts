@@ -14,8 +14,8 @@ import { within } from '../platform/deadline.ts';
 import { AddressFinder } from './connection/address-finder.ts';
 import { Assigner } from './ownership/assigner.ts';
 import { ConnectionSetup, type SetupPorts } from './connection/connection-setup.ts';
-import type { ControlJournal } from './journal/control-journal.ts';
-import { type GapPorts, GapWatch } from './journal/gap-watch.ts';
+import type { ControlOutbox } from './outbox/control-outbox.ts';
+import { type GapPorts, GapWatch } from './outbox/gap-watch.ts';
 import { ControlRouter } from './controls/router.ts';
 import { dialPrinter, tryConnection } from './connection/dialer.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
@@ -60,7 +60,7 @@ export type ServicePorts = Omit<
     /** Whether a workstation can keep up with the log. One with a stalled disk cannot. */
     isHealthy: (node: string) => boolean;
     channel: Channel;
-    controls: ControlJournal;
+    controls: ControlOutbox;
     /** `now` is a plausible time in epoch ms, even if this computer's clock is not. */
     clock: Readonly<{ now: () => number; isPlausible: boolean }>;
   }>;
@@ -398,7 +398,7 @@ export class PrinterService implements Printers {
   #wake(): void {
     for (const connection of this.#connections.values()) connection.wake();
     this.#gaps.tick();
-    void this.#ports.journal.flush(this.#ports);
+    void this.#ports.outbox.flush(this.#ports);
     const { self, log } = this.#ports;
     this.#finder
       .tick([...this.#records].flatMap(([id, { owner }]) => (owner === self ? id : [])))

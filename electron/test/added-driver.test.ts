@@ -9,8 +9,8 @@ import { runCli } from '../cli/testing/run-cli.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import type { Connect } from '../printers/drivers/driver.ts';
-import { ControlJournal } from '../printers/journal/control-journal.ts';
-import { Journal } from '../printers/journal/journal.ts';
+import { ControlOutbox } from '../printers/outbox/control-outbox.ts';
+import { Outbox } from '../printers/outbox/outbox.ts';
 import { PrinterService } from '../printers/service.ts';
 import { SimulatedPrinter } from '../printers/simulator/printer.ts';
 import { MEMORY_LIBRARY, memoryDriver, reportOf } from '../printers/testing/memory-driver.ts';
@@ -87,8 +87,8 @@ beforeEach(async () => {
     library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
     photos: { read: unused, write: unused },
     findPrint: () => undefined,
-    journal: new Journal([], () => Promise.resolve()),
-    controls: new ControlJournal([], () => Promise.resolve()),
+    outbox: new Outbox([], () => Promise.resolve()),
+    controls: new ControlOutbox([], () => Promise.resolve()),
     clock: { now: Date.now, isPlausible: true },
     drivers: new Map([['example', { manifest, connect }]]),
     discover: () => Promise.resolve([]),

@@ -6,7 +6,7 @@ import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
 import { filesDir, photosDir } from '../data-dir/access.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
-import type { Journal } from '../../printers/journal/journal.ts';
+import type { Outbox } from '../../printers/outbox/outbox.ts';
 import { PrinterService } from '../../printers/service.ts';
 import { FolderWatcher } from '../../files/folder/watcher.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
@@ -21,7 +21,7 @@ export function addFeatures(
   services: ServiceList,
   options: WorkstationOptions,
   { transport, replica, submit, barrier, clock, recovery, membership }: Core,
-  journal: Journal,
+  outbox: Outbox,
   health: () => Health,
 ) {
   const { node: self, log } = options;
@@ -54,7 +54,7 @@ export function addFeatures(
       channel: transport.channel('printers'),
       library,
       photos: new PhotoStore(photosDir(options.directory), options.quotas.photos, freeBytes),
-      journal,
+      outbox,
       findPrint: (id) => common.shop().prints.get(id) ?? common.shop().archive.prints.get(id),
       controls: options.controls,
       contacts: options.contacts,

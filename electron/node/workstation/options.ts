@@ -6,9 +6,9 @@ import type { Quotas } from '../config/quotas.ts';
 import type { DivergenceReporter } from '../data-dir/diverged-exports.ts';
 import type { StoredBoots } from '../data-dir/known-boots.ts';
 import type { Discovery } from '../../cluster/discovery/types.ts';
-import type { ControlJournal } from '../../printers/journal/control-journal.ts';
-import type { ContactFile } from '../../printers/journal/gap-watch.ts';
-import type { Journal } from '../../printers/journal/journal.ts';
+import type { ControlOutbox } from '../../printers/outbox/control-outbox.ts';
+import type { ContactFile } from '../../printers/outbox/gap-watch.ts';
+import type { Outbox } from '../../printers/outbox/outbox.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from '../../cluster/membership/identity/key-store.ts';
 import type { RevocationCache } from '../../cluster/membership/identity/revocations.ts';
@@ -76,8 +76,8 @@ export type WorkstationOptions = Readonly<{
   knownBoots: StoredBoots;
   divergences: DivergenceReporter;
   /** Opens the print endings that were seen but not committed yet. */
-  openJournal: () => Promise<Journal>;
-  controls: ControlJournal;
+  openOutbox: () => Promise<Outbox>;
+  controls: ControlOutbox;
   contacts: ContactFile;
   /** Skips the checks of this computer's clock. The demo sets it back to make up a history. */
   trustsClock: boolean;

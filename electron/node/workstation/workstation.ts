@@ -42,7 +42,7 @@ const DRAIN_TIMEOUT_MS = 1_500;
  */
 export async function startWorkstation(options: WorkstationOptions): Promise<RunningWorkstation> {
   const restored = await restoreOrBootstrap(options.storage, options.bootstrap, options.joined !== null);
-  const journal = await options.openJournal();
+  const outbox = await options.openOutbox();
   const services = new ServiceList();
   const watch = addWatchers(services);
   const core: Core = addCore(services, options, restored);
@@ -53,7 +53,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     services,
     options,
     core,
-    journal,
+    outbox,
     health,
   );
   const restart = services.add(createRollingRestart(options.node, core, printers, health));
@@ -66,7 +66,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
       [replicator, library, membership, { stop: () => replica.stop() }],
       [secrets, ...[removals, sync, knownBoots].map((file) => ({ stop: () => file.flush() }))],
       [
-        ...[journal, options.controls, options.contacts].map((file) => ({ stop: () => file.saved() })),
+        ...[outbox, options.controls, options.contacts].map((file) => ({ stop: () => file.saved() })),
         { stop: options.flushWrites },
       ],
       [{ stop: () => core.wasRemoved() && options.shopKeys.erase() }],

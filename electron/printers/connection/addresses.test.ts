@@ -7,8 +7,8 @@ import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { DRIVERS } from '../drivers/drivers.ts';
 import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
-import { ControlJournal } from '../journal/control-journal.ts';
-import { Journal } from '../journal/journal.ts';
+import { ControlOutbox } from '../outbox/control-outbox.ts';
+import { Outbox } from '../outbox/outbox.ts';
 import { PrinterService } from '../service.ts';
 import {
   type RunningPrinter,
@@ -34,8 +34,8 @@ function setUp({ expect, onTestFinished }: TestContext) {
     library: { ...MEMORY_LIBRARY, openContent: unused, add: unused, openThumbnail: unused },
     photos: { read: unused, write: unused },
     findPrint: (id) => solo.shop.prints.get(id),
-    journal: new Journal([], unused),
-    controls: new ControlJournal([], () => Promise.resolve()),
+    outbox: new Outbox([], unused),
+    controls: new ControlOutbox([], () => Promise.resolve()),
     clock: { now: () => Date.now(), isPlausible: true },
     drivers: new Map(
       [...DRIVERS].map(([kind, { manifest, connect }]) => [

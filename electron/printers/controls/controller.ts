@@ -28,7 +28,7 @@ const NO_LAYOUT: PlateLayout = { bed: null, objects: [] };
 
 type Ports = Pick<
   LoopPorts,
-  'printer' | 'shop' | 'submit' | 'barrier' | 'library' | 'journal' | 'shopTime' | 'unobservedMs'
+  'printer' | 'shop' | 'submit' | 'barrier' | 'library' | 'outbox' | 'shopTime' | 'unobservedMs'
 > &
   Readonly<{ report: () => PrinterReport }>;
 
@@ -107,9 +107,9 @@ export class Controller {
     const printer = printers.get(this.#ports.printer);
     if (!isConnected(printer)) return null;
     const print = prints.get(printer.print ?? '');
-    const { journal } = this.#ports;
-    const attempt = hasLiveAttempt(print) && !journal.has(print.attempt.fileName) ? print.attempt : null;
-    return { report, printer, attempt, hasFault: journal.hasFault(printer.id) };
+    const { outbox } = this.#ports;
+    const attempt = hasLiveAttempt(print) && !outbox.has(print.attempt.fileName) ? print.attempt : null;
+    return { report, printer, attempt, hasFault: outbox.hasFault(printer.id) };
   }
 
   #verdict(request: ControlRequest, report?: PrinterReport) {

@@ -9,9 +9,9 @@ import { Unavailable } from '../../api/workstation-interface.ts';
 import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../../test/support/solo.ts';
-import { ControlJournal } from '../journal/control-journal.ts';
+import { ControlOutbox } from '../outbox/control-outbox.ts';
 import type { Connect, Controls } from '../drivers/driver.ts';
-import { Journal } from '../journal/journal.ts';
+import { Outbox } from '../outbox/outbox.ts';
 import { PrinterService } from '../service.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
 import { MEMORY_LIBRARY, memoryDriver, reportOf } from '../testing/memory-driver.ts';
@@ -99,8 +99,8 @@ async function setUp() {
       library: { ...MEMORY_LIBRARY, add: unused, openThumbnail: unused },
       photos: { read: unused, write: unused },
       findPrint: () => undefined,
-      journal: new Journal([], () => Promise.resolve()),
-      controls: new ControlJournal([], () => Promise.resolve()),
+      outbox: new Outbox([], () => Promise.resolve()),
+      controls: new ControlOutbox([], () => Promise.resolve()),
       clock: { now: () => Date.now(), isPlausible: true },
       drivers: new Map([['moonraker', { manifest: MANIFESTS.moonraker, connect }]]),
       discover: () => Promise.resolve([]),

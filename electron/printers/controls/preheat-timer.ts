@@ -5,7 +5,7 @@
 import { heatedBy } from '#shared/domain/machines/consent.ts';
 import { PREHEAT_MS } from '#shared/domain/printers/preheat.ts';
 import type { Driver } from '../drivers/driver.ts';
-import type { ShopAccess } from '../journal/journal.ts';
+import type { ShopAccess } from '../outbox/outbox.ts';
 import { isRunning } from '../print-loop/runs.ts';
 import { mayBePrinting, type Situation } from './rules.ts';
 

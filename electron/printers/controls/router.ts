@@ -15,10 +15,10 @@ import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schem
 import type { CommandResult } from '#shared/domain/results.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { sleep, within } from '../../platform/deadline.ts';
-import type { ControlJournal } from '../journal/control-journal.ts';
+import type { ControlOutbox } from '../outbox/control-outbox.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { FAILOVER_MS, type Holders } from '../ownership/holders.ts';
-import type { Journal, ShopAccess } from '../journal/journal.ts';
+import type { Outbox, ShopAccess } from '../outbox/outbox.ts';
 import { toFailure } from '../connection/supervisor.ts';
 import { isLive, TICK_MS } from '../status/telemetry.ts';
 import { valuesOf } from './rules.ts';
@@ -39,8 +39,8 @@ type Ports = Omit<ShopAccess, 'submit'> &
       context?: Author & { key?: string },
     ) => Promise<CommandResult>;
     leader: () => string | null;
-    journal: Journal;
-    controls: ControlJournal;
+    outbox: Outbox;
+    controls: ControlOutbox;
     clock: Readonly<{ now: () => number }>;
     statuses: ReadonlyMap<string, PrinterStatus>;
     isRunning: () => boolean;
@@ -160,14 +160,14 @@ export class ControlRouter {
   }
 
   #hold(printer: string): void {
-    const { journal } = this.#ports;
-    journal.addFault({
+    const { outbox } = this.#ports;
+    outbox.addFault({
       printer,
       fault: { kind: 'emergencyStop', code: '', text: '' },
       run: null,
       source: 'onset',
     });
-    void journal.flush(this.#ports);
+    void outbox.flush(this.#ports);
   }
 
   /** Does not wait for a failover, nor for an owner that has died without a word. */

@@ -4,7 +4,7 @@ import { planStarts, shopWait } from '#shared/dispatch/planner.ts';
 import { canWake, printerWait } from '#shared/dispatch/waits.ts';
 import { emptyToolsOf } from '#shared/domain/machines/status.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
-import type { ShopAccess } from '../journal/journal.ts';
+import type { ShopAccess } from '../outbox/outbox.ts';
 
 export type DispatcherPorts = ShopAccess &
   Readonly<{

@@ -10,7 +10,7 @@ import type { Confirmation } from '#shared/domain/dispatch/schema.ts';
 import { isSeenOff } from '#shared/domain/machines/power.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import type { ShopAccess } from '../journal/journal.ts';
+import type { ShopAccess } from '../outbox/outbox.ts';
 
 const RENEW_MS = 10_000;
 /** Within this time, the first leader has either committed the gaps that it knows of or been replaced. */

@@ -3,7 +3,7 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { NO_CONSENT } from '#shared/domain/machines/consent.ts';
 import type { Connection, Consent } from '#shared/domain/printers/connection-schema.ts';
 import type { Driver } from '../drivers/driver.ts';
-import { commit } from '../journal/journal.ts';
+import { commit } from '../outbox/outbox.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import { isRunning } from './runs.ts';
 import { resetSpeed } from './speed.ts';

@@ -1,21 +1,21 @@
-/** Journals a printer's faults, and detects which known faults have ended. See docs/development/dispatch.md. */
+/** Posts a printer's faults to the outbox, and detects which known faults have ended. See docs/development/dispatch.md. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isDueToShutdown } from '#shared/domain/machines/power.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { endedFaults, faultKey, type FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
 import { latchingFaults } from '#shared/domain/machines/status.ts';
 import type { Driver } from '../drivers/driver.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 
 export class FaultTracker {
-  readonly #journal: Journal;
+  readonly #outbox: Outbox;
   /** The keys of the faults in the last report. Null until the printer has answered. */
   #reported: readonly string[] | null = null;
   /** Whether ended faults have already been forgotten during the printer's current fault hold. */
   #forgotWhileHeld = false;
 
-  constructor(journal: Journal) {
-    this.#journal = journal;
+  constructor(outbox: Outbox) {
+    this.#outbox = outbox;
   }
 
   connected(printer: ConnectedPrinter, { lastShutdown }: Driver): void {
@@ -23,7 +23,7 @@ export class FaultTracker {
     if (lastShutdown) this.#note(printer, { fault: lastShutdown.fault, run: lastShutdown.runId, source });
   }
 
-  /** Journals the report's new faults. Call it with every report. */
+  /** Posts the report's new faults. Call it with every report. */
   observe(printer: ConnectedPrinter, report: PrinterReport): void {
     if (printer.fault === null) this.#forgotWhileHeld = false;
     const faults = latchingFaults(report).filter((fault) => !isDueToShutdown(printer, fault));
@@ -50,7 +50,7 @@ export class FaultTracker {
 
   #note(printer: ConnectedPrinter, seen: Omit<FaultSighting, 'printer'>): void {
     const sighting = { printer: printer.id, ...seen };
-    // The printer may be released before this workstation hears of it, so the journal decides about an onset.
-    if (seen.source === 'onset' || isNews(printer, sighting)) this.#journal.addFault(sighting);
+    // The printer may be released before this workstation hears of it, so the outbox decides about an onset.
+    if (seen.source === 'onset' || isNews(printer, sighting)) this.#outbox.addFault(sighting);
   }
 }

@@ -3,16 +3,16 @@ import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
-import type { Journal, ShopAccess } from '../journal/journal.ts';
+import type { Outbox, ShopAccess } from '../outbox/outbox.ts';
 
 export type LoopPorts = ShopAccess &
   Readonly<{
     printer: string;
-    /** This workstation's id. Unless it is the owner, the loop only journals endings and faults. */
+    /** This workstation's id. Unless it is the owner, the loop only puts endings and faults in its outbox. */
     self: string;
     manifest: Pick<Manifest, 'quirks' | 'lacks' | 'startTimeoutMs'> | undefined;
     library: PrintableFiles;
-    journal: Journal;
+    outbox: Outbox;
     /** What the previous connection last reported, on whichever workstation. */
     lastReport?: PrinterReport | undefined;
     /** Whether the upload must wait for another printer's upload to the same host. */

@@ -12,7 +12,7 @@ import { recordConsent } from './consent.ts';
 import { type Driver, DriverError, type PastRun } from '../drivers/driver.ts';
 import { type EmptiedTray, trackEmptied, withEmptied } from './emptied-trays.ts';
 import { FaultTracker } from './fault-tracker.ts';
-import { commit, NotCommitted, notCommitted } from '../journal/journal.ts';
+import { commit, NotCommitted, notCommitted } from '../outbox/outbox.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import {
   type Action,
@@ -73,7 +73,7 @@ export class PrintLoop {
     this.#ports = ports;
     this.#memory = newAttemptMemory(ports.now());
     this.#canDelete = !lacks(ports.manifest, 'deletion');
-    this.#faults = new FaultTracker(ports.journal);
+    this.#faults = new FaultTracker(ports.outbox);
     this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
     this.#runs = new RunTracker(ports, this.#usage);
     this.#trays = new TraySetter(ports, ports.printer);
@@ -170,12 +170,12 @@ export class PrintLoop {
   }
 
   /**
-   * Updates the attempt's memory and the journal, and returns the facts for `reconcile`. Returns null unless this
+   * Updates the attempt's memory and the outbox, and returns the facts for `reconcile`. Returns null unless this
    * workstation is the owner.
    */
   #observe(): Context | null {
     if (this.#isStopped) return null;
-    const { self, journal, manifest } = this.#ports;
+    const { self, outbox, manifest } = this.#ports;
     const shop = this.#ports.shop();
     const now = this.#ports.now();
     const printer = shop.printers.get(this.#ports.printer);
@@ -208,13 +208,13 @@ export class PrintLoop {
     if (
       print !== null &&
       ending !== null &&
-      !journal.has(print.attempt.fileName) &&
+      !outbox.has(print.attempt.fileName) &&
       this.#canJudge(print, ending)
     ) {
       const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
       const { outcome, fault } = ending;
       const figures = this.#usage.endAttempt(printer, print, ending);
-      journal.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
+      outbox.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
     return {
@@ -235,12 +235,12 @@ export class PrintLoop {
         this.#restarts.count > this.#recordedRestarts ||
         hasRestartedSinceRecognised(connection, uptime, now, this.#ports.shopTime()),
       history: this.#driver?.listRuns === undefined ? 'read' : this.#usage.historyState(printer),
-      hasFault: journal.hasFault(printer.id),
+      hasFault: outbox.hasFault(printer.id),
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
       isRecorded: this.#runs.isRecorded,
       wasWatched: this.#runs.wasWatched(connection),
-      hasEnding: attempt !== null && journal.has(attempt.fileName),
+      hasEnding: attempt !== null && outbox.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,
       machine: withEmptied(settled, connection.machine, emptied),
@@ -362,8 +362,8 @@ export class PrintLoop {
       case 'release':
         return commit(this.#ports, { type: 'print.release', ...subject, reason: toReason(action.reason) });
       case 'end':
-        await this.#ports.journal.flush(this.#ports);
-        if (this.#ports.journal.has(fileName)) throw new NotCommitted();
+        await this.#ports.outbox.flush(this.#ports);
+        if (this.#ports.outbox.has(fileName)) throw new NotCommitted();
     }
   }
 
@@ -417,9 +417,9 @@ export class PrintLoop {
   }
 
   async #latchFault(): Promise<void> {
-    const { journal, printer } = this.#ports;
-    await journal.flush(this.#ports);
-    if (journal.hasFault(printer)) throw new NotCommitted();
+    const { outbox, printer } = this.#ports;
+    await outbox.flush(this.#ports);
+    if (outbox.hasFault(printer)) throw new NotCommitted();
   }
 
   async #recordRestart(): Promise<void> {

@@ -155,7 +155,7 @@ export type Facts = Readonly<{
   hasRestarted: boolean;
   /** Whether the printer's history may have a run that is not recorded yet. */
   history: HistoryState;
-  /** Whether the journal holds a fault of the printer. */
+  /** Whether the outbox holds a fault of the printer. */
   hasFault: boolean;
   /** The keys of released faults that the printer has stopped reporting. */
   endedFaults: readonly string[];
@@ -166,7 +166,7 @@ export type Facts = Readonly<{
   isRecorded: boolean;
   /** Whether this workstation saw `latestRun` running while it was the owner, and has been ever since. */
   wasWatched: boolean;
-  /** Whether the journal holds the attempt's ending. */
+  /** Whether the outbox holds the attempt's ending. */
   hasEnding: boolean;
   /** The last file that could not be deleted on this connection, and when, in monotonic ms. */
   failedRemoval: Readonly<{ name: string; at: number }> | null;

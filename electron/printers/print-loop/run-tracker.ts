@@ -2,7 +2,7 @@
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
-import { commit, NotCommitted } from '../journal/journal.ts';
+import { commit, NotCommitted } from '../outbox/outbox.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import { isLastRun, isRunning, type Run, runKey, trackRun } from './runs.ts';
 import type { UsageRecorder } from '../usage/recorder.ts';
@@ -44,11 +44,11 @@ export class RunTracker {
 
   /** @throws NotCommitted */
   async record(printer: ConnectedPrinter, run: Run | null, active: boolean): Promise<void> {
-    const { journal } = this.#ports;
-    if (journal.hasRun(printer.id)) {
+    const { outbox } = this.#ports;
+    if (outbox.hasRun(printer.id)) {
       // The ending of an earlier run goes first, and may leave nothing to record.
-      await journal.flush(this.#ports);
-      if (journal.hasRun(printer.id)) throw new NotCommitted();
+      await outbox.flush(this.#ports);
+      if (outbox.hasRun(printer.id)) throw new NotCommitted();
       return;
     }
     const number = this.latest?.number ?? 0;

@@ -2,7 +2,7 @@
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, START_REFUSALS } from '../drivers/driver.ts';
-import { NotCommitted, notCommitted } from '../journal/journal.ts';
+import { NotCommitted, notCommitted } from '../outbox/outbox.ts';
 import { blockedBy, preflightFailure } from './attempt-reasons.ts';
 import type { LoopPorts } from './loop-ports.ts';
 import { type AttemptMemory, type Facts, reconcile, TIMING, whyNotSend } from './reconciler.ts';

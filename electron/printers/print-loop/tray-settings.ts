@@ -6,7 +6,7 @@ import type { Printer, Shop } from '#shared/domain/model.ts';
 import { descriptionOf } from '#shared/domain/machines/slot-states.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
 import { type Driver, DriverError, type TraySetting } from '../drivers/driver.ts';
-import { commit, type ShopAccess } from '../journal/journal.ts';
+import { commit, type ShopAccess } from '../outbox/outbox.ts';
 
 const MAX_LOST_SETTINGS = 3;
 

@@ -9,7 +9,7 @@ import { file, fileId } from '#shared/domain/testing/files.ts';
 import { printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import type { Driver, StartRequest } from '../drivers/driver.ts';
 import { SimulatedPrinter } from '../simulator/printer.ts';
-import { Journal, type JournalEntry, type ShopAccess } from '../journal/journal.ts';
+import { Outbox, type OutboxEntry, type ShopAccess } from '../outbox/outbox.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { PrintLoop } from '../print-loop/print-loop.ts';
@@ -39,10 +39,10 @@ export class LoopFixture {
   #connectedAt = -Infinity;
   readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
-  readonly #disks = new Map<string, readonly JournalEntry[]>();
+  readonly #disks = new Map<string, readonly OutboxEntry[]>();
   readonly #nodes = new Map<
     string,
-    { loop: PrintLoop; journal: Journal; access: ShopAccess; isConnected: boolean }
+    { loop: PrintLoop; outbox: Outbox; access: ShopAccess; isConnected: boolean }
   >();
   readonly #access: ShopAccess = {
     shop: () => this.shop,
@@ -141,8 +141,8 @@ export class LoopFixture {
     this.kill(self);
     if (this.forgets) this.#connectedAt = this.machine.now;
     const now = () => this.machine.now;
-    const write = (entries: readonly JournalEntry[]) => Promise.resolve(void this.#disks.set(self, entries));
-    const journal = new Journal(this.#disks.get(self) ?? [], write);
+    const write = (entries: readonly OutboxEntry[]) => Promise.resolve(void this.#disks.set(self, entries));
+    const outbox = new Outbox(this.#disks.get(self) ?? [], write);
     const onError = (cause: unknown) => {
       throw cause;
     };
@@ -152,14 +152,14 @@ export class LoopFixture {
       manifest: MANIFESTS[this.#kind],
       self,
       library: this.library,
-      journal,
+      outbox,
       now,
       shopTime: () => this.shop.now,
       onUpload: () => undefined,
       onError,
       ...ports,
     });
-    this.#nodes.set(self, { loop, journal, access: { ...this.#access, ...ports }, isConnected: false });
+    this.#nodes.set(self, { loop, outbox, access: { ...this.#access, ...ports }, isConnected: false });
     return loop;
   }
 
@@ -196,7 +196,7 @@ export class LoopFixture {
           node.loop.connected({ ...driver, start, setTray, status: () => this.#call('status', report) });
       } else node.loop.disconnected({ code: 'unreachable', detail: '' });
       node.isConnected = this.isReachable;
-      void node.journal.flush(node.access);
+      void node.outbox.flush(node.access);
     }
     await turn();
   }

@@ -10,7 +10,7 @@ import { type Driver, DriverError, type StartRequest } from '../drivers/driver.t
 import { DRIVERS } from '../drivers/drivers.ts';
 import { eventually } from '../drivers/testing/contract.ts';
 import { startFaultyLink } from '../drivers/testing/faulty-link.ts';
-import { Journal } from '../journal/journal.ts';
+import { Outbox } from '../outbox/outbox.ts';
 import { PrintLoop } from '../print-loop/print-loop.ts';
 import { startSimulatedPrinter } from '../simulator/simulated-printers.ts';
 import { type Session, Supervisor, toProblem } from '../connection/supervisor.ts';
@@ -51,7 +51,7 @@ export async function openFarm(kind: DriverKind) {
       shop: () => shop,
       barrier: () => Promise.resolve(),
       submit: (command: InternalCommand) => Promise.resolve(shop.try(command)),
-      journal: new Journal([], () => Promise.resolve()),
+      outbox: new Outbox([], () => Promise.resolve()),
       now: () => now,
       shopTime: () => shop.now,
       onUpload: () => undefined,

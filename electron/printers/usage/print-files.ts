@@ -5,7 +5,7 @@ import { type Author, Principal } from '#shared/domain/access/permissions.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { type Library, LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
-import type { ShopAccess } from '../journal/journal.ts';
+import type { ShopAccess } from '../outbox/outbox.ts';
 import { type Session, toFailure } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from './file-reader.ts';
 

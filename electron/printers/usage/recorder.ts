@@ -16,7 +16,7 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { EmptiedTray } from '../print-loop/emptied-trays.ts';
-import type { Journal } from '../journal/journal.ts';
+import type { Outbox } from '../outbox/outbox.ts';
 import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { hasLeftPrint, isInProgress, isLastRun, matchesKey, type Run, runKey } from '../print-loop/runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
@@ -41,7 +41,7 @@ const SEARCH_MS = 30_000;
 type Ports = TaskPorts &
   Readonly<{
     library: PrintableFiles;
-    journal: Journal;
+    outbox: Outbox;
     /** Epoch ms. */
     shopTime: () => number;
     refresh: () => Promise<void>;
@@ -91,7 +91,7 @@ export class UsageRecorder {
     this.#contactAt = ports.shopTime();
   }
 
-  /** Meters a report, and journals the ending of an outside run. Call it with every report, on a monitor too. */
+  /** Meters a report, and posts the ending of an outside run. Call it with every report, on a monitor too. */
   observe(seen: Observation): void {
     const { report, latestRun: run } = seen;
     this.#history.observe(seen.printer, report);
@@ -192,7 +192,7 @@ export class UsageRecorder {
    * @param isSettled the loop has nothing to do
    */
   work(printer: ConnectedPrinter, driver: Driver | null, report: PrinterReport, isSettled: boolean): void {
-    const { shop, now, journal, onError } = this.#ports;
+    const { shop, now, outbox, onError } = this.#ports;
     const { generation, external, lastPrint, history } = printer.connection;
     const current = shop().prints.get(printer.print ?? '');
     const isStarting = hasLiveAttempt(current) && ['uploading', 'starting'].includes(current.attempt.state);
@@ -211,7 +211,7 @@ export class UsageRecorder {
     if (hasChanged || now() >= this.#searchAt) this.#findProvisional(printer);
     this.#checkpoint(printer);
     this.#revise(printer, load);
-    const mayRecord = isSettled && report.state !== 'offline' && !journal.hasRun(printer.id);
+    const mayRecord = isSettled && report.state !== 'offline' && !outbox.hasRun(printer.id);
     if (driver !== null) this.#history.wake({ printer, driver, report, mayRecord });
   }
 
@@ -272,9 +272,9 @@ export class UsageRecorder {
       external &&
       !meter.isOver &&
       matchesKey(run, lastRun ?? '') &&
-      !this.#ports.journal.hasRun(printer.id)
+      !this.#ports.outbox.hasRun(printer.id)
     ) {
-      // While an ending is in the journal, the printer's record may still name the run before.
+      // While an ending is in the outbox, the printer's record may still name the run before.
       const print = this.#ports.shop().prints.get(external.print);
       // Another workstation has seen the attempt's run end, so this one is a reprint.
       if (print && meter.isAttempt && meter.print !== print.id) {
@@ -345,7 +345,7 @@ export class UsageRecorder {
   }
 
   /**
-   * Journals the ending of a new outside run. A result that was already in the first report may be old, so it is left
+   * Posts the ending of a new outside run. A result that was already in the first report may be old, so it is left
    * to the print loop.
    */
   #noteEnd(meter: Meter, { printer, doubtedRun }: Observation): void {
@@ -356,10 +356,10 @@ export class UsageRecorder {
     // A later run with an id is certainly new, and the next run may replace it before the loop records it.
     const isSuccessor = run.runId !== null && run.number > 1;
     const isNew = meter.print !== null || hasBegun || isSuccessor;
-    if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#journal(run, printer);
+    if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#post(run, printer);
   }
 
-  /** Journals a result that was already in the first report, if the next run replaces it before it is recorded. */
+  /** Posts a result that was already in the first report, if the next run replaces it before it is recorded. */
   #keepFirstResult(meter: Meter, { printer, doubtedRun }: Observation): void {
     const { run, isAttempt } = meter;
     const { lastRun } = printer.connection;
@@ -368,11 +368,11 @@ export class UsageRecorder {
     if (meter.isRecorded) return;
     // This workstation's records may be behind, and another workstation may have recorded the run since.
     meter.order = this.#orderOf(run, printer.id);
-    this.#journal(run, printer);
+    this.#post(run, printer);
   }
 
-  #journal(run: Run, printer: ConnectedPrinter): void {
-    this.#ports.journal.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
+  #post(run: Run, printer: ConnectedPrinter): void {
+    this.#ports.outbox.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
   }
 
   #subjectOf({ print: id, run, track }: Meter): Subject {

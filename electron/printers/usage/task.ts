@@ -1,6 +1,6 @@
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { commit, NotCommitted, notCommitted, type ShopAccess } from '../journal/journal.ts';
+import { commit, NotCommitted, notCommitted, type ShopAccess } from '../outbox/outbox.ts';
 
 export type TaskPorts = ShopAccess & Readonly<{ now: () => number; onError: (cause: unknown) => void }>;
 

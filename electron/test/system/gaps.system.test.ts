@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import { HOUR_MS } from '#shared/lib/time.ts';
-import { openContacts } from '../../printers/journal/journal-file.ts';
+import { openContacts } from '../../printers/outbox/outbox-file.ts';
 import { startSimulatedPrinter } from '../../printers/simulator/simulated-printers.ts';
 import { withState } from '../golden/golden-data.ts';
 import { createTempDir } from '../support/fixtures.ts';

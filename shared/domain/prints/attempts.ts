@@ -265,7 +265,7 @@ export const endAttempt = command(
     const at = Math.max(print.startedAt + 1, Math.min(Math.round(ending.endedAt ?? meta.at), meta.at));
     const refusal = endPrint(draft, { ...print, failureReason }, outcome, {}, { ...meta, at });
     if (refusal !== null) return refusal;
-    // The ending may come from a journal after the printer's next run has been recorded.
+    // The ending may come from an outbox after the printer's next run has been recorded.
     const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.run : null;
     editConnection(draft, printer.id, {
       lastRun: shown ?? printer.connection.lastRun,

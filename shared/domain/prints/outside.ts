@@ -57,7 +57,7 @@ export const recordRun = command(
 );
 
 /**
- * Records a run that is over, from a journal or from the printer's history. Any workstation may send it, any number of
+ * Records a run that is over, from an outbox or from the printer's history. Any workstation may send it, any number of
  * times, and however late.
  */
 export const recordPastRun = command(

@@ -1,4 +1,4 @@
-/** What is told of a run. Reports, journals and the printer's history may each tell of the same run. */
+/** What is told of a run. Reports, outboxes and the printer's history may each tell of the same run. */
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { reportedText } from '../machines/schema.ts';

@@ -172,7 +172,7 @@ export class FaultInjector {
 
   computer(node: string): Computer {
     const computer = this.computers.get(node) ?? {
-      journal: [],
+      outbox: [],
       clockErrorMs: 0,
       bootedAt: -DAY_MS,
       host: null,

@@ -1,5 +1,5 @@
 /**
- * Stands in for the printer service on a simulated workstation. The loops, dialer, journal, observer, dispatcher, shop clock
+ * Stands in for the printer service on a simulated workstation. The loops, dialer, outbox, observer, dispatcher, shop clock
  * and ownership policy are real.
  */
 import type { AttentionItem } from '#shared/attention/item.ts';
@@ -21,7 +21,7 @@ import { ShopClock } from '../../../node/clock/shop-clock.ts';
 import { dialPrinter } from '../../../printers/connection/dialer.ts';
 import { Dispatcher } from '../../../printers/dispatch/dispatcher.ts';
 import { type Driver, DriverError } from '../../../printers/drivers/driver.ts';
-import { Journal, type JournalEntry, type ShopAccess } from '../../../printers/journal/journal.ts';
+import { Outbox, type OutboxEntry, type ShopAccess } from '../../../printers/outbox/outbox.ts';
 import { Observer } from '../../../printers/ownership/observer.ts';
 import { assignOwners, monitorDelay } from '../../../printers/ownership/ownership.ts';
 import { PowerLoop } from '../../../printers/power/power-loop.ts';
@@ -55,7 +55,7 @@ export const STEPS = [
 
 /** What outlasts a workstation's process. `bootedAt` is on the timeline. */
 export type Computer = {
-  journal: readonly JournalEntry[];
+  outbox: readonly OutboxEntry[];
   clockErrorMs: number;
   bootedAt: number;
   host: PrinterHost | null;
@@ -96,7 +96,7 @@ export class PrinterHost {
   readonly #process: SimProcess;
   readonly #environment: HostEnvironment;
   readonly #access: ShopAccess;
-  readonly #journal: Journal;
+  readonly #outbox: Outbox;
   /** By the machine whose record it is, which need not be the one that answers. */
   readonly #held = new Map<Machine, Held>();
   readonly #unattendedSince = new Map<Machine, number>();
@@ -128,10 +128,10 @@ export class PrinterHost {
         return result;
       },
     };
-    const write = async (entries: readonly JournalEntry[]) => {
+    const write = async (entries: readonly OutboxEntry[]) => {
       await timeline.sleep(LATENCY_MS);
       await this.#awake();
-      computer(self).journal = entries;
+      computer(self).outbox = entries;
     };
     const wall = (node: string) =>
       EPOCH + Math.round(timeline.now * TIME_SCALE) + computer(node).clockErrorMs;
@@ -143,7 +143,7 @@ export class PrinterHost {
       isTrusted: false,
     });
     const ports = { ...this.#access, statuses: this.#statuses, now: () => this.clock.now() };
-    this.#journal = new Journal(computer(self).journal, write);
+    this.#outbox = new Outbox(computer(self).outbox, write);
     this.#observer = new Observer({
       ...ports,
       self,
@@ -219,7 +219,7 @@ export class PrinterHost {
         [owner ?? self, ...available].filter((node) => available.includes(node)),
       );
     }
-    void this.#journal.flush(this.#access);
+    void this.#outbox.flush(this.#access);
     void this.#observer.tick();
     void this.dispatcher.tick();
   }
@@ -324,7 +324,7 @@ export class PrinterHost {
       self: this.#self,
       library: LIBRARY,
       unobservedMs: () => this.#observer.unobservedMs(id),
-      journal: this.#journal,
+      outbox: this.#outbox,
       now: () => this.#process.now() * TIME_SCALE,
       shopTime: () => this.clock.now(),
       onUpload: () => undefined,
@@ -434,7 +434,7 @@ export class PrinterHost {
       }
       onShared();
     } catch {
-      // It stays in this workstation's journal.
+      // It stays in this workstation's outbox.
     }
   }
 

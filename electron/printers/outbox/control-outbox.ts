@@ -14,7 +14,7 @@ type Submit = (command: InternalCommand, context: Readonly<{ key: string }>) => 
 const mayHaveArrived = (cause: unknown) =>
   cause instanceof DriverError && (cause.code === 'timeout' || cause.code === 'noEffect');
 
-export class ControlJournal {
+export class ControlOutbox {
   /** The controls that are not committed yet, oldest first. */
   readonly #entries: Set<ControlEntry>;
   /** The entries whose printer has not answered yet. `flush` skips them. */

@@ -1,24 +1,24 @@
-/** Reads and writes the journals' files. Failures are only logged, so that they cannot stop a workstation. */
+/** Reads and writes the outboxes' files. Failures are only logged, so that they cannot stop a workstation. */
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { readTextFile, writeAtomically } from '../../platform/files.ts';
-import { ControlEntry, ControlJournal } from './control-journal.ts';
+import { ControlEntry, ControlOutbox } from './control-outbox.ts';
 import { Contact, type ContactFile } from './gap-watch.ts';
-import { Journal, JournalEntry } from './journal.ts';
+import { Outbox, OutboxEntry } from './outbox.ts';
 
 type Log = Pick<Logger, 'warn'>;
 
 /** Opens `print-endings.json`. If it is lost, a person is asked how a print ended. */
-export async function openJournal(directory: string, log: Log): Promise<Journal> {
+export async function openOutbox(directory: string, log: Log): Promise<Outbox> {
   const path = join(directory, 'print-endings.json');
-  return new Journal(...(await openList(path, 'endings', JournalEntry, log)));
+  return new Outbox(...(await openList(path, 'endings', OutboxEntry, log)));
 }
 
 /** Opens `printer-controls.json`. */
-export async function openControlJournal(directory: string, log: Log): Promise<ControlJournal> {
+export async function openControlOutbox(directory: string, log: Log): Promise<ControlOutbox> {
   const path = join(directory, 'printer-controls.json');
-  return new ControlJournal(...(await openList(path, 'controls', ControlEntry, log)));
+  return new ControlOutbox(...(await openList(path, 'controls', ControlEntry, log)));
 }
 
 /** Opens `printer-contacts.json`. If it is lost, a gap may go unrecorded. */

@@ -10,7 +10,7 @@ import { MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import { definePrinterRequest } from '../ownership/peer-requests.ts';
 import { isInProgress } from '../print-loop/runs.ts';
-import { commit, type ShopAccess } from './journal.ts';
+import { commit, type ShopAccess } from './outbox.ts';
 
 /** After a sleep, the statuses from before it take a few seconds to become stale. */
 const WAKING_MS = 10_000;

@@ -50,23 +50,23 @@ type Ending = Readonly<z.output<typeof Ending>>;
 const RunEnding = Sighting.extend({ printer: z.string(), run: z.string() });
 type RunEnding = Readonly<z.output<typeof RunEnding>>;
 
-export const JournalEntry = z.union([Ending, FaultSighting, RunEnding]);
-export type JournalEntry = Readonly<z.output<typeof JournalEntry>>;
+export const OutboxEntry = z.union([Ending, FaultSighting, RunEnding]);
+export type OutboxEntry = Readonly<z.output<typeof OutboxEntry>>;
 
-const keyOf = (entry: JournalEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
+const keyOf = (entry: OutboxEntry) => ('fileName' in entry ? entry.fileName : JSON.stringify(entry));
 
-export class Journal {
+export class Outbox {
   /** The entries that are not committed yet, by `keyOf`. */
-  readonly #entries: Map<string, JournalEntry>;
+  readonly #entries: Map<string, OutboxEntry>;
   /** The commits in flight, by entry key, so that overlapping flushes submit each entry once. */
   readonly #commits = new Map<string, Promise<void>>();
-  readonly #write: (entries: readonly JournalEntry[]) => Promise<void>;
+  readonly #write: (entries: readonly OutboxEntry[]) => Promise<void>;
   #saved = Promise.resolve();
   /** Whether a write is waiting to begin. It will include any further changes. */
   #isSaveQueued = false;
 
   /** @param write replaces the stored entries, and must not reject */
-  constructor(entries: readonly JournalEntry[], write: (entries: readonly JournalEntry[]) => Promise<void>) {
+  constructor(entries: readonly OutboxEntry[], write: (entries: readonly OutboxEntry[]) => Promise<void>) {
     this.#entries = new Map(entries.map((entry) => [keyOf(entry), entry]));
     this.#write = write;
   }
@@ -120,7 +120,7 @@ export class Journal {
     return this.#saved;
   }
 
-  async #commit(entry: JournalEntry, access: ShopAccess): Promise<void> {
+  async #commit(entry: OutboxEntry, access: ShopAccess): Promise<void> {
     await access.barrier();
     const command = commandFor(entry, access.shop());
     if (command !== null && !(await access.submit(command)).ok) return;
@@ -138,7 +138,7 @@ export class Journal {
   }
 }
 
-function commandFor(entry: JournalEntry, shop: LiveState): InternalCommand | null {
+function commandFor(entry: OutboxEntry, shop: LiveState): InternalCommand | null {
   if ('fileName' in entry) return endCommand(entry, shop);
   return 'source' in entry ? faultCommand(entry, shop) : { type: 'printer.pastRun', ...entry };
 }

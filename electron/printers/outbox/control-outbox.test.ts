@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createSolo } from '../../test/support/solo.ts';
-import { ControlJournal } from './control-journal.ts';
+import { ControlOutbox } from './control-outbox.ts';
 import { DriverError } from '../drivers/driver.ts';
-import { openControlJournal } from './journal-file.ts';
+import { openControlOutbox } from './outbox-file.ts';
 
 const principal = { kind: 'user', id: 'removed-since' } as const;
 const PAUSE = { printer: 'P', action: 'pause', name: 'lid.gcode', at: 1_000, operator: 'Ada', principal };
@@ -21,7 +21,7 @@ it('logs a command once, with its sender and time, after a restart and a lost an
   const directory = await mkdtemp(join(tmpdir(), 'printraft-controls-'));
   onTestFinished(() => rm(directory, { recursive: true, force: true }));
   const { solo, logged } = await createShop();
-  const open = () => openControlJournal(directory, { warn: vi.fn() });
+  const open = () => openControlOutbox(directory, { warn: vi.fn() });
   const first = await open();
   await first.record(PAUSE, () => Promise.resolve());
   await first.flush((...args) => solo.execute(...args).then(() => Promise.reject(new Error('No answer.'))));
@@ -44,10 +44,10 @@ it.each([
   ['timeout', 1],
 ] as const)('after "%s", logs %i commands', async (code, count) => {
   const { solo, logged } = await createShop();
-  const journal = new ControlJournal([], () => Promise.resolve());
-  const flush = () => journal.flush((...args) => solo.execute(...args));
+  const outbox = new ControlOutbox([], () => Promise.resolve());
+  const flush = () => outbox.flush((...args) => solo.execute(...args));
   const send = () => flush().then(() => Promise.reject(new DriverError(code)));
-  await expect(journal.record(PAUSE, send)).rejects.toMatchObject({ code });
+  await expect(outbox.record(PAUSE, send)).rejects.toMatchObject({ code });
   await flush();
   expect(logged()).toHaveLength(count);
 });
