@@ -241,8 +241,8 @@ describe('a flapping printer', () => {
   it('sends one alarm for failures of prints that it keeps starting by itself', async () => {
     const { shop, pass, texts } = await setUp();
     for (let run = 0; run < 5; run++) {
-      shop.do(reportsOf(shop, 'P1').run(true, { run: String(run) }));
-      shop.do(reportsOf(shop, 'P1').run(false, { run: String(run), outcome: 'failed', fault: 'Probe' }));
+      shop.do(reportsOf(shop, 'P1').run(true, { runId: String(run) }));
+      shop.do(reportsOf(shop, 'P1').run(false, { runId: String(run), outcome: 'failed', fault: 'Probe' }));
       await pass(2, 5_000);
     }
     expect([texts().length, shop.outbox.size]).toEqual([1, 0]);

@@ -271,7 +271,7 @@ function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | 
 function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): AttentionItem | null {
   const { connection, state } = printer;
   // This workstation's clock may be wrong, so a confirmation counts until the shop has voided it.
-  const block = printerBlock(asIfOn(printer), settingsOf(shop), connection?.confirmation?.observedAt ?? 0);
+  const block = printerBlock(asIfOn(printer), settingsOf(shop));
   const isIdle = status?.state === 'idle' || shutdownOf(printer)?.by === 'auto';
   if (block?.code === 'failures' && isIdle)
     return { ...about('failures', 'trouble', subject), action: 'clearPlate', count: block.count };

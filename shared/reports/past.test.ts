@@ -91,7 +91,7 @@ describe('outside prints', () => {
   const connected = () => setPrices(new ShopFixture().do(...CONNECTED_SETUP));
   let runs = 0;
   function run(shop: ShopFixture, outcome: string | null, source: Source | null, usedMg = 100_000) {
-    const subject = { run: `run-${runs++}`, file: 'parts/own.gcode' };
+    const subject = { runId: `run-${runs++}`, file: 'parts/own.gcode' };
     const usage = source === null ? [] : [{ tool: 0, slot: 1, spool: 'S1', usedMg, source }];
     const reading = { usage, duration: { seconds: 60, source: 'measured' }, skippedParts: 0 };
     shop.do(reportsOf(shop, 'P1').run(true, subject)).advance(60_000);

@@ -1,5 +1,5 @@
 /** The baselines. Both follow the queue, which is ordered by priority and due date, and never leave a printer idle. */
-import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
+import { plateState } from '#shared/domain/machines/confirmation.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
 import { needsLoading } from '#shared/domain/preflight/blockers.ts';
@@ -23,7 +23,7 @@ export const fifoLoaded: Policy = {
 
 /** Without a person, both take the first job for the loaded filament. */
 function dispatch(farm: Farm): void {
-  const cleared = () => farm.idle().filter((printer) => unconfirmedReason(printer, farm.now) === null);
+  const cleared = () => farm.idle().filter((printer) => plateState(printer, farm.now) === 'free');
   while (startFirst(farm, false, cleared()));
 }
 

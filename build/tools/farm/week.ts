@@ -1,5 +1,5 @@
 /** Plays a workload through the real rules. Only the policy differs between runs: the operator is always the same. */
-import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
+import { plateState } from '#shared/domain/machines/confirmation.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
 import { reportsOf } from '#shared/domain/testing/connected.ts';
 import { DAY_MS, HOUR_MS } from '#shared/lib/time.ts';
@@ -64,8 +64,7 @@ class Week {
   /** A printer that waits for a spool change after the last visit stays observed, and goes on at closing time. */
   #close(closesAt: number): void {
     const farm = this.#farm;
-    const cleared = () =>
-      farm.idle().filter((one) => one.cycles > 0 && unconfirmedReason(one, farm.now) === null);
+    const cleared = () => farm.idle().filter((one) => one.cycles > 0 && plateState(one, farm.now) === 'free');
     while (farm.now < closesAt) {
       this.#runUntil(farm.now + RENEWAL_MS);
       const seen = cleared().map(({ id }) => id);

@@ -26,8 +26,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^occupied plate/,
     foundAt: 2,
     file: '../shared/domain/preflight/availability.ts',
-    find: "if (state !== 'ready') blockers",
-    replace: "if (state === 'maintenance') blockers",
+    find: "if (plateState(printer) === 'occupied') blockers",
+    replace: 'if (false) blockers',
   },
   {
     name: 'silent-heater',
@@ -146,8 +146,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^(part on the plate|no person after an unseen ending)/,
     foundAt: 2,
     file: '../shared/domain/machines/confirmation.ts',
-    find: "return confirmation.voided ?? (hasLapsed(confirmation, now) ? 'unobserved' : null);",
-    replace: 'return null;',
+    find: "return confirmation.voided ?? (now !== undefined && hasLapsed(confirmation, now) ? 'unobserved' : 'free');",
+    replace: "return 'free';",
   },
   {
     name: 'fault-not-latched',

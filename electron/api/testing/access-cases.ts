@@ -81,7 +81,7 @@ const CASES: Cases = {
   ],
   'printer.commands': ['nobody', { ...aboutPrinter, commands: {} }],
   'printer.traySet': ['nobody', { spool: id, printer: id, slot: 1 }],
-  'printer.run': ['nobody', { ...aboutPrinter, run: '', file: null, active: false }],
+  'printer.run': ['nobody', { ...aboutPrinter, file: null, shows: 'nothing' }],
   'printer.pastRun': ['nobody', { printer: id, file: null }],
   'printer.markHistory': ['nobody', aboutPrinter],
   'printer.gap': ['nobody', { ...aboutPrinter, from: 0, to: 0 }],

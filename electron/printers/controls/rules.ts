@@ -1,13 +1,14 @@
 /** When a control may be sent, and when it has worked. Pure. See docs/development/printers.md. */
 import { CONTROLS } from '#shared/contract/controls.ts';
-import { mayBeSameRun } from '#shared/domain/journal/align.ts';
+import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';
 import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { plateState } from '#shared/domain/machines/confirmation.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import type { PrinterProblemCode } from '#shared/domain/printers/connection-schema.ts';
 import { standingFault } from '#shared/domain/machines/status.ts';
 import type { AttemptedPrint } from '#shared/domain/prints/schema.ts';
-import { isRunning, matchesKey } from '../print-loop/runs.ts';
+import { isRunning } from '../print-loop/runs.ts';
 
 type Refusal = readonly [code: PrinterProblemCode, detail?: string];
 
@@ -77,10 +78,11 @@ function refusalOf(request: ControlRequest, situation: Situation): Refusal | nul
     case 'home': {
       if (attempt !== null) return ['printing'];
       // The records may not yet have a print that has just ended.
-      const isUnrecorded = report.outcome !== null && !matchesKey(report, printer.connection.lastRun ?? '');
-      const isOccupied = printer.state === 'plate' || printer.print !== null || printer.connection.external;
-      if (isOccupied || isUnrecorded) return ['plateNotClear'];
-      const isKnown = printer.state === 'ready' && !printer.connection.confirmation?.voided;
+      const isUnrecorded = report.outcome !== null && !isShown(printer.connection, report);
+      const plate = plateState(printer);
+      if (isUnrecorded || plate === 'occupied' || plate === 'inUse') return ['plateNotClear'];
+      // The plate of a printer that starts nothing by itself has no confirmation, which could lapse.
+      const isKnown = plate === 'free' || (printer.state === 'ready' && !printer.connection.confirmation);
       return isKnown || request.plateClear ? null : ['plateUnknown'];
     }
     case 'dry':

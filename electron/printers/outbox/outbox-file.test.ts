@@ -15,7 +15,7 @@ it('replaces a damaged outbox, and keeps endings across a restart', async () => 
     fileName: 'a.gcode',
     outcome: 'done',
     reading: { usage: [], duration: null, skippedParts: 0 },
-    run: null,
+    shown: null,
     endedAt: 0,
   });
   await outbox.saved();

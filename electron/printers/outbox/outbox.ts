@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
+import { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
 import { FaultSighting, isNews } from '#shared/domain/printers/faults.ts';
 import { Reading } from '#shared/domain/prints/usage-schema.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
@@ -41,13 +42,13 @@ const Ending = z.object({
   complaint: z.string().optional(),
   lostConsole: z.boolean().optional(),
   ejectSeconds: z.number().optional(),
-  run: z.string().nullable(),
+  shown: RunIdentity.nullable(),
   endedAt: z.number(),
 });
 type Ending = Readonly<z.output<typeof Ending>>;
 
 /** The ending of an outside run: one that does not belong to an attempt. */
-const RunEnding = Sighting.extend({ printer: z.string(), run: z.string() });
+const RunEnding = Sighting.extend({ printer: z.string() });
 type RunEnding = Readonly<z.output<typeof RunEnding>>;
 
 export const OutboxEntry = z.union([Ending, FaultSighting, RunEnding]);

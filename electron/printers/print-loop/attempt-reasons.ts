@@ -1,7 +1,7 @@
 /** Why an attempt may not start, in the form that the log keeps. Pure. */
 import { MAX_STATUS_TEXT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { printerBlock } from '#shared/domain/preflight/automatic.ts';
-import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
+import { isUnconfirmed, plateState } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
@@ -28,13 +28,12 @@ export function revocationOf(
   settings: Settings,
 ): AttemptReason['code'] | null {
   // Only the leader's clock decides whether a confirmation has lapsed.
-  const observedAt = printer.connection?.confirmation?.observedAt ?? 0;
-  const lapse = unconfirmedReason(printer, observedAt, print.id);
-  if (lapse !== null && lapse !== 'missing') return lapse;
+  const plate = plateState(printer, undefined, print.id);
+  if (isUnconfirmed(plate) && plate !== 'missing') return plate;
   if (print.decision !== null && printer.fault === null)
-    return printerBlock(printer, settings, observedAt, print.id) && 'dispatchStopped';
+    return printerBlock(printer, settings, undefined, print.id) && 'dispatchStopped';
   // If the printer is not `ready`, preflight reports what is in the way.
-  return lapse !== null && printer.state === 'ready' ? 'plateOccupied' : null;
+  return plate !== 'free' && printer.state === 'ready' ? 'plateOccupied' : null;
 }
 
 /** Checks a print against a report. Returns null if nothing blocks it that was not accepted. */

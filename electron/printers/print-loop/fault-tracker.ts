@@ -19,7 +19,7 @@ export class FaultTracker {
   }
 
   connected(printer: ConnectedPrinter, { lastShutdown }: Driver): void {
-    const source = printer.connection.lastRun === null ? 'baseline' : 'history';
+    const source = printer.connection.shown === null ? 'baseline' : 'history';
     if (lastShutdown) this.#note(printer, { fault: lastShutdown.fault, run: lastShutdown.runId, source });
   }
 

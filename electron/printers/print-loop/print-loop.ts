@@ -1,6 +1,7 @@
 /** Performs the reconciler's actions for one printer, one at a time. It has no timers and no I/O of its own. */
 import { OFFLINE_REPORT, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { willEject } from '#shared/domain/ejection/rules.ts';
+import { identityOf } from '#shared/domain/journal/align.ts';
 import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
@@ -29,8 +30,7 @@ import {
 import { hasRestartedSinceRecognised, mayHideRestart, RestartDetector } from './restarts.ts';
 import { settledMachine, type TrackedMachine, trackMachine } from './settled-machine.ts';
 import { type Context, startAttempt } from './start.ts';
-import { RunTracker } from './run-tracker.ts';
-import { runKey } from './runs.ts';
+import { type Run, trackRun } from './runs.ts';
 import { type DueTray, dueTray, TraySetter } from './tray-settings.ts';
 import { Uploader } from '../uploads/uploader.ts';
 import { ignoreProblem } from '../usage/plans.ts';
@@ -53,7 +53,7 @@ export class PrintLoop {
   #recordedRestarts = 0;
   readonly #faults: FaultTracker;
   readonly #usage: UsageRecorder;
-  readonly #runs: RunTracker;
+  #latestRun: Run | null = null;
   readonly #trays: TraySetter;
   /** Whether a connection to the printer has failed, here or at the previous owner. A handover alone is no failure. */
   #wasCutOff: boolean;
@@ -75,7 +75,6 @@ export class PrintLoop {
     this.#canDelete = !lacks(ports.manifest, 'deletion');
     this.#faults = new FaultTracker(ports.outbox);
     this.#usage = new UsageRecorder({ ...ports, refresh: () => this.#refresh() });
-    this.#runs = new RunTracker(ports, this.#usage);
     this.#trays = new TraySetter(ports, ports.printer);
     this.#uploader = new Uploader({
       ...ports,
@@ -96,8 +95,7 @@ export class PrintLoop {
       last?.file === attempt.fileName
     ) {
       const report = { ...last, state: 'printing', outcome: null } as const;
-      this.#runs.report(report);
-      const latestRun = this.#runs.latest;
+      const latestRun = (this.#latestRun = trackRun(null, report, ports.manifest));
       this.#usage.inherit({ printer, report, latestRun, attempt: print, attemptRun: 1, doubtedRun: null });
     }
     if (attempt && last)
@@ -110,7 +108,7 @@ export class PrintLoop {
       this.#memory.changedAt = this.#ports.now();
     this.#report = report;
     this.#machine = trackMachine(this.#machine, report, this.#ports.now());
-    this.#runs.report(report);
+    this.#latestRun = trackRun(this.#latestRun, report, this.#ports.manifest);
     this.wake();
   }
 
@@ -195,11 +193,10 @@ export class PrintLoop {
     if (this.#driver !== null) this.#canDelete = this.#driver.remove !== undefined;
     this.#faults.observe(printer, this.#report);
     const memory = this.#memoryFor({ attempt, connection }, now);
-    const latestRun = this.#runs.latest;
+    const latestRun = this.#latestRun;
 
     Object.assign(memory, matchRun({ manifest, attempt, latestRun, memory }));
     memory.question = trackQuestion(memory.question, { now, attempt, report: this.#report });
-    this.#runs.observe(connection, this.#report, memory.run);
     const runs = { latestRun, attemptRun: memory.run?.number ?? null, doubtedRun: memory.doubtedRun };
     const settled = settledMachine(this.#machine, connection.machine, now);
     const emptied = (this.#emptied = trackEmptied(this.#emptied, settled, printer, this.#report));
@@ -211,10 +208,10 @@ export class PrintLoop {
       !outbox.has(print.attempt.fileName) &&
       this.#canJudge(print, ending)
     ) {
-      const run = latestRun !== null && latestRun === memory.run ? runKey(latestRun) : null;
+      const shown = latestRun !== null && latestRun === memory.run ? identityOf(latestRun) : null;
       const { outcome, fault } = ending;
       const figures = this.#usage.endAttempt(printer, print, ending);
-      outbox.add({ print: print.id, fileName: print.attempt.fileName, run, outcome, fault, ...figures });
+      outbox.add({ print: print.id, fileName: print.attempt.fileName, shown, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;
     return {
@@ -238,8 +235,7 @@ export class PrintLoop {
       hasFault: outbox.hasFault(printer.id),
       endedFaults: this.#driver === null ? [] : this.#faults.ended(printer, this.#report),
       report: this.#driver === null ? { ...OFFLINE_REPORT, problem: this.#report.problem } : this.#report,
-      isRecorded: this.#runs.isRecorded,
-      wasWatched: this.#runs.wasWatched(connection),
+      ...this.#usage.standing(connection),
       hasEnding: attempt !== null && outbox.has(attempt.fileName),
       failedRemoval: this.#failedRemoval,
       isSuperseded,
@@ -254,7 +250,7 @@ export class PrintLoop {
    */
   #canJudge(print: AttemptedPrint, { outcome }: PastRun): boolean {
     const { run, changedAt } = this.#memory;
-    if (run !== this.#runs.latest || this.#ports.now() - changedAt >= TIMING.verdict) return true;
+    if (run !== this.#latestRun || this.#ports.now() - changedAt >= TIMING.verdict) return true;
     if (outcome !== 'done') return !this.#usage.awaitsFile(print);
     return (
       !willEject(print) ||
@@ -310,7 +306,7 @@ export class PrintLoop {
     }
     if (action.type === 'recordConsent') return this.#recordConsent();
     if (action.type === 'remove') return this.#remove(action.name, context);
-    if (action.type === 'recordRun') return this.#runs.record(context.printer, action.run, action.active);
+    if (action.type === 'recordRun') return this.#usage.record(context.printer, action.shows);
     if (action.type === 'setTray') return this.#setTray(action.tray);
     if (action.type === 'reportMachine') {
       const { printer } = this.#ports;

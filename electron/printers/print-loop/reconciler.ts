@@ -3,7 +3,7 @@
  * See docs/development/printers.md.
  */
 import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { mayBeSameRun } from '#shared/domain/journal/align.ts';
+import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';
 import { stateBlocker } from '#shared/domain/preflight/availability.ts';
 import type { Machine } from '#shared/domain/machines/schema.ts';
 import type { AttemptReason, Connection } from '#shared/domain/printers/connection-schema.ts';
@@ -19,7 +19,6 @@ import {
   isHalted,
   isInProgress,
   isRunning,
-  matchesKey,
   resultsLookAlike,
   type Run,
 } from './runs.ts';
@@ -181,7 +180,7 @@ export type Action = Readonly<
   | { type: 'upload' | 'start' | 'cancel' | 'lookUp' | 'withdraw' | 'markPrinting' | 'end' }
   | { type: 'latchFault' | 'recordRestart' | 'forgetFaults' | 'recordConsent' }
   | { type: 'markUnknown' | 'release'; reason: AttemptReason }
-  | { type: 'recordRun'; run: Run | null; active: boolean }
+  | { type: 'recordRun'; shows: 'run' | 'result' | 'nothing' }
   | { type: 'reportMachine'; machine: Machine }
   | { type: 'setTray'; tray: DueTray }
   | { type: 'remove'; name: string }
@@ -294,23 +293,23 @@ const isActive = ({ report, latestRun, memory }: Facts) =>
 function recordOtherRun(facts: Facts): Action | null {
   const { connection, attempt, report, latestRun: run, isRecorded, memory } = facts;
   const isOther = run !== null && run.number !== memory.run?.number && run.number !== memory.doubtedRun;
-  const isKnown = run !== null && matchesKey(run, connection.lastRun ?? '');
+  const isKnown = run !== null && isShown(connection, run);
   const isOffline = report.state === 'offline';
   // The loop may have been too busy to record the run before the connection was lost.
   const wasRunning = isOffline && facts.wasWatched && !isRecorded && run?.outcome === null && !run.dismissed;
   if (isOther && (isRunning(report) || wasRunning)) {
     // A run without a name may yet turn out to be the attempt's.
     if (run.file === null && attempt !== null && attempt.state !== 'uploading') return null;
-    return connection.external !== null && isKnown ? null : { type: 'recordRun', run, active: true };
+    return connection.external !== null && isKnown ? null : { type: 'recordRun', shows: 'run' };
   }
   if (isOffline) return null;
   const hasEnded = connection.external !== null && hasLeftPrint(report);
   const wasMissed = isOther && !isRecorded && !isInProgress(report) && (run.seen === 'running' || !isKnown);
-  const needsBaseline = connection.lastRun === null;
-  if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', run, active: false };
+  const needsBaseline = connection.shown === null;
+  if (hasEnded || wasMissed || needsBaseline) return { type: 'recordRun', shows: run ? 'result' : 'nothing' };
   // Forgetting a dismissed result lets any owner recognise the next result as new, even if it looks the same.
-  const wasDismissed = resultsLookAlike(facts.manifest) && connection.lastRun !== '' && isBlank(report);
-  return wasDismissed ? { type: 'recordRun', run: null, active: false } : null;
+  const wasDismissed = resultsLookAlike(facts.manifest) && connection.shown !== 'nothing' && isBlank(report);
+  return wasDismissed ? { type: 'recordRun', shows: 'nothing' } : null;
 }
 
 /** Picks the next old upload to delete. If the printer cannot delete files, `remove` only takes it off the list. */

@@ -1,10 +1,8 @@
 /** Turns a printer's reports into runs. A run is one print as the printer reports it, whoever started it. */
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayBeSameRun } from '#shared/domain/journal/align.ts';
-import type { Connection } from '#shared/domain/printers/connection-schema.ts';
+import type { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
-
-type RunIdentity = Pick<PrinterReport, 'file' | 'runId'>;
 
 export type Run = Readonly<
   RunIdentity &
@@ -93,18 +91,3 @@ export function trackRun(last: Run | null, report: PrinterReport, manifest?: Abi
     ...(report.outcome === 'failed' && { fault: faultDetail(report.faults[0]) }),
   };
 }
-
-/** Returns the key that identifies a run in replicated state, or an empty string for null. */
-export const runKey = (run: RunIdentity | null): string =>
-  run === null ? '' : `${run.runId ?? ''}\n${run.file ?? ''}`.toWellFormed();
-
-export function matchesKey(run: RunIdentity, key: string): boolean {
-  if (key === runKey(run)) return true;
-  if (key === '' || (key.endsWith('\n') && run.file !== null)) return false;
-  const at = key.indexOf('\n');
-  return mayBeSameRun(run, { runId: key.slice(0, at) || null, file: key.slice(at + 1) || null });
-}
-
-/** Whether the log accounts for a run. Remember the answer, because `lastRun` may be reset once its result is dismissed. */
-export const isLastRun = (run: Run, { external, lastRun }: Connection): boolean =>
-  (external !== null || run.seen === 'result') && matchesKey(run, lastRun ?? '');

@@ -103,7 +103,7 @@ export async function openFarm(kind: DriverKind) {
       shop.do({ type: 'printer.assign', assignments: [{ printer: 'P', generation, owner }] });
       boot(owner);
       await farm.until(
-        () => shop.printer('P').connection?.lastRun !== null && workstations.get(owner)?.session,
+        () => shop.printer('P').connection?.shown !== null && workstations.get(owner)?.session,
       );
     },
     /** Breaks every connection, as a driver's time limit would, and mends the link. */

@@ -28,6 +28,8 @@ export class Meter {
   isAttempt = false;
   /** Whether the log has been seen to account for the run. */
   isRecorded = false;
+  /** The connection's generation when this workstation last saw the run running as its owner. */
+  watchedIn: number | null = null;
   /** Whether the console has been read up to the run's result. */
   hasHeardEnd = false;
   order: Sighting['order'];

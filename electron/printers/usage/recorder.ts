@@ -4,11 +4,12 @@
  */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
-import { runsIn } from '#shared/domain/journal/align.ts';
+import { isShown, runsIn } from '#shared/domain/journal/align.ts';
 import { openShares } from '#shared/domain/journal/statement.ts';
 import type { Print } from '#shared/domain/model.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { reportedMachine } from '#shared/domain/machines/status.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Reading, Track } from '#shared/domain/prints/usage-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
 import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
@@ -16,9 +17,9 @@ import { sumBy } from '#shared/lib/arrays.ts';
 import type { PrintableFiles } from '../../api/library-interface.ts';
 import type { Driver, PastRun } from '../drivers/driver.ts';
 import type { EmptiedTray } from '../print-loop/emptied-trays.ts';
-import type { Outbox } from '../outbox/outbox.ts';
+import { commit, NotCommitted, type Outbox } from '../outbox/outbox.ts';
 import type { LoopPorts } from '../print-loop/loop-ports.ts';
-import { hasLeftPrint, isInProgress, isLastRun, matchesKey, type Run, runKey } from '../print-loop/runs.ts';
+import { hasLeftPrint, isInProgress, isRunning, type Run } from '../print-loop/runs.ts';
 import { isCheckpointDue } from './checkpoints.ts';
 import { ejectionComplaint, withComplaints } from './complaints.ts';
 import { EMPTY, meteredMachine, slotsOf, spoolsIn, spoolsOfUnseenRun, untilEmptied } from './feeds.ts';
@@ -46,7 +47,7 @@ type Ports = TaskPorts &
     shopTime: () => number;
     refresh: () => Promise<void>;
   }> &
-  Pick<LoopPorts, 'onShareLeft'>;
+  Pick<LoopPorts, 'self' | 'onShareLeft'>;
 
 export type Observation = Readonly<{
   printer: ConnectedPrinter;
@@ -110,7 +111,7 @@ export class UsageRecorder {
       }
       const wasDecided = meter.isOver && meter.run.outcome !== null;
       meter.run = run;
-      meter.isRecorded ||= isLastRun(run, seen.printer.connection);
+      this.#noteStanding(meter, seen);
       if (isAboutRun) {
         if (!wasDecided && !meter.hasJustSeen(report, this.#ports.now())) this.#see(meter, seen);
         this.#followEjection(meter, seen);
@@ -118,6 +119,42 @@ export class UsageRecorder {
       else this.#lose(meter, seen);
     }
     this.#contactAt = this.#ports.shopTime();
+  }
+
+  /** The meter remembers that its run is recorded, because the records forget a result once it is dismissed. */
+  #noteStanding(meter: Meter, { printer: { connection }, report }: Observation): void {
+    const { run, isAttempt } = meter;
+    // A run that was seen running may be a reprint of the result that the records have.
+    const isComparable = connection.external !== null || run.seen === 'result';
+    meter.isRecorded ||= isAttempt || (isComparable && isShown(connection, run));
+    if (connection.owner === this.#ports.self && isRunning(report)) meter.watchedIn = connection.generation;
+  }
+
+  /** Whether the latest run is recorded, and whether it has been watched by this workstation as the present owner. */
+  standing({ generation }: Connection) {
+    return {
+      isRecorded: this.#meter?.isRecorded ?? false,
+      wasWatched: this.#meter?.watchedIn === generation,
+    };
+  }
+
+  /**
+   * Commits what the printer shows. Call it only on the owner.
+   * @throws NotCommitted
+   */
+  async record(printer: ConnectedPrinter, shows: 'run' | 'result' | 'nothing'): Promise<void> {
+    const { outbox } = this.#ports;
+    if (outbox.hasRun(printer.id)) {
+      // The ending of an earlier run goes first, and may leave nothing to record.
+      await outbox.flush(this.#ports);
+      if (outbox.hasRun(printer.id)) throw new NotCommitted();
+      return;
+    }
+    const meter = this.#meter;
+    const subject = { printer: printer.id, generation: printer.connection.generation, shows };
+    const sighting = shows === 'nothing' ? { file: null } : this.#sighting(printer, shows === 'run');
+    await commit(this.#ports, { type: 'printer.run', ...subject, ...sighting });
+    if (meter) meter.isRecorded = true;
   }
 
   /** Meters the previous connection's last report of an attempt, since the printer may soon forget those values. */
@@ -179,7 +216,7 @@ export class UsageRecorder {
   }
 
   /** What is known of the latest run. */
-  sighting(printer: ConnectedPrinter, active: boolean): Sighting {
+  #sighting(printer: ConnectedPrinter, active: boolean): Sighting {
     const meter = this.#meter;
     if (meter === null) return { file: null };
     if (active || !meter.isOver) return meter.sighting(null, this.#ports.shopTime());
@@ -259,7 +296,7 @@ export class UsageRecorder {
   #attach(run: Run, seen: Observation): Meter {
     const { printer, attempt, attemptRun } = seen;
     const meter = (this.#meter ??= new Meter(run));
-    const { external, lastRun } = printer.connection;
+    const { connection } = printer;
     const attach = (print: Print) => {
       if (meter.print === null) meter.replaceSpools(spoolsIn(slotsOf(this.#ports.shop(), printer)));
       meter.attach(print);
@@ -269,13 +306,13 @@ export class UsageRecorder {
       attach({ ...attempt, startedAt: attempt.attempt.sentAt ?? attempt.startedAt });
       this.#attemptMeter = meter;
     } else if (
-      external &&
+      connection.external &&
       !meter.isOver &&
-      matchesKey(run, lastRun ?? '') &&
+      isShown(connection, run) &&
       !this.#ports.outbox.hasRun(printer.id)
     ) {
       // While an ending is in the outbox, the printer's record may still name the run before.
-      const print = this.#ports.shop().prints.get(external.print);
+      const print = this.#ports.shop().prints.get(connection.external.print);
       // Another workstation has seen the attempt's run end, so this one is a reprint.
       if (print && meter.isAttempt && meter.print !== print.id) {
         this.#meter = null;
@@ -356,23 +393,22 @@ export class UsageRecorder {
     // A later run with an id is certainly new, and the next run may replace it before the loop records it.
     const isSuccessor = run.runId !== null && run.number > 1;
     const isNew = meter.print !== null || hasBegun || isSuccessor;
-    if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#post(run, printer);
+    if (isNew && !meter.isAttempt && run.number !== doubtedRun) this.#post(printer);
   }
 
   /** Posts a result that was already in the first report, if the next run replaces it before it is recorded. */
   #keepFirstResult(meter: Meter, { printer, doubtedRun }: Observation): void {
-    const { run, isAttempt } = meter;
-    const { lastRun } = printer.connection;
+    const { run, isRecorded } = meter;
     const isFirst = run.number === 1 && run.seen === 'result' && (run.runId ?? run.file) !== null;
-    if (!isFirst || isAttempt || doubtedRun === 1 || lastRun === null || matchesKey(run, lastRun)) return;
-    if (meter.isRecorded) return;
+    const isOld = printer.connection.shown === null || isRecorded || isShown(printer.connection, run);
+    if (!isFirst || isOld || doubtedRun === 1) return;
     // This workstation's records may be behind, and another workstation may have recorded the run since.
     meter.order = this.#orderOf(run, printer.id);
-    this.#post(run, printer);
+    this.#post(printer);
   }
 
-  #post(run: Run, printer: ConnectedPrinter): void {
-    this.#ports.outbox.addRun({ ...this.sighting(printer, false), printer: printer.id, run: runKey(run) });
+  #post(printer: ConnectedPrinter): void {
+    this.#ports.outbox.addRun({ ...this.#sighting(printer, false), printer: printer.id });
   }
 
   #subjectOf({ print: id, run, track }: Meter): Subject {

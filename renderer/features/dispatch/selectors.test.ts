@@ -43,12 +43,12 @@ it('finds the outside print on the plate, although an earlier one is recorded af
   const file = 'orders/lid.gcode';
   const shop = automaticShop('P1');
   const generation = shop.printer('P1').connection?.generation ?? 0;
-  const run = { type: 'printer.run', printer: 'P1', generation, run: 'last', runId: '2', file } as const;
+  const run = { type: 'printer.run', printer: 'P1', generation, runId: '2', file } as const;
   const missed = { file: 'missed.gcode', runId: '1', startedAt: shop.now, endedAt: shop.now + 30_000 };
   shop.advance(60_000);
-  shop.do({ ...run, active: true });
+  shop.do({ ...run, shows: 'run' });
   shop.advance(60_000);
-  shop.do({ ...run, active: false, outcome: 'done' });
+  shop.do({ ...run, shows: 'result', outcome: 'done' });
   shop.do({ type: 'printer.pastRun', printer: 'P1', historyKey: '1', outcome: 'failed', ...missed });
   expect(shop.prints.size).toBe(2);
   expect(printOnPlate(shop, shop.printer('P1'))?.outside?.file).toBe(file);

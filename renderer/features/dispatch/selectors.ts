@@ -82,10 +82,9 @@ export function isReadyAfter(
     ...(step === 'release' && { fault: null }),
     ...(step === 'clear' && { state: 'ready', connection: confirmed }),
   };
-  const observedAt = changed.connection?.confirmation?.observedAt ?? 0;
   return (
-    printerBlock(isOnStandby(changed, status) ? asIfOn(changed) : changed, settingsOf(shop), observedAt) ===
-      null && statusBlockers(changed, status).every((blocker) => step === 'clear' && needsConsent(blocker))
+    printerBlock(isOnStandby(changed, status) ? asIfOn(changed) : changed, settingsOf(shop)) === null &&
+    statusBlockers(changed, status).every((blocker) => step === 'clear' && needsConsent(blocker))
   );
 }
 

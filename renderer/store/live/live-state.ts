@@ -9,7 +9,7 @@ import { needsConsent } from '#shared/domain/preflight/blockers.ts';
 import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { type DisplayedState, getPrinterState } from '#shared/domain/printers/state.ts';
 import type { Statuses } from './live-store.ts';
-import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
+import { isAutomatic, plateState } from '#shared/domain/machines/confirmation.ts';
 
 export type LiveShop = Readonly<{ tables: Shop; statuses: Statuses }>;
 
@@ -117,6 +117,5 @@ export function canClearPlate({ printer, status }: LivePrinter): boolean {
   const isIdle = status?.state === 'idle' || shutdownOf(printer) !== null;
   if (state !== 'free' || !isAutomatic(printer)) return false;
   if (statusBlockers(printer, status).some(needsConsent)) return true;
-  const confirmation = printer.connection?.confirmation;
-  return isIdle && (confirmation?.usedBy !== null || confirmation.voided !== null);
+  return isIdle && plateState(printer) !== 'free';
 }

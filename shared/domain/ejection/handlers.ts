@@ -1,7 +1,7 @@
 /** Turns a print's ending into a plate confirmation, and counts cycles and plates. See docs/development/ejection.md. */
 import { z } from 'zod';
 import { can, usesV1 } from '../access/permissions.ts';
-import { isAutomatic, unconfirmedReason } from '../machines/confirmation.ts';
+import { isAutomatic, plateState } from '../machines/confirmation.ts';
 import { accept, ById, command, edit, forbidden, notFound, refuse } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
 import {
@@ -155,8 +155,8 @@ function obstacleAtEnd(
   if (ended.failureReason !== '') return 'complaint';
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
   if (cancelRequested || printer.fault !== null || !draft.settings.printerControl) return 'interrupted';
-  const unconfirmed = state === 'unknown' ? 'unobserved' : unconfirmedReason(printer, at, running.id);
-  if (unconfirmed !== null) return unconfirmed === 'unobserved' ? unconfirmed : 'interrupted';
+  const plate = state === 'unknown' ? 'unobserved' : plateState(printer, at, running.id);
+  if (plate !== 'free') return plate === 'unobserved' ? plate : 'interrupted';
   return obstacleOfSettings(draft, printer, running);
 }
 

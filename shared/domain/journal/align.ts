@@ -3,7 +3,7 @@
  * then the order in which its witness saw things. Times only choose between what is left, since clocks get set. Pure.
  */
 import type { LiveState, Print } from '../model.ts';
-import type { Connection } from '../printers/connection-schema.ts';
+import type { Connection, RunIdentity } from '../printers/connection-schema.ts';
 import type { Sighting } from '../prints/sighting-schema.ts';
 import { byId, type Id } from '../text.ts';
 import type { Journal } from './schema.ts';
@@ -20,6 +20,17 @@ const agree = (a: string | null | undefined, b: string | null | undefined) => !a
 /** Printers omit the name or the id at times, so runs differ only if a reported value differs. */
 export const mayBeSameRun = (a: Identity, b: Identity): boolean =>
   agree(a.file, b.file) && agree(a.runId, b.runId);
+
+export const identityOf = ({ file, runId }: Identity): RunIdentity => ({
+  file: file?.toWellFormed() ?? null,
+  runId: runId?.toWellFormed() ?? null,
+});
+
+/** Whether the records have a run as the one that its printer shows. A file name that they lack is news. */
+export function isShown({ shown }: Connection, run: Identity): boolean {
+  if (shown === null || shown === 'nothing') return false;
+  return mayBeSameRun(shown, identityOf(run)) && (shown.file !== null || run.file === null);
+}
 
 const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
 const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
@@ -80,7 +91,7 @@ export function align(
     (live?.isActive
       ? resumed(evidence, live.connection)
       : (identified(evidence) ??
-        (historyKey ? listed(evidence) : (shown(evidence, live?.connection) ?? witnessed(evidence)))));
+        (historyKey ? listed(evidence) : (lastResult(evidence, live?.connection) ?? witnessed(evidence)))));
   const next = live || print ? undefined : evidence.open.find((other) => isLater(other, sighting, now));
   return { print, next };
 }
@@ -110,7 +121,7 @@ function identified({ candidates, sighting: { print, historyKey, runId } }: Evid
 }
 
 /** A run that is under way may be one that a person records by hand, or one that was given up for lost. */
-function resumed(evidence: Evidence, { owedFiles, history, lastRun }: Connection): Print | undefined {
+function resumed(evidence: Evidence, { owedFiles, history, shown }: Connection): Print | undefined {
   const { file, startedAt } = evidence.sighting;
   const known = identified(evidence);
   return evidence.candidates.findLast((print) => {
@@ -120,7 +131,7 @@ function resumed(evidence: Evidence, { owedFiles, history, lastRun }: Connection
       return print === known && (outcome === 'unknown' || startedAt < (endedAt ?? 0) - 1_000);
     // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
     // this connection began.
-    const isEarlier = print.startedAt <= history.since && (lastRun === null || startedAt < history.since);
+    const isEarlier = print.startedAt <= history.since && (shown === null || startedAt < history.since);
     // Once the printer has reported an upload's end, or the owner has found its file unused, this is a reprint.
     const mayGoOn = print === known || owedFiles.includes(attempt.fileName) || isEarlier;
     return file !== null && attempt.reason !== null && !run?.recordedAt && mayGoOn;
@@ -128,13 +139,13 @@ function resumed(evidence: Evidence, { owedFiles, history, lastRun }: Connection
 }
 
 /** A printer goes on showing the result of its last run, until that is dismissed. */
-function shown({ runs, candidates, sighting }: Evidence, connection?: Connection): Print | undefined {
+function lastResult({ runs, candidates, sighting }: Evidence, connection?: Connection): Print | undefined {
   if (sighting.seen !== 'result' || sighting.file === null) return undefined;
   const print = candidates.findLast((one) => fileOf(one) === sighting.file);
   if (print === undefined) return undefined;
   // Another workstation may tell late of an upload's result, and no other run has that name.
   if (connection === undefined && print.attempt !== null) return print;
-  const isDismissed = connection?.lastRun === '' && !sighting.runId && hasResult(print);
+  const isDismissed = connection?.shown === 'nothing' && !sighting.runId && hasResult(print);
   // A witness with a slow clock may have dated the newest run before another.
   const isNewest = runs.every(({ id }) => byId(id, print.id) <= 0);
   return (print.endedAt === null || isNewest || isLastRun(runs, print)) && !isDismissed ? print : undefined;

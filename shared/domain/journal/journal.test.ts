@@ -75,7 +75,7 @@ describe('a weighing', () => {
     ['came later if the spool had lost nothing', 1_010, 910],
   ])('shows that a result without a time %s', (_, found, grams) => {
     const shop = connected();
-    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { shows: 'nothing', file: null })).advance(HOUR_MS);
     shop.do(weigh('S1', found)).advance(HOUR_MS);
     shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading: readingOf(100) }));
     expect(left(shop, 'S1')).toEqual([grams]);
@@ -127,7 +127,7 @@ describe('a weighing', () => {
   it('includes a result of unknown weight that is found just after it', () => {
     const shop = connected();
     const reading = { ...readingOf(0), usage: [{ ...readingOf(0).usage[0]!, source: 'unknown' as const }] };
-    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { shows: 'nothing', file: null })).advance(HOUR_MS);
     shop.do(weigh('S1', 900)).advance(HOUR_MS);
     shop.do(reportsOf(shop, 'P1').run(false, { seen: 'result', outcome: 'done', reading }));
     const generation = shop.printer('P1').connection?.generation ?? 0;

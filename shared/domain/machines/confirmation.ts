@@ -1,4 +1,4 @@
-/** Whether a printer starts jobs by itself, and how long the confirmation of its plate lasts. */
+/** Whether a printer starts jobs by itself, and whether its plate is free. */
 import type { Printer } from '../model.ts';
 import type { Id } from '../text.ts';
 import type { Confirmation } from '../dispatch/schema.ts';
@@ -24,16 +24,28 @@ export const isAutomatic = (printer: Printer): boolean =>
 
 export type Unconfirmed = NonNullable<Confirmation['voided']> | 'missing';
 
-/** Returns null if the printer has a valid confirmation that is unused, or was used for `print`. */
-export function unconfirmedReason(
-  printer: Printer,
-  now: number,
-  print: Id | null = null,
-): Unconfirmed | null {
-  const confirmation = printer.connection?.confirmation;
+/**
+ * - `occupied`: something has run since the plate was cleared.
+ * - `inUse`: a print has been given the printer.
+ * - `Unconfirmed`: nothing is known to have run, but a run could have gone unnoticed.
+ */
+export type PlateState = 'free' | 'occupied' | 'inUse' | Unconfirmed;
+
+/**
+ * Says whether a printer's plate is free.
+ * @param now epoch ms by the leader's clock. Without it, a confirmation counts until the shop has voided it.
+ * @param print a print that already holds the printer, to check it again
+ */
+export function plateState(printer: Printer, now?: number, print: Id | null = null): PlateState {
+  const { confirmation, external } = printer.connection ?? {};
+  if (printer.state === 'plate') return 'occupied';
+  if (printer.print !== print || external) return 'inUse';
   if (printer.state !== 'ready' || confirmation?.usedBy !== print) return 'missing';
-  return confirmation.voided ?? (hasLapsed(confirmation, now) ? 'unobserved' : null);
+  return confirmation.voided ?? (now !== undefined && hasLapsed(confirmation, now) ? 'unobserved' : 'free');
 }
+
+export const isUnconfirmed = (plate: PlateState): plate is Unconfirmed =>
+  plate !== 'free' && plate !== 'occupied' && plate !== 'inUse';
 
 export const newConfirmation = (at: number, usedBy: string | null): Confirmation => ({
   observedAt: at,

@@ -45,10 +45,10 @@ it('counts a print that is recorded late by its estimate, and follows undo and r
 it('counts a print that was started at the printer once', () => {
   shop = new ShopFixture().do(...CONNECTED_SETUP);
   const generation = shop.printer('P1').connection?.generation ?? 0;
-  const run = { type: 'printer.run', printer: 'P1', generation, run: 'r', file: 'a', active: false } as const;
+  const run = { type: 'printer.run', printer: 'P1', generation, file: 'a', shows: 'result' } as const;
   const reading = { usage: [], duration: { seconds: 10_800, source: 'measured' }, skippedParts: 0 } as const;
   shop
-    .do({ ...run, active: true })
+    .do({ ...run, shows: 'run' })
     .advance(62 * HOUR_MS)
     .do({ ...run, reading }, { ...run, reading });
   expect(hours()).toBe(3);

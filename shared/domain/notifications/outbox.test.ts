@@ -145,7 +145,7 @@ const MEASURED = {
 
 function watched(channel = save()) {
   const shop = new ShopFixture().do(...CONNECTED_SETUP, channel);
-  return shop.do(reportsOf(shop, 'P1').run(false, { run: 'before' }));
+  return shop.do(reportsOf(shop, 'P1').run(false, { file: 'before.gcode' }));
 }
 
 it.each([
@@ -168,7 +168,7 @@ it.each([
   const secret = { id: 'first', keyId: '0'.repeat(64), ciphertext: 'AAAA' };
   const shop = watched({ ...save(), destination: { kind, host: 'chat', secret } } as InternalCommand);
   const find = (run: number) =>
-    shop.do(reportsOf(shop, 'P1').run(false, { run: String(run), outcome: 'done', reading: MEASURED }));
+    shop.do(reportsOf(shop, 'P1').run(false, { runId: String(run), outcome: 'done', reading: MEASURED }));
   for (let run = 0; run < 20; run++) find(run);
   expect(typesOf(shop)).toEqual(Array(count).fill('print.finished'));
   expect(eventsOf(shop).at(-1)?.data.muted).toBe(kind === 'ntfy' || undefined);

@@ -4,7 +4,7 @@ import { recordBlockers } from './availability.ts';
 import type { Unavailability } from './blockers.ts';
 import type { Settings } from '../settings/schema.ts';
 import type { Id } from '../text.ts';
-import { needsTrialPrint, type Unconfirmed, unconfirmedReason } from '../machines/confirmation.ts';
+import { isUnconfirmed, needsTrialPrint, plateState, type Unconfirmed } from '../machines/confirmation.ts';
 
 export const isHeld = ({ connection }: Printer, { failureLimit }: Settings): boolean =>
   failureLimit > 0 && (connection?.failures ?? 0) >= failureLimit;
@@ -32,12 +32,13 @@ export type PrinterBlock = Readonly<
 
 /**
  * Returns why the records forbid an automatic start on a printer, or null.
+ * @param now see `plateState`
  * @param print the automatic print that already holds the printer, to check it again
  */
 export function printerBlock(
   printer: Printer,
   settings: Settings,
-  now: number,
+  now?: number,
   print: Id | null = null,
 ): PrinterBlock | null {
   const { connection } = printer;
@@ -52,8 +53,8 @@ export function printerBlock(
   if (blocker !== undefined && blocker.code !== 'plate') return blocker;
   if (isHeld(printer, settings)) return { code: 'failures', count: connection.failures };
   if (blocker !== undefined) return blocker;
-  const reason = unconfirmedReason(printer, now, print);
-  return reason === null ? null : { code: 'unconfirmed', reason };
+  const plate = plateState(printer, now, print);
+  return isUnconfirmed(plate) ? { code: 'unconfirmed', reason: plate } : null;
 }
 
 /** Returns why a job cannot start automatically on any printer, or null. */

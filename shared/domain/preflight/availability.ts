@@ -1,5 +1,6 @@
 /** Whether a printer can take any print now. */
 import type { Printer } from '../model.ts';
+import { plateState } from '../machines/confirmation.ts';
 import { shutdownOf } from '../machines/power.ts';
 import type { Machine, TrayFacts } from '../machines/schema.ts';
 import { unexpectedHeater } from '../machines/consent.ts';
@@ -21,7 +22,8 @@ export function recordBlockers(printer: Printer, print: Id | null = null): Unava
   if (printer.print !== print || connection?.external) blockers.push({ code: 'busy' });
   if (printer.fault) blockers.push({ code: 'fault', fault: printer.fault });
   if (connection?.identityInDoubt) blockers.push({ code: 'identityInDoubt' });
-  if (state !== 'ready') blockers.push({ code: state });
+  if (plateState(printer) === 'occupied') blockers.push({ code: 'plate' });
+  if (state === 'maintenance') blockers.push({ code: state });
   if (shutdownOf(printer)) blockers.push({ code: 'switchedOff' });
   return blockers;
 }

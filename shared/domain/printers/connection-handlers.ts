@@ -45,7 +45,7 @@ const UNSEEN = {
   identified: false,
   identityInDoubt: false,
   machine: UNKNOWN_MACHINE,
-  lastRun: null,
+  shown: null,
   external: null,
   failure: null,
 };

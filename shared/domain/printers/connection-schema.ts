@@ -11,6 +11,10 @@ import { Machine, Marks, reportedText } from '../machines/schema.ts';
 export const MAX_ADDRESS = 500;
 export const MAX_LOOKALIKES = 10;
 
+/** How a printer names a run. It may leave out either part at any time. */
+export const RunIdentity = z.object({ file: reportedText().nullable(), runId: reportedText().nullable() });
+export type RunIdentity = Readonly<z.output<typeof RunIdentity>>;
+
 /** Why a printer cannot be reached, or why an operation on it failed. */
 export const PRINTER_PROBLEMS = [
   'unreachable',
@@ -222,7 +226,10 @@ export const Connection = z.strictObject({
   owner: z.string().nullable().meta({ description: 'The id of the workstation that talks to the printer.' }),
   generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
   owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
-  lastRun: z.string().nullable().meta({ description: 'An opaque key of the last run that was recorded.' }),
+  shown: z
+    .union([RunIdentity, z.literal('nothing')])
+    .nullable()
+    .meta({ description: 'The run that the printer was last known to show. Null until its first report.' }),
   history: History,
   external: ExternalPrint.nullable().meta({
     description: 'A running print that was started at the printer.',

@@ -5,7 +5,7 @@
 import { z } from 'zod';
 import { sumBy } from '../../lib/arrays.ts';
 import { keepsFailing, printerBlock } from '../preflight/automatic.ts';
-import { unconfirmedReason } from '../machines/confirmation.ts';
+import { plateState } from '../machines/confirmation.ts';
 import { confirmByEjection } from '../ejection/handlers.ts';
 import { accept, command, isResult, refuse } from '../handler.ts';
 import { jobForTransition } from '../jobs/handlers.ts';
@@ -21,7 +21,7 @@ import {
   renewConsent,
   STALE_REPORT,
 } from '../machines/connected.ts';
-import { AttemptReason, type PrinterAction } from '../printers/connection-schema.ts';
+import { AttemptReason, type PrinterAction, RunIdentity } from '../printers/connection-schema.ts';
 import { reportedText } from '../machines/schema.ts';
 import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
@@ -48,7 +48,6 @@ import { Reading } from './usage-schema.ts';
 import { BadParts } from './rejects.ts';
 import { type Attempt, ATTEMPT_STATES, type AttemptedPrint, hasLiveAttempt } from './schema.ts';
 
-export const RunKey = reportedText(2_000);
 const State = z.enum(ATTEMPT_STATES);
 const Report = z.object({ print: Id, generation: Count });
 
@@ -93,7 +92,7 @@ export const advanceAttempt = command(
       const reasons = newBlockers(factsIn(draft), job, printer, print);
       if (reasons.length > 0)
         return refuse({ code: 'doesNotFit', params: { job: job.id, printer: printer.id, reasons } });
-      if (unconfirmedReason(printer, at, print.id) !== null) return STALE_REPORT;
+      if (plateState(printer, at, print.id) !== 'free') return STALE_REPORT;
       if (print.decision !== null && printerBlock(printer, draft.settings, at, print.id) !== null)
         return STALE_REPORT;
     }
@@ -229,7 +228,8 @@ export const endAttempt = command(
     endedAt: z.number().optional(),
     /** The time from the end of the last layer to the end of the print, if both were seen. */
     ejectSeconds: Count.optional(),
-    run: RunKey.nullish(),
+    /** The run as the printer showed it, unless it had gone on to another. */
+    shown: RunIdentity.nullish(),
   }),
   (draft, ending, meta) => {
     const subject = subjectOf(draft, ending);
@@ -266,9 +266,9 @@ export const endAttempt = command(
     const refusal = endPrint(draft, { ...print, failureReason }, outcome, {}, { ...meta, at });
     if (refusal !== null) return refusal;
     // The ending may come from an outbox after the printer's next run has been recorded.
-    const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.run : null;
+    const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.shown : null;
     editConnection(draft, printer.id, {
-      lastRun: shown ?? printer.connection.lastRun,
+      shown: shown ?? printer.connection.shown,
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     renewConsent(draft, printer.id, 'print');

@@ -24,11 +24,11 @@ const reading = (usage: Figure[], skippedParts = 0): Reading => ({
 });
 
 let runs = 0;
-const begin = (shop: ShopFixture) => shop.do(reportsOf(shop, 'P1').run(true, { run: `run-${++runs}` }));
+const begin = (shop: ShopFixture) => shop.do(reportsOf(shop, 'P1').run(true, { runId: `run-${++runs}` }));
 const end = (shop: ShopFixture, usage: Figure[], more: object = {}) =>
   shop.do(
     reportsOf(shop, 'P1').run(false, {
-      run: `run-${runs}`,
+      runId: `run-${runs}`,
       outcome: 'done',
       reading: reading(usage),
       ...more,

@@ -115,7 +115,7 @@ describe('after more outside prints than stay unarchived', () => {
       shop.do({ type: 'spool.move', id: printer, printer }, connect(printer));
       const generation = shop.printer(printer).connection?.generation ?? 0;
       shop.do({ type: 'printer.markHistory', printer, generation, baseline: [] });
-      shop.do(reportsOf(shop, printer).run(false, { run: '', file: null }));
+      shop.do(reportsOf(shop, printer).run(false, { shows: 'nothing', file: null }));
     }
     return { shop: shop.advance(30 * DAY_MS), printers };
   }
@@ -139,7 +139,7 @@ describe('after more outside prints than stay unarchived', () => {
     const { shop, printers } = farm(size);
     for (const printer of printers) {
       const { file, runId, reading } = runOf(shop, printer, count - 1, count);
-      const result = { run: `${runId}\n${file}`, file, runId, reading, seen: 'result', outcome: 'done' };
+      const result = { file, runId, reading, seen: 'result', outcome: 'done' };
       shop.do(reportsOf(shop, printer).run(false, result));
     }
     readHistories(shop, printers, count);
@@ -186,7 +186,7 @@ describe('with a clock that is set in between', () => {
 
   it('a result and its entry are one print, although an earlier run of the same gap is listed first', () => {
     const shop = newShop();
-    shop.do(reportsOf(shop, 'P1').run(false, { run: '', file: null })).advance(DAY_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { shows: 'nothing', file: null })).advance(DAY_MS);
     end(shop, { seen: 'result' }).advance(DAY_MS);
     shop.do(entry('a', shop.now - 2 * HOUR_MS, { file: 'first.gcode', newest: false }), entry('b', shop.now));
     expect([shop.prints.size, left(shop)]).toEqual([2, 800]);
@@ -195,16 +195,16 @@ describe('with a clock that is set in between', () => {
   it('an upload follows a run that is recorded before the printer reports the upload', () => {
     const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
     shop.do(reportsOf(shop, 'P1').advance('starting')).advance(2 * HOUR_MS);
-    shop.do(entry('', shop.now, { historyKey: null, run: '\nown.gcode' }));
+    shop.do(entry('', shop.now, { historyKey: null }));
     const file = shop.print(id).attempt?.fileName;
     shop.do(reportsOf(shop, 'P1').advance('printing')).advance(HOUR_MS);
-    shop.do(reportsOf(shop, 'P1').end('done', { run: `\n${file}` })).advance(HOUR_MS);
-    expect(end(shop, { file, run: `\n${file}`, seen: 'result' }).prints.size).toBe(2);
+    shop.do(reportsOf(shop, 'P1').end('done', { shown: { file, runId: null } })).advance(HOUR_MS);
+    expect(end(shop, { file, seen: 'result' }).prints.size).toBe(2);
   });
 
   it('a run is one print although a workstation dates it during the print before', () => {
     const shop = end(begin(newShop()).advance(DAY_MS));
-    const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null, run: '\nnext.gcode' };
+    const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null };
     shop.advance(2 * HOUR_MS).do(entry('', shop.now, run), entry('', shop.now - DAY_MS, run));
     expect(left(shop)).toBe(800);
   });

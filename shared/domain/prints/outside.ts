@@ -5,14 +5,13 @@ import { groupBy } from '../../lib/maps.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import { align } from '../journal/align.ts';
+import { align, identityOf, isShown } from '../journal/align.ts';
 import type { Print } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id } from '../text.ts';
-import { RunKey } from './attempts.ts';
 import { book, bookWithReports, improve } from './booking.ts';
 import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
@@ -32,25 +31,23 @@ const MAX_UNLISTED_PRINTS = 50;
 /** Two sightings of one run may differ by this much about when it ended. */
 const SAME_TIME_MS = 60_000;
 
-/** Records what a printer reports now: the start or the end of a run that is no live attempt's. */
+/** Records what a printer `shows` now, apart from a live attempt's run. */
 export const recordRun = command(
   { permission: null },
-  Sighting.extend({ printer: Id, generation: Count, run: RunKey, active: z.boolean() }),
-  (draft, { printer: id, generation, run, active, ...sighting }, { at, index }) => {
+  Sighting.extend({ printer: Id, generation: Count, shows: z.enum(['run', 'result', 'nothing']) }),
+  (draft, { printer: id, generation, shows, ...sighting }, { at, index }) => {
     const connection = printerAt(draft, id, generation)?.connection;
     if (connection === undefined) return STALE_REPORT;
-    const { external, lastRun } = connection;
-    editConnection(draft, id, { lastRun: run });
-    // The last result was dismissed, and nothing has run.
-    if (run === '' && external === null) return accept(id);
+    editConnection(draft, id, { shown: shows === 'nothing' ? shows : identityOf(sighting) });
     // The first report only says what the printer did before it was connected.
-    if (!active && lastRun === null) return accept(id);
-    occupyPlate(draft, id, `run-${index}`);
-    const { print } = align(runsOf(draft, id), sighting, at, { connection, isActive: active });
-    const isSame = run !== '' && print !== undefined && print.id === external?.print;
-    if (!isSame) endExternal(draft, id, at);
-    if (active) beginRun(draft, print ?? newPrint(draft, id, sighting, at), sighting, at);
-    else if (isSame || (run !== '' && run !== lastRun))
+    if (shows === 'result' && connection.shown === null) return accept(id);
+    if (shows !== 'nothing' || connection.external) occupyPlate(draft, id, `run-${index}`);
+    const live = { connection, isActive: shows === 'run' };
+    const print = shows === 'nothing' ? undefined : align(runsOf(draft, id), sighting, at, live).print;
+    const isExternal = print !== undefined && print.id === connection.external?.print;
+    if (!isExternal) endExternal(draft, id, at);
+    if (shows === 'run') beginRun(draft, print ?? newPrint(draft, id, sighting, at), sighting, at);
+    else if (isExternal || (shows === 'result' && !isShown(connection, sighting)))
       endRun(draft, print ?? newPrint(draft, id, sighting, at), sighting, at);
     return accept(id);
   },
@@ -62,12 +59,8 @@ export const recordRun = command(
  */
 export const recordPastRun = command(
   { permission: null },
-  Sighting.extend({
-    printer: Id,
-    run: RunKey.optional(),
-    imported: z.boolean().optional(),
-  }),
-  (draft, { printer: id, run, imported = false, ...told }, { at, index }) => {
+  Sighting.extend({ printer: Id, imported: z.boolean().optional() }),
+  (draft, { printer: id, imported = false, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
@@ -78,12 +71,10 @@ export const recordPastRun = command(
     const sighting = known || imported ? told : datedAfter(runBefore(runs, next), told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
-    const isShown = known
-      ? known.run?.seen === 'result' && !printer.connection?.external
-      : !next && !imported;
+    const isLast = known ? known.run?.seen === 'result' && !printer.connection?.external : !next && !imported;
     // The printer may still show this result, which a later owner must not take for another run.
-    if (isShown && run !== undefined) editConnection(draft, id, { lastRun: run });
-    if (isShown && known === undefined) occupyPlate(draft, id, `run-${index}`);
+    if (isLast && !told.historyKey) editConnection(draft, id, { shown: identityOf(told) });
+    if (isLast && known === undefined) occupyPlate(draft, id, `run-${index}`);
     return accept(id);
   },
 );

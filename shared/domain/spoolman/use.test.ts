@@ -52,7 +52,7 @@ function connected(isNamed = true) {
   shop.do({ type: 'spool.move', id: 'S3', printer: 'P1', slot: 2 });
   let runs = 0;
   const run = (active: boolean, more: object) =>
-    shop.do(reportsOf(shop, 'P1').run(active, { run: `run ${runs}`, file: `${runs}.gcode`, ...more }));
+    shop.do(reportsOf(shop, 'P1').run(active, { file: `${runs}.gcode`, ...more }));
   run(false, {});
   return {
     ...withClient(shop, isNamed),
@@ -255,7 +255,7 @@ describe('a connected printer', () => {
     begin();
     report('S1', 60);
     const reading = readingOf(figure(70, 'estimated'));
-    shop.do(reportsOf(shop, 'P1').run(false, { run: 'run 1', file: '1.gcode', outcome: null, reading }));
+    shop.do(reportsOf(shop, 'P1').run(false, { file: '1.gcode', outcome: null, reading }));
     expect([used(), usageQuestions(last())]).toEqual([
       [70, 0],
       ['amount', 'outcome'],

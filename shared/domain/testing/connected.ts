@@ -129,9 +129,8 @@ export function reportsOf(shop: Shop, id: string) {
       type: 'printer.run',
       ...subject,
       print: null,
-      run: '1',
       file: 'own.gcode',
-      active,
+      shows: active ? 'run' : 'result',
       reading: readingOf(shop, id, undefined, more),
       ...more,
     }),
@@ -236,7 +235,7 @@ const recent = fc.nat(2).map((back) => (shop: Shop) => [...shop.prints.values()]
 const run = fc.tuple(fc.boolean(), fc.constantFrom('1', '2'), ending).map(
   ([active, run, told]): Step =>
     (shop, id) =>
-      reportsOf(shop, id).run(active, { run, file: `${run}.gcode`, ...told }),
+      reportsOf(shop, id).run(active, { file: `${run}.gcode`, ...told }),
 );
 const pastRun = fc
   .tuple(fc.nat(3), ending, fc.boolean())

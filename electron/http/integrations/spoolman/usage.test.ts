@@ -25,7 +25,7 @@ async function serve({ isConnected = true, isNamed = true, url = 'P1.local' } = 
   const run = (active: boolean, more: object) => execute(reportsOf(solo.shop, 'P1').run(active, more));
   if (isConnected) {
     await execute(connect('P1', { url }));
-    await run(false, { run: 'before' });
+    await run(false, { file: 'before.gcode' });
   }
   const { token } = await addToken(served.auth, 'spoolman', 'Voron', isNamed ? 'P1' : undefined);
   const base = `${served.lanUrl}/spoolman/${token}/api/v1`;

@@ -3,6 +3,7 @@ import { canonical } from '#shared/domain/canonical.ts';
 import { fieldsOf } from '#shared/domain/entities.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { type ArchiveName, ARCHIVES, type Print, type TableName, TABLES } from '#shared/domain/model.ts';
+import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
@@ -62,8 +63,15 @@ function withoutOldBooks(table: TableName, record: object): object {
   }
   const { connection } = record as { connection?: Fields | null };
   if (!connection) return record;
-  const { loadedAt, unorderedLoads, ...kept } = connection;
-  return { ...record, connection: kept };
+  const { loadedAt, unorderedLoads, lastRun, ...kept } = connection;
+  return { ...record, connection: { ...kept, shown: shownOf(lastRun) } };
+}
+
+/** The old key of a run was its id and its file, on two lines. */
+function shownOf(key: unknown): Connection['shown'] {
+  if (typeof key !== 'string') return null;
+  const [, runId, file] = /^(.+)?\n([^]+)?$/.exec(key) ?? [];
+  return key === '' ? 'nothing' : { file: file ?? null, runId: runId ?? null };
 }
 
 function* convert(old: OldShop, machine: StateMachine, at: number): Generator<undefined, void> {

@@ -1,7 +1,7 @@
 /** A person who keeps one printer busy. They see the machine as it is, and records that may be out of date. */
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { isHeld } from '#shared/domain/preflight/automatic.ts';
-import { isAutomatic, unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
+import { isAutomatic, plateState } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
@@ -88,10 +88,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   if (machine.told.get(slot)?.reel !== machine.reelIn(slot) && random.chance(0.05))
     return recordSpool(machine, slot, 'spool.link');
   const resume = isHeld(record, settingsOf(shop));
-  const { observedAt = 0 } = record.connection.confirmation ?? {};
-  const isAsked = isAutomatic(record)
-    ? resume || unconfirmedReason(record, observedAt) !== null
-    : record.state === 'plate';
+  const isAsked = isAutomatic(record) ? resume || plateState(record) !== 'free' : record.state === 'plate';
   if (isAsked && record.stackSize !== null && record.platesLeft === 0 && random.chance(0.7))
     return refill(machine);
   // Sometimes they forget the plate, and the shop must refuse.

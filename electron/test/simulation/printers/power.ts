@@ -1,6 +1,6 @@
 /** Puts some machines on smart plugs, and plays the network and the people around them. See docs/development/power.md. */
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import { unconfirmedReason } from '#shared/domain/machines/confirmation.ts';
+import { plateState } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { shutdownOf } from '#shared/domain/machines/power.ts';
 import { clearPlate } from '#shared/domain/testing/connected.ts';
@@ -163,7 +163,7 @@ export const isLeftAlone = ({ outlet, printer }: Machine): boolean =>
 export function requestWhileOff(machine: Machine, shop: LiveState, { random }: Floor): Request | null {
   const record = shop.printers.get(machine.id);
   if (machine.outlet?.relay.on !== false || !record?.autoDispatch || !random.chance(0.15)) return null;
-  if (unconfirmedReason(record, record.connection?.confirmation?.observedAt ?? 0) === null) return null;
+  if (plateState(record) === 'free') return null;
   machine.parts = [];
   return vouch(machine, { ...clearPlate(shop, machine.id), resume: true });
 }

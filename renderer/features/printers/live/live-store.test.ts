@@ -40,7 +40,7 @@ const connection: Connection = {
   confirmation: null,
   failures: 0,
   owedFiles: [],
-  lastRun: null,
+  shown: null,
   history: { since: 0, keys: null, importSince: null, importedKey: null },
   external: null,
   failure: null,
