@@ -15,6 +15,8 @@ export type Floor = Readonly<{
   shelf: Reel[];
   /** By spool, the mg that were fed between a weighing and its entry in the books. */
   fedSinceWeighed: Map<string, number>;
+  /** By spool, the mg of a run that ended in the very step in which the spool was weighed. */
+  fedBeforeWeighed: Map<string, number>;
   /** Whether things fail. People use the printers either way. */
   hasFaults: boolean;
   count: (kind: string, detail?: string) => void;

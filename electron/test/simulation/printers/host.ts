@@ -154,7 +154,7 @@ export class PrinterHost {
     this.dispatcher = new Dispatcher({
       ...ports,
       isLeader: () => replica.core.role === 'leader',
-      halt: () => this.#halt(),
+      halt: () => (this.clock.isPlausible ? null : 'clock'),
       // A refused barrier or command is tried again, and anything else stops prints.
       onError: () => undefined,
     });
@@ -168,12 +168,10 @@ export class PrinterHost {
   /** What this workstation's Today lists. */
   today(): AttentionItem[] {
     const input = { shop: this.#access.shop(), statuses: this.#statuses, now: this.clock.now() };
-    const plan = { agenda: drain(agenda({ ...input, halt: this.#halt() })) };
+    const warnings = this.clock.warnings(this.#process.replica.core.leader, String);
+    const halt = warnings.some((one) => one.code === 'clockImplausible' && one.leader) ? 'clock' : null;
+    const plan = { agenda: drain(agenda({ ...input, halt })) };
     return attentionItems({ ...input, health: null, plan });
-  }
-
-  #halt() {
-    return this.clock.isPlausible ? null : ('clock' as const);
   }
 
   /** Does nothing unless this workstation takes itself for the owner. */

@@ -12,7 +12,7 @@ import { printer } from '#shared/domain/testing/shop-fixture.ts';
 import { totalMm } from '../../../printers/simulator/program.ts';
 import { MG_PER_MM, ORDERS, type Reel, SPOOL_MG } from './catalogue.ts';
 import { type Floor, swapSpool } from './disturbances.ts';
-import type { Machine } from './machine.ts';
+import { type Machine, STEP_MS, TIME_SCALE } from './machine.ts';
 import { addTo } from '#shared/lib/maps.ts';
 import { descriptionIn } from './start-checker.ts';
 import { fileOf, takenMg } from './usage-checker.ts';
@@ -193,7 +193,17 @@ function settle(
 }
 
 /** Weighs a spool. Now and then they mistype its weight, and undo that some time later. */
-function weigh(machine: Machine, { id }: Reel, { random, machines, fedSinceWeighed }: Floor): Request {
+function weigh(machine: Machine, { id }: Reel, floor: Floor): Request {
+  const { random, machines, fedSinceWeighed, fedBeforeWeighed } = floor;
+  const { history, now } = machine.printer;
+  addTo(
+    fedBeforeWeighed,
+    id,
+    takenMg(
+      history.filter(({ endedAt }) => (endedAt ?? now) > now - STEP_MS * TIME_SCALE),
+      id,
+    ),
+  );
   const leftMg = () =>
     SPOOL_MG -
     takenMg(

@@ -104,6 +104,7 @@ class Run {
       machines: this.#machines,
       shelf: options.night ? nightStock() : newStock(),
       fedSinceWeighed: new Map(),
+      fedBeforeWeighed: new Map(),
       hasFaults: options.calm !== true,
       count: (kind, detail = '') => {
         this.#count(kind);
@@ -422,6 +423,7 @@ class Run {
       machines: this.#machines,
       repeatedMg,
       fedSinceWeighed: this.#floor.fedSinceWeighed,
+      fedBeforeWeighed: this.#floor.fedBeforeWeighed,
       freezes: this.#faults.freezes,
     });
     for (const note of notes) this.#count(note);

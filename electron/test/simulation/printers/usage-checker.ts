@@ -2,6 +2,7 @@
  * Compares the books with what really left each spool, print by print, so that errors cannot cancel out. It never asks
  * the product's meter. See docs/development/testing.md.
  */
+import { SCALE_TOLERANCE_MG } from '#shared/domain/journal/statement.ts';
 import type { LiveState, Print } from '#shared/domain/model.ts';
 import { isUncertain } from '#shared/domain/prints/usage.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
@@ -14,7 +15,7 @@ import { evidenceOf } from './usage-evidence.ts';
 
 const TOLERANCE = 0.02;
 const ROUNDING_MG = 100;
-/** The most that one percent of a file takes, as a share of its filament. A stopped print is placed no better. */
+/** The most that one percent of a file takes, as a share of its filament. A stop or a skipped object is placed no better. */
 const PERCENT_SHARE = 0.018;
 /** No estimate may exceed this many times the whole file. */
 const MAX_ESTIMATE = 1.5;
@@ -49,6 +50,8 @@ export type Books = Readonly<{
   repeatedMg: ReadonlyMap<string, number>;
   /** By spool, what it fed between a weighing and its entry. Nothing tells that from a wrong record. */
   fedSinceWeighed: ReadonlyMap<string, number>;
+  /** By spool, what it fed just before a weighing, and the printer had yet to report. */
+  fedBeforeWeighed: ReadonlyMap<string, number>;
   /** The times at which a workstation was frozen, by the printers' clock. */
   freezes: readonly Readonly<{ from: number; to: number }>[];
 }>;
@@ -85,7 +88,7 @@ export function checkUsage(books: Books) {
     if (weighedMg > otherMg + lateMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
       violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
     // A weighing may have put any of them right.
-    const overMg = sum(errors.filter((mg) => mg > 0));
+    const overMg = sum(errors.filter((mg) => mg > 0)) + (books.fedBeforeWeighed.get(id) ?? 0);
     const underMg = sum(errors.filter((mg) => mg < 0)) - lateMg;
     if (errorMg < underMg - ROUNDING_MG)
       violations.push(`not deducted: ${grams(underMg - errorMg)} from ${id}`);
@@ -227,7 +230,13 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
     return { errors, violations: [], notes: ['unknowable: shared with an unseen reprint'] };
   // Without a file, nothing shows that a slot has fed between two reports, and weighing another spool does not either.
   const hasFile = print.materials.some(({ weightMg }) => weightMg > 0);
-  const known = [...errors.keys()].filter((id) => hasFile || print.usage.some(({ spool }) => spool === id));
+  // Nor does it if the weighing was misled, and so seemed to account for the print.
+  const isMisled = print.usage.some(
+    ({ spool, source }) => source === 'weighed' && (errors.get(spool ?? '') ?? 0) > SCALE_TOLERANCE_MG,
+  );
+  const known = [...errors.keys()].filter(
+    (id) => (hasFile && !isMisled) || print.usage.some(({ spool }) => spool === id),
+  );
   return { errors, violations, notes, weighed: excuse === WEIGHED ? known : [] };
 }
 
@@ -255,7 +264,9 @@ function excuseFor(
     run.state === 'done' &&
     run.usage.length === new Set(run.usage.map(({ tool }) => tool)).size &&
     run.skipped.size === 0;
-  const resolutionMg = isPlain ? ROUNDING_MG : PERCENT_SHARE * fileMg;
+  const resolutionMg = isPlain
+    ? ROUNDING_MG
+    : PERCENT_SHARE * fileMg * (run.state !== 'done' && run.skipped.size > 0 ? 2 : 1);
   if (isWithin(resolutionMg)) return 'unknowable: position within a percent';
   if (bookedMg > MAX_ESTIMATE * Math.max(fileMg, trueMg)) return undefined;
   if (usage.length === 0 ? questions.length > 0 : usage.some(({ source }) => isUncertain(source)))

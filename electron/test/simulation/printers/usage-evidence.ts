@@ -91,7 +91,7 @@ class UsageEvidence {
     const story = this.#storyOf(run);
     story.wasShown ||= report.runId !== null || report.outcome === null;
     // Without ids, only its beginning tells a reprint from the run before.
-    const isDistinct = !this.isAnonymousReprint(run) || (run.endedAt === null && Boolean(previous?.outcome));
+    const isDistinct = !this.#looksLikeLastShown(run) || (run.endedAt === null && Boolean(previous?.outcome));
     return [
       ...(panelRuns.has(run.id) && isDistinct ? [story.run] : []),
       ...[...story.lookalikes.values()].flatMap((some) =>
@@ -123,6 +123,14 @@ class UsageEvidence {
       !hasRunIds(this.#machine.build.kind) &&
       this.#machine.printer.history[run.id - 2]?.file.name === run.file.name
     );
+  }
+
+  /** A run in between tells nothing if it has left no trace itself. */
+  #looksLikeLastShown(run: Run): boolean {
+    const { build, printer } = this.#machine;
+    const isSame = ({ file }: Run) => file.name === run.file.name;
+    const last = printer.history.slice(0, run.id - 1).findLast((one) => isSame(one) || this.isEvident(one));
+    return !hasRunIds(build.kind) && last !== undefined && isSame(last);
   }
 
   /** Whether it is an upload that left no trace before it was printed again. */
