@@ -1,6 +1,7 @@
 /** Keeps the endings and faults that this workstation has seen until they are committed. Printers soon forget them. */
 import { z } from 'zod';
 import type { InternalCommand } from '#shared/domain/commands.ts';
+import { identityOf } from '#shared/domain/journal/align.ts';
 import type { LiveState } from '#shared/domain/model.ts';
 import { isConnected } from '#shared/domain/machines/connected.ts';
 import { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
@@ -123,10 +124,19 @@ export class Outbox {
 
   async #commit(entry: OutboxEntry, access: ShopAccess): Promise<void> {
     await access.barrier();
-    const command = commandFor(entry, access.shop());
+    const next = 'file' in entry && { next: this.#runAfter(entry) };
+    const command = commandFor({ ...entry, ...next }, access.shop());
     if (command !== null && !(await access.submit(command)).ok) return;
     this.#entries.delete(keyOf(entry));
     this.#save();
+  }
+
+  #runAfter(ending: RunEnding): RunIdentity | null {
+    const runs = [...this.#entries.values()].filter(
+      (one): one is RunEnding => 'file' in one && one.printer === ending.printer,
+    );
+    const next = runs[runs.indexOf(ending) + 1];
+    return next ? identityOf(next) : null;
   }
 
   #save(): void {

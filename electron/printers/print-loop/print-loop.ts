@@ -210,7 +210,7 @@ export class PrintLoop {
     ) {
       const shown = latestRun !== null && latestRun === memory.run ? identityOf(latestRun) : null;
       const { outcome, fault } = ending;
-      const figures = this.#usage.endAttempt(printer, print, ending);
+      const figures = this.#usage.endAttempt(printer, print, ending, this.#report);
       outbox.add({ print: print.id, fileName: print.attempt.fileName, shown, outcome, fault, ...figures });
     }
     if (connection.owner !== self) return null;

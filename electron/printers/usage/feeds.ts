@@ -10,6 +10,7 @@ import { reportedMachine } from '#shared/domain/machines/status.ts';
 import type { Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
 import { type EmptiedTray, withEmptied } from '../print-loop/emptied-trays.ts';
 import { extruded, type Plan, type PlannedFilament } from './plan.ts';
+import { shareOf } from './track.ts';
 
 /** How far from its reported position a tool may be at work, as a share of the file. */
 const NEARBY = 0.02;
@@ -102,6 +103,7 @@ export function feedsOf(
     let first = maps.find((map) => map.has(tool))?.get(tool) ?? null;
     // The slot that the print was started with may have fed it until some time before the first report.
     if (track.hasGap && first !== (filament.slot ?? first)) guessed.add(tool);
+    if (!filament.slot && mayHaveRunOut(track)) guessed.add(tool);
     if (first === null && !filament.spool) {
       const loaded = slots.filter(({ empty, content, tray }) => !empty && (content !== null || tray?.loaded));
       first = (loaded.length === 1 ? loaded[0] : likelySlot(filament, loaded))?.slot ?? null;
@@ -136,6 +138,12 @@ export function feedsOf(
     });
   }
   return { feeds, guessed };
+}
+
+/** Whether a slot was found empty after a beginning that nobody saw, so that the run may have started from it. */
+function mayHaveRunOut({ stretches: [first, second], hasGap }: Track): boolean {
+  if (!hasGap || first === undefined || shareOf(first.from) <= NEARBY) return false;
+  return second?.spools.some((spool, index) => spool === EMPTY && first.spools[index] !== EMPTY) ?? false;
 }
 
 /**

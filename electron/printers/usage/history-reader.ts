@@ -228,7 +228,7 @@ export class HistoryReader {
         ? { ...stored, inDoubt, stretches: stored.stretches.map((one) => ({ ...one, spools })) }
         : stored;
     const track = earlier
-      ? withEntry(earlier, entry)
+      ? withEntry(earlier, entry, earlier.end ? undefined : spools)
       : isOpen
         ? withEntry({ ...NEW_TRACK, inDoubt }, entry, spools)
         : null;
@@ -248,6 +248,7 @@ export class HistoryReader {
       ...sighting,
       ...figures,
       newest,
+      skipped: this.#unrecorded.slice(0, this.#unrecorded.indexOf(entry)).map(({ key }) => key),
     });
     this.#unrecorded = this.#unrecorded.filter((other) => other !== entry);
   }

@@ -29,17 +29,19 @@ export function dated(entries: readonly HistoryEntry[], now: number): DatedEntry
     .reverse();
 }
 
-/** The entries since the last recorded one, newest first. Times decide only if the list has no recorded entry. */
+/** The entries since the last recorded one and any that were skipped, newest first. Times decide only if the list has no recorded entry. */
 export function newEntries(
   entries: readonly DatedEntry[],
-  { keys, since }: Connection['history'],
+  { keys, since, skipped = [] }: Connection['history'],
   now: number,
 ): DatedEntry[] {
   const known = entries.findIndex(({ key }) => keys?.includes(key));
   // A history that was empty at first holds nothing older, unless it has been restored. So the clock hardly matters.
   const slackMs = keys === null ? -CONNECTING_MS : keys.length === 0 ? DAY_MS : CONNECTING_MS;
   const earliest = (keys?.length === 0 ? Math.min(since, now) : since) - slackMs;
-  const found = known >= 0 ? entries.slice(0, known) : entries.filter(({ endedAt }) => endedAt > earliest);
+  const found = entries.filter(({ key, endedAt }, index) =>
+    known >= 0 ? index < known || skipped.includes(key) : endedAt > earliest,
+  );
   // A clock that has been set back to before the connection still puts runs and spool changes in order.
   return since > now ? found : found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
 }

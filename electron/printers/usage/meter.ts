@@ -33,6 +33,8 @@ export class Meter {
   /** Whether the console has been read up to the run's result. */
   hasHeardEnd = false;
   order: Sighting['order'];
+  /** The print of the run that was seen before this one, if that is known. */
+  previous: string | null = null;
   /** When the run started, in epoch ms. Null if only its result was seen. */
   #startedAt: number | null = null;
   /** When the run's ending was noticed, in epoch ms. Null while it runs. */
@@ -150,6 +152,7 @@ export class Meter {
     const endedAt = this.endedAt(reading, now);
     const seen = this.#startedAt === null ? 'result' : this.#isEndSeen ? 'end' : 'start';
     const startedAt = Math.min(this.#startedAt ?? endedAt, endedAt - 1);
-    return { ...identity, order: this.order, seen, startedAt, endedAt, outcome, fault, reading };
+    const { order, previous } = this;
+    return { ...identity, order, previous, seen, startedAt, endedAt, outcome, fault, reading };
   }
 }

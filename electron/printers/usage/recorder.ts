@@ -183,13 +183,18 @@ export class UsageRecorder {
   }
 
   /** Returns the final reading of an attempt that has ended, when it ended in epoch ms, and how its ejection went. */
-  endAttempt(printer: ConnectedPrinter, print: AttemptedPrint, { outcome, filamentUsedMm }: PastRun) {
+  endAttempt(
+    printer: ConnectedPrinter,
+    print: AttemptedPrint,
+    { outcome, filamentUsedMm }: PastRun,
+    report: PrinterReport,
+  ) {
     const { fileName: file, runId, sentAt, ejection } = print.attempt;
     const run = { number: 0, seen: 'result', file, runId, outcome } as const;
     const meter = this.#attemptMeter?.print === print.id ? this.#attemptMeter : new Meter(run);
     meter.attach({ ...print, startedAt: sentAt ?? print.startedAt });
     if (!meter.isOver) {
-      const spools = meter.track.seenAt === null ? spoolsIn(slotsOf(this.#ports.shop(), printer)) : undefined;
+      const spools = spoolsIn(slotsOf(this.#ports.shop(), printer, reportedMachine(report)));
       meter.markGap();
       meter.see(
         { report: { ...OFFLINE_REPORT, filamentUsedMm }, ending: endingOf(outcome), spools },
@@ -270,7 +275,10 @@ export class UsageRecorder {
       this.#lose(this.#meter, seen);
       this.#keepFirstResult(this.#meter, seen);
     }
+    const previous = this.#meter?.print ?? null;
     this.#meter = new Meter(run);
+    // A result after a gap may be that of the run before.
+    if (run.seen !== 'result') this.#meter.previous = previous;
     // A result whose run was never seen may be old, unless it is the attempt's.
     const isRecent = run.seen !== 'result' || run.number === seen.attemptRun;
     this.#meter.order = isRecent ? this.#orderOf(run, seen.printer.id) : undefined;
@@ -279,8 +287,8 @@ export class UsageRecorder {
 
   #orderOf({ file }: Run, printer: string): Sighting['order'] {
     const prints = runsIn(this.#ports.shop(), printer);
-    // A print that has not ended may have yet to run, unless it is the attempt whose run was seen before this one.
-    const open = prints.findIndex(({ id, endedAt }) => endedAt === null && id !== this.#attemptMeter?.print);
+    // A print that has not ended may have yet to run.
+    const open = prints.findIndex(({ endedAt }) => endedAt === null);
     const after = (open < 0 ? prints.at(-1) : prints[open - 1])?.id ?? '';
     if (after !== this.#since.after) this.#since = { after, files: [] };
     const seen = this.#since.files.filter((other) => other === file).length;

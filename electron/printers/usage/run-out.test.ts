@@ -149,3 +149,24 @@ it.each(['paused', 'resumed'])(
     ]);
   },
 );
+
+it.each(['moonraker', 'bambu', 'elegoo-mqtt'] as const)(
+  'asks about a print on %s whose slot holds other filament after an ending that nobody saw',
+  async (kind) => {
+    const farm = new UsageFixture(kind);
+    farm.hasChanger = true;
+    await farm.wait(10);
+    await farm.start();
+    await farm.wait(30);
+    await farm.outage(() => {
+      farm.machine.runOut(1);
+      farm.machine.load(1, newSpool('PETG', '#ff0000'));
+      farm.machine.resume();
+      farm.machine.advance(200_000);
+      farm.startAtPanel();
+    });
+    if (farm.attempt?.state === 'unknown') farm.shop.do({ type: 'job.finish', id: 'J' });
+    await farm.wait(20);
+    expect(farm.prints[0]?.usage).toMatchObject([{ spool: 'S', source: 'estimated' }]);
+  },
+);

@@ -856,3 +856,35 @@ it("divides a person's total between the spools that the last checkpoint saw fee
   shop.do(reportsOf(shop, 'P').advance('unknown'), { type: 'job.fail', id: 'J', usedMg: 70_000 });
   expect(['S', 'S4'].map((id) => shop.spool(id).remainingMg)).toEqual([980_000, 950_000]);
 });
+
+it('records a reprint of the print before an upload whose end nobody saw', async () => {
+  const farm = new UsageFixture('flashforge');
+  const first = await farm.start();
+  await farm.wait(110);
+  farm.shop.do({ type: 'job.create', id: 'K', fileId: farm.shop.job('J').fileId ?? '' });
+  await farm.start({ id: 'K', cleared: true });
+  await farm.wait(20);
+  await farm.outage(() => {
+    farm.machine.finish();
+    farm.startAtPanel(first);
+    farm.machine.finish();
+  });
+  expect(farm.prints.map(({ outside }) => outside?.file)).toEqual([undefined, undefined, first]);
+});
+
+it('records an entry that had to wait for a person, although a later one was recorded before a restart', async () => {
+  const farm = new UsageFixture('elegoo-mqtt');
+  const name = await farm.start();
+  await farm.wait(20);
+  farm.driver = { findRun: () => Promise.resolve(null) };
+  await farm.outage(() => {
+    for (const next of [name, 'other.gcode']) {
+      farm.machine.finish();
+      farm.startAtPanel(next);
+    }
+    farm.machine.finish();
+  });
+  await farm.outage(() => farm.shop.do({ type: 'job.finish', id: 'J' }));
+  await farm.wait(30);
+  expect(farm.prints).toHaveLength(3);
+});

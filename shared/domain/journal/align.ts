@@ -35,6 +35,9 @@ export function isShown({ shown }: Connection, run: Identity): boolean {
 const fileOf = ({ run, attempt }: Print) => run?.file ?? attempt?.fileName ?? null;
 const runIdOf = ({ run, attempt }: Print) => run?.runId ?? attempt?.runId ?? null;
 
+const mayBe = (print: Print, run: Identity) =>
+  mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, run);
+
 /** Whether the printer has said how a run ended. Any other run may have been interrupted and repeated. */
 const hasResult = ({ run, outcome }: Print) => Boolean(run?.recordedAt) && outcome !== 'unknown';
 
@@ -81,9 +84,7 @@ export function align(
   const { historyKey, endedAt = now, startedAt = endedAt } = told;
   const sighting = { ...told, startedAt, endedAt };
   const candidates = runs.filter(
-    (print) =>
-      mayBeSameRun({ file: fileOf(print), runId: runIdOf(print) }, sighting) &&
-      agree(print.run?.historyKey, historyKey),
+    (print) => print.id !== told.previous && mayBe(print, told) && agree(print.run?.historyKey, historyKey),
   );
   const evidence = { runs, candidates, open: openRuns(runs, sighting), sighting };
   const print =
@@ -98,7 +99,7 @@ export function align(
 
 /** Whether the printer has reported no later run. An upload that it never reported may not have run. */
 export const isLastRun = (runs: readonly Print[], { id }: Print): boolean =>
-  runs.findLast((print) => print.id === id || print.run !== null)?.id === id;
+  runs.findLast((print) => print.id === id || print.run !== null || print.attempt?.began)?.id === id;
 
 function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): readonly Print[] {
   if (historyKey) return runs.slice(runs.findLastIndex(({ run }) => run?.historyKey) + 1);
@@ -108,7 +109,11 @@ function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): read
 }
 
 /** Whether a recorded run followed a new one. */
-function isLater({ run, outcome, startedAt }: Print, sighting: Evidence['sighting'], now: number): boolean {
+function isLater(print: Print, sighting: Evidence['sighting'], now: number): boolean {
+  const { run, outcome, startedAt } = print;
+  const { next } = sighting;
+  if (next?.runId ? runIdOf(print) === next.runId : print.attempt?.fileName === (next?.file ?? ''))
+    return true;
   // A result that is found after a gap is recorded before the earlier runs of that gap.
   if (sighting.newest === false && run?.seen === 'result') return true;
   return startedAt > sighting.startedAt && startedAt <= now && (!sighting.newest || outcome === 'running');

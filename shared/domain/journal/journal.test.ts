@@ -124,6 +124,59 @@ describe('a weighing', () => {
     expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 30 * G]);
   });
 
+  it('includes a print that ends a moment later, once a mistyped weighing before it is undone', () => {
+    const shop = connected().do(weigh('S1', 90));
+    const mistake = lastActivity(shop);
+    shop.do(reportsOf(shop, 'P1').run(true, { reading: null })).advance(HOUR_MS);
+    shop.do(weigh('S1', 900)).advance(1_000);
+    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
+    expect(left(shop.do(undo(mistake)), 'S1')).toEqual([900]);
+  });
+
+  it('includes the beginning of a run that is first seen after it', () => {
+    const shop = connected().advance(2 * HOUR_MS);
+    const startedAt = shop.now - HOUR_MS;
+    shop.do(weigh('S1', 975)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(true, { startedAt, reading: null })).advance(2 * HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
+    expect(left(shop, 'S1')[0]).toBeCloseTo(900, 1);
+  });
+
+  it.each([
+    ['before it if the spool had lost its filament', 800, 800],
+    ['after it if the spool had lost nothing', 900, 800],
+  ])('places a run that a stopped clock has dated too early %s', (_, found, grams) => {
+    const shop = connected().advance(DAY_MS);
+    shop.do(listed(1, shop.now - HOUR_MS)).advance(HOUR_MS);
+    shop.do(weigh('S1', found)).advance(HOUR_MS);
+    expect(left(shop.do(listed(2, shop.now - 10 * HOUR_MS)), 'S1')).toEqual([grams]);
+  });
+
+  it('includes a run that its witness saw before another, whatever its clock showed', () => {
+    const shop = connected().advance(DAY_MS);
+    shop.do(listed(2, shop.now - HOUR_MS), weigh('S1', 800)).advance(HOUR_MS);
+    const witnessed = {
+      ...listed(1, shop.now + DAY_MS),
+      historyKey: null,
+      next: { file: '2.gcode', runId: '2' },
+    };
+    expect(left(shop.do(witnessed), 'S1')).toEqual([800]);
+  });
+
+  it('gives way to the figure that the file of its print gives later', () => {
+    const shop = connected().advance(DAY_MS);
+    const guess = {
+      ...readingOf(0),
+      usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }],
+      provisional: true as const,
+    };
+    shop.do({ ...listed(1, shop.now - HOUR_MS), reading: guess }, weigh('S1', 930));
+    expect(shop.print('P-0001').usedMg).toBe(70 * G);
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    shop.do({ type: 'print.meter', print: 'P-0001', generation, reading: readingOf(40) });
+    expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 40 * G]);
+  });
+
   it('includes a result of unknown weight that is found just after it', () => {
     const shop = connected();
     const reading = { ...readingOf(0), usage: [{ ...readingOf(0).usage[0]!, source: 'unknown' as const }] };

@@ -89,7 +89,7 @@ export function trimJournals(draft: Draft): void {
     const ledger = table === 'ledgers' ? draft.get(table, id) : undefined;
     if (ledger === undefined || ledger.rows.length <= MAX_ROWS) continue;
     const old = ledger.rows.slice(0, -MAX_ROWS).filter((row) => !isRunning(row));
-    const { balanceMg, weighing } = statementOf({ ...ledger, rows: old });
+    const { balanceMg, weighing } = statementOf(ledger, old.length);
     const rows = ledger.rows.slice(old.length);
     draft.put('ledgers', { id, openingMg: balanceMg, openingWeighing: weighing, rows });
   }

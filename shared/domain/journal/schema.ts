@@ -41,11 +41,14 @@ const Move = Base.extend({
   recorded: Base.pick({ position: true, at: true }).optional(),
 });
 
-/** How much of a running print a weighing includes: `mg`, or this `fraction` of its final figure if that is more. */
+/** How much of a later row a weighing includes: `mg`, or this `fraction` of its final figure if that is more. */
 const Share = z.strictObject({
+  /** The id of a `run` or a `use`. */
   print: z.string(),
   mg: Count,
   fraction: z.number(),
+  /** Nothing but the scale tells the order, so the weighing also includes as much as it found missing. */
+  byScale: z.literal(true).optional(),
   /** The printer's owner has yet to say where the print was. */
   isOpen: z.boolean(),
 });

@@ -1,8 +1,10 @@
 /** Reads journals and ledgers. A spool's weight is its last weighing, less what was fed after it. Pure. */
+import { sum, sumBy } from '../../lib/arrays.ts';
+import { clamp } from '../../lib/numbers.ts';
 import type { Spool } from '../model.ts';
 import { balanceOf } from '../spools/schema.ts';
 import type { Id } from '../text.ts';
-import type { Journal, Ledger, Row, RunRow, Share, WeighingRow } from './schema.ts';
+import type { Journal, Ledger, Row, RunRow, Share, UseRow, WeighingRow } from './schema.ts';
 
 /** The difference that a kitchen scale, the reel's weight and a purge line can account for. */
 export const SCALE_TOLERANCE_MG = 15_000;
@@ -15,24 +17,47 @@ type Line = Readonly<{ row: Row; changeMg: number; balanceMg: number }>;
 
 export type Statement = Readonly<{ lines: readonly Line[]; balanceMg: number; weighing: LastWeighing }>;
 
-/** The part of a run that came after a weighing. */
-export function mgAfter(weighing: LastWeighing, { id, mg, position, isRunning }: RunRow): number {
-  if (weighing === null) return mg;
-  if (!isRunning && position <= weighing.position) return 0;
-  const share = weighing.includes.find(({ print }) => print === id);
-  return Math.max(0, mg - Math.max(share?.mg ?? 0, Math.round((share?.fraction ?? 0) * mg)));
+/** The part of a run, or of other use, that came after a weighing. */
+export function mgAfter(weighing: LastWeighing, row: RunRow | UseRow): number {
+  if (weighing === null) return row.mg;
+  if (row.kind === 'run' && !row.isRunning && row.position <= weighing.position) return 0;
+  const share = weighing.includes.find(({ print }) => print === row.id);
+  return share ? Math.max(0, row.mg - includedMg(share, row.mg)) : row.mg;
 }
 
-export function statementOf({ openingMg, openingWeighing, rows }: Ledger): Statement {
+const includedMg = ({ mg, fraction }: Share, wholeMg: number) => Math.max(mg, Math.round(fraction * wholeMg));
+
+/** Divides what a weighing found missing between the shares that only the scale can tell. */
+function sharesOf({ includes }: WeighingRow, lostMg: number, rows: readonly Row[]): readonly Share[] {
+  const wholeOf = ({ print }: Share) =>
+    sumBy(
+      rows.filter(isUse).filter(({ id }) => id === print),
+      'mg',
+    );
+  let leftMg = lostMg - sum(includes.map((share) => includedMg(share, wholeOf(share))));
+  const roomOf = (share: Share) =>
+    share.byScale ? Math.max(0, wholeOf(share) - includedMg(share, wholeOf(share))) : 0;
+  // A greater loss shows that the spool's record was wrong, and then tells nothing about the order.
+  if (leftMg > sum(includes.map(roomOf)) + SCALE_TOLERANCE_MG) return includes;
+  return includes.map((share) => {
+    const moreMg = clamp(leftMg, 0, roomOf(share));
+    leftMg -= moreMg;
+    return moreMg > 0 ? { ...share, mg: includedMg(share, wholeOf(share)) + moreMg } : share;
+  });
+}
+
+const isUse = (row: Row): row is RunRow | UseRow => row.kind === 'run' || row.kind === 'use';
+
+/** @param count how many of the rows to add up */
+export function statementOf({ openingMg, openingWeighing, rows }: Ledger, count = rows.length): Statement {
   let balanceMg = openingMg;
   let weighing = openingWeighing;
-  const lines = rows.map((row) => {
+  const lines = rows.slice(0, count).map((row) => {
     const beforeMg = balanceMg;
-    if (row.kind === 'run') balanceMg -= mgAfter(weighing, row);
-    else if (row.kind === 'use') balanceMg -= row.mg;
+    if (isUse(row)) balanceMg -= mgAfter(weighing, row);
     else if (row.kind === 'weigh' && !row.isVoid) {
+      weighing = { position: row.position, at: row.at, includes: sharesOf(row, balanceMg - row.mg, rows) };
       balanceMg = row.mg;
-      weighing = { position: row.position, at: row.at, includes: row.includes };
     }
     return { row, changeMg: balanceMg - beforeMg, balanceMg };
   });
@@ -57,12 +82,14 @@ export const openShares = (journal: Journal | undefined, print: Id) =>
     return share ? { row, share } : [];
   });
 
-export const withShare = (row: WeighingRow, share: Share): WeighingRow => ({
-  ...row,
-  includes: [...row.includes.filter(({ print }) => print !== share.print), share],
-});
+/** Sets how much of a row a weighing includes. What `changes` leaves out stays as it is. */
+export function withShare(row: WeighingRow, print: Id, changes: Partial<Share>): WeighingRow {
+  const old = row.includes.find((one) => one.print === print);
+  const share = { print, mg: 0, fraction: 0, ...old, isOpen: false, ...changes };
+  return { ...row, includes: [...row.includes.filter((one) => one !== old), share] };
+}
 
-/** Whether a reading at one time (epoch ms) shows where a print was when its spool was weighed at the other. */
+/** Whether a reading at one time or position (ms) shows where a print was when its spool was weighed at the other. */
 export const isSameMoment = (a: number, b: number): boolean => Math.abs(a - b) <= 15_000;
 
 /** The position of the last load or weighing that a run which is not recorded yet may have preceded, or null. */

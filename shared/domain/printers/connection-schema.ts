@@ -140,6 +140,11 @@ const History = z.strictObject({
     .readonly()
     .nullable()
     .meta({ description: 'The newest entries. Null until it is read.' }),
+  skipped: z
+    .array(z.string())
+    .readonly()
+    .optional()
+    .meta({ description: 'The keys of older entries that are not recorded yet.' }),
   importSince: z.number().nullable().meta({ description: 'How far back a pending import goes.' }),
   importedKey: z.string().nullable().meta({ description: 'The oldest entry that was imported.' }),
 });

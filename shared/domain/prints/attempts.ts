@@ -97,6 +97,9 @@ export const advanceAttempt = command(
         return STALE_REPORT;
     }
     if (to === 'printing') forgetFailedStarts(draft, job.id);
+    // The printer no longer shows its last result. The attempt's ending will name the run that has replaced it.
+    if (to === 'printing' && printer.connection.shown !== 'nothing')
+      editConnection(draft, printer.id, { shown: { file: null, runId: null } });
     const began = print.attempt.began || to === 'printing';
     const sentAt = to === 'starting' ? at : print.attempt.sentAt;
     const { overAt, ...attempt } = print.attempt;

@@ -7,7 +7,7 @@ import type { Draft } from '../state/draft.ts';
 import { recountJobs, storePrint } from './assignment.ts';
 import { postPrints } from './posting.ts';
 import { type BookedFigure, type Figure, NO_REPORTS, type Reading, type Source } from './usage-schema.ts';
-import { isBetter, split, summarise, worstSource } from './usage.ts';
+import { isBetter, isUncertain, split, summarise, worstSource } from './usage.ts';
 import { centsPerKgOf, ratesOf } from './prices.ts';
 import { ownFigures, resolve } from './reports.ts';
 
@@ -107,7 +107,13 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
 export function improve(draft: Draft, stored: Print, reading: Reading): void {
   const own = ownFigures(stored);
-  const print = { ...stored, usage: own ?? stored.usage };
+  // A weighing would not have changed a figure that was only waiting for its file.
+  const isSuperseded = ({ source }: Figure) =>
+    source === 'weighed' && stored.reading?.provisional === true && !isUncertain(worstSource(reading.usage));
+  const usage = (own ?? stored.usage).map((figure) =>
+    inToolOf(reading, isSuperseded(figure) ? { ...figure, source: 'estimated' } : figure),
+  );
+  const print = { ...stored, usage };
   const tools = distinct([...print.usage, ...reading.usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   const figures = tools.flatMap((tool) => {
     const old = print.usage.filter((one) => one.tool === tool);
@@ -126,6 +132,12 @@ export function improve(draft: Draft, stored: Print, reading: Reading): void {
     { ...stored, reading, duration: isBetterTimed ? reading.duration : print.duration },
     figures,
   );
+}
+
+/** Until its file is read, all of a run's figures have one tool. Their slots show which is which. */
+function inToolOf({ usage }: Reading, figure: BookedFigure): BookedFigure {
+  const tools = usage.flatMap(({ slot, tool }) => (slot !== null && slot === figure.slot ? tool : []));
+  return tools.includes(figure.tool) ? figure : { ...figure, tool: tools[0] ?? figure.tool };
 }
 
 const isStated = ({ source }: Figure) => isBetter(source, 'measured');

@@ -22,13 +22,28 @@ function editHistory(draft: Draft, printer: Id, fields: Partial<Connection['hist
   if (history) editConnection(draft, printer, { history: { ...history, ...fields } });
 }
 
-/** New entries are recorded from the oldest on, and imported ones from the newest on. */
-export function advanceHistory(draft: Draft, printer: Id, key: string, isImported: boolean): void {
-  const keys = draft.get('printers', printer)?.connection?.history.keys ?? [];
-  const fields = isImported
-    ? { importedKey: key }
-    : { keys: distinct([key, ...keys]).slice(0, HISTORY_KEYS) };
-  editHistory(draft, printer, fields);
+/** The most entries that may wait while later ones are recorded. */
+const MAX_SKIPPED = 20;
+
+/**
+ * New entries are recorded from the oldest on, and imported ones from the newest on.
+ * @param skipped the keys of earlier entries that have to wait, because they may be a live attempt's
+ */
+export function advanceHistory(
+  draft: Draft,
+  printer: Id,
+  key: string,
+  isImported: boolean,
+  skipped: readonly string[],
+): void {
+  const old = draft.get('printers', printer)?.connection?.history;
+  if (isImported) return editHistory(draft, printer, { importedKey: key });
+  editHistory(draft, printer, {
+    keys: distinct([key, ...(old?.keys ?? [])]).slice(0, HISTORY_KEYS),
+    skipped: distinct([...(old?.skipped ?? []), ...skipped])
+      .filter((one) => one !== key)
+      .slice(-MAX_SKIPPED),
+  });
 }
 
 /**

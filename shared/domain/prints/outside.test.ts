@@ -317,3 +317,22 @@ it('occupies the plate with a run from the history although an upload has begun 
   const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
   expect(shop.do(entry('a', shop.now - HOUR_MS)).printer('P1').state).toBe('plate');
 });
+
+it("keeps a person's figure for one slot when the file shows that another tool used it", () => {
+  const figure = (tool: number, slot: number, grams: number, source: string) => ({
+    tool,
+    slot,
+    spool: null,
+    usedMg: grams * G,
+    source,
+  });
+  const guess = { ...readingOf(0), usage: [figure(0, 1, 50, 'estimated'), figure(0, 2, 20, 'estimated')] };
+  const shop = end(begin(newShop()), { reading: guess });
+  shop.do({ type: 'print.correct', id, usage: [{ figure: 0 }, { figure: 1, usedMg: 12 * G }] });
+  shop.do(
+    entry('a', shop.now, {
+      reading: { ...guess, usage: [figure(0, 1, 58, 'measured'), figure(1, 2, 11, 'measured')] },
+    }),
+  );
+  expect(shop.print(id).usage.map(({ usedMg }) => usedMg / G)).toEqual([58, 12]);
+});

@@ -8,6 +8,7 @@ import { accept, command, edit } from '../handler.ts';
 import { align, identityOf, isShown } from '../journal/align.ts';
 import type { Print } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
+import { reportedText } from '../machines/schema.ts';
 import { Count } from '../quantities.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -59,16 +60,20 @@ export const recordRun = command(
  */
 export const recordPastRun = command(
   { permission: null },
-  Sighting.extend({ printer: Id, imported: z.boolean().optional() }),
-  (draft, { printer: id, imported = false, ...told }, { at, index }) => {
+  Sighting.extend({
+    printer: Id,
+    imported: z.boolean().optional(),
+    skipped: z.array(reportedText(2_000)).optional(),
+  }),
+  (draft, { printer: id, imported = false, skipped = [], ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
     const runs = runsOf(draft, id);
     const { print: known, next } = align(runs, told, at);
-    if (told.historyKey) advanceHistory(draft, id, told.historyKey, imported);
+    if (told.historyKey) advanceHistory(draft, id, told.historyKey, imported, skipped);
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
-    const sighting = known || imported ? told : datedAfter(runBefore(runs, next), told, at);
+    const sighting = known || imported ? told : checkedTimes(runBefore(runs, next), told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
     const isLast = known ? known.run?.seen === 'result' && !printer.connection?.external : !next && !imported;
@@ -79,12 +84,16 @@ export const recordPastRun = command(
   },
 );
 
-/** A clock that stood still in an outage dates a run too early, but it cannot have ended before the previous one began. */
-function datedAfter(last: Print | undefined, sighting: Sighting, at: number): Sighting {
+/** A run cannot have ended before the previous one began. Its clock was wrong, so only its result is known. */
+function checkedTimes(last: Print | undefined, sighting: Sighting, at: number): Sighting {
   const { endedAt = at, startedAt = endedAt } = sighting;
   if (!last?.endedAt || endedAt > last.startedAt || last.endedAt >= at) return sighting;
-  const begun = last.endedAt;
-  return { ...sighting, startedAt: begun, endedAt: Math.min(at, begun + Math.max(1, endedAt - startedAt)) };
+  return {
+    ...sighting,
+    seen: 'result',
+    startedAt: Math.max(last.endedAt, at - (endedAt - startedAt)),
+    endedAt: at,
+  };
 }
 
 /** Whether the rest of the run is already another print, because a restart was taken for a new run. */

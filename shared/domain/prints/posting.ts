@@ -1,16 +1,8 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
-import { clamp } from '../../lib/numbers.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
 import type { Journal, Row, RunRow, Share } from '../journal/schema.ts';
-import {
-  isSameMoment,
-  mgAfter,
-  SCALE_STEP_MG,
-  SCALE_TOLERANCE_MG,
-  statementOf,
-  withShare,
-} from '../journal/statement.ts';
+import { isSameMoment, mgAfter, SCALE_STEP_MG, statementOf, withShare } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
@@ -72,14 +64,31 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   const place = { position, start, ...(!isRunning && { latest }) };
   putRow(draft, { kind: 'run', id, ...place, at, printer, spool: null, mg: 0, isRunning });
   for (const row of isRunning ? [] : journal.rows) {
-    if (row.kind !== 'weigh') continue;
-    const isUnseen = known === undefined && row.position > start && row.position < position;
-    const fraction = isSameMoment(at, row.at) ? 1 : (row.position - start) / (position - start);
-    const open = row.includes.find((share) => share.print === id && share.isOpen);
-    // A weighing in the middle of a run that nobody saw includes its beginning.
-    if (isUnseen) putRow(draft, withShare(row, { print: id, mg: 0, fraction, isOpen: false }));
-    else if (open) putRow(draft, withShare(row, closedShare(draft, row, open, print)));
+    if (row.kind !== 'weigh' || row.position > position) continue;
+    const share = row.includes.find((one) => one.print === id);
+    const changes = shareAtEnd(row, share, print, {
+      start,
+      position,
+      isUnread: known === undefined && row.position > journal.readUpTo,
+    });
+    if (changes) putRow(draft, withShare(row, id, changes));
   }
+}
+
+/** What the end of a print adds to the knowledge of how much of it an earlier weighing includes. Null if nothing. */
+function shareAtEnd(
+  weighing: Row,
+  share: Share | undefined,
+  print: Print,
+  run: Readonly<{ start: number; position: number; isUnread: boolean }>,
+): Partial<Share> | null {
+  const isClose = isSameMoment(run.position, weighing.position);
+  if (share?.isOpen) return isClose && reportedOn(print, weighing.spool ?? '') === 0 ? { byScale: true } : {};
+  const byScale = isClose && run.isUnread ? ({ byScale: true } as const) : null;
+  // The run was under way, but not on record, when the spool was weighed.
+  if (share !== undefined || print.outside === null || weighing.position <= run.start) return byScale;
+  if (print.run?.seen === 'result') return { byScale: true };
+  return { fraction: (weighing.position - run.start) / (run.position - run.start), ...byScale };
 }
 
 /** An upload that the printer now reports has followed every run that was recorded since its start was sent. */
@@ -115,17 +124,6 @@ function outlasted(
     // An earlier reading of the history would have found it.
     print.run?.historyKey && isNew ? readUpTo : 0,
   );
-}
-
-/** A print that ends a moment after a weighing may have fed all that the spool had lost, however late its checkpoint. */
-function closedShare(draft: Draft, weighing: Row, share: Share, print: Print): Share {
-  const spool = weighing.spool ?? '';
-  const closed = { ...share, isOpen: false };
-  if (!isSameMoment(print.endedAt ?? NaN, weighing.at) || reportedOn(print, spool) > 0) return closed;
-  if (worstSource(print.usage) === 'unknown') return { ...closed, fraction: 1 };
-  const lostMg = lossAt(draft, weighing, print);
-  const isExplained = lostMg > share.mg && lostMg <= postedMg(print, spool) + SCALE_TOLERANCE_MG;
-  return isExplained ? { ...closed, mg: lostMg } : closed;
 }
 
 /**
@@ -184,12 +182,8 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
   // A finish has been undone, but a weighing since then still includes what the spool had lost.
   const since =
     old?.isRunning === false && print.endedAt === null ? ledger.rows.slice(ledger.rows.indexOf(old)) : [];
-  const weighings = since.flatMap((row) =>
-    row.kind === 'weigh' && !row.includes.some((share) => share.print === print.id) ? row : [],
-  );
-  const lostMg = weighings[0] ? clamp(lossAt(draft, weighings[0], print), 0, beforeMg) : 0;
-  for (const row of weighings)
-    putRow(draft, withShare(row, { print: print.id, mg: lostMg, fraction: 0, isOpen: false }));
+  for (const row of since)
+    if (row.kind === 'weigh') putRow(draft, withShare(row, print.id, { byScale: true }));
   putRow(draft, rowOf(print, mg));
   if (mg > beforeMg) markUsed(draft, spool);
 }

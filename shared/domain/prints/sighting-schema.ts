@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { reportedText } from '../machines/schema.ts';
+import { RunIdentity } from '../printers/connection-schema.ts';
 import { Count, Mg, Parts, Seconds } from '../quantities.ts';
 import { Id } from '../text.ts';
 import { Reading } from './usage-schema.ts';
@@ -33,6 +34,9 @@ export const Sighting = z.object({
    * ended. A witness that was cut off or asleep may be wrong about the time, but not about this.
    */
   order: z.object({ after: z.string(), index: Count }).optional(),
+  /** The print of the run that the witness saw before this one, and the run that it saw next. */
+  previous: Id.nullish(),
+  next: RunIdentity.nullish(),
   /** Whether the history lists no later run. */
   newest: z.boolean().optional(),
   seen: Seen.optional(),

@@ -170,9 +170,8 @@ export function placeWeighings(draft: Draft, print: Print, reading: Reading): vo
     const seenMg = mgOn(usage, row.spool);
     const isTimely = isSameMoment(track?.seenAt ?? Infinity, row.at);
     const now = isTimely ? { mg: seenMg, fraction: fractionOf(reading) } : { mg: Math.min(seenMg, share.mg) };
-    const placed = { ...share, ...now, isOpen: false };
-    putRow(draft, withShare(row, placed));
-    countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', placed.mg);
+    putRow(draft, withShare(row, print.id, now));
+    countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', now.mg);
   }
 }
 

@@ -59,6 +59,7 @@ function matchOn(draft: Draft, printer: Id): void {
     const next = { ...row, mg: leftMg, ...(row.report && { report: { ...row.report, claims } }) };
     if (!settled.has(row) && !isSameValue(next, row)) putRow(draft, next);
   }
+  for (const entry of entries) if (entry.leftMg > 0) includeLate(draft, entry, runs);
   for (const run of runs) {
     const early = entries.filter(({ from, claims }) => from < run.start && mgFor(claims, run) > 0);
     for (const spool of distinct(early.map((one) => one.spool))) includeEarly(draft, run, spool, early);
@@ -69,17 +70,27 @@ function matchOn(draft: Draft, printer: Id): void {
 const mgFor = (claims: Report['claims'], run: Run) =>
   claims.find(({ print }) => print === run.print.id)?.mg ?? 0;
 
-/** A weighing includes what had been reported of a print whose start was recorded only after it. */
+/** A weighing includes what had been reported of a print whose start a person recorded only after it. */
 function includeEarly(draft: Draft, run: Run, spool: Id, entries: readonly Entry[]): void {
   // Unless its reports went on, the earlier ones may as well have been another print's.
-  if (run.lastReport === null) return;
+  if (run.lastReport === null || run.print.run !== null) return;
   for (const row of ledgerOf(draft, spool)?.rows ?? []) {
     if (row.kind !== 'weigh' || row.position > run.start) continue;
     const before = entries.filter((one) => one.spool === spool && one.from < row.position);
     const mg = sum(before.map(({ claims }) => mgFor(claims, run)));
-    const share = { print: run.print.id, mg, fraction: 0, isOpen: false };
-    if (mg > (row.includes.find(({ print }) => print === share.print)?.mg ?? 0))
-      putRow(draft, withShare(row, share));
+    const { id } = run.print;
+    if (mg > (row.includes.find(({ print }) => print === id)?.mg ?? 0))
+      putRow(draft, withShare(row, id, { mg }));
+  }
+}
+
+/** What is left of a backlog may be as old as its first print, and so part of any weighing since then. */
+function includeLate(draft: Draft, entry: Entry, runs: readonly Run[]): void {
+  const since = runs.find((run) => mgFor(entry.claims, run) > 0)?.end ?? Infinity;
+  for (const row of ledgerOf(draft, entry.spool)?.rows ?? []) {
+    if (row.kind !== 'weigh' || row.position < since || row.position > entry.from) continue;
+    if (!row.includes.some(({ print }) => print === entry.row.id))
+      putRow(draft, withShare(row, entry.row.id, { byScale: true }));
   }
 }
 

@@ -363,6 +363,14 @@ describe('a connected printer', () => {
     expect(used()).toEqual([110, 0]);
   });
 
+  it('counts what is left of a backlog once if the spool was weighed before it came', () => {
+    const { find, report, used, shop } = connected();
+    find(figure(100)).advance(HOUR_MS);
+    shop.do({ type: 'spool.weigh', id: 'S1', remainingMg: 860 * G }).advance(HOUR_MS);
+    report('S1', 140);
+    expect(used()).toEqual([140, 0]);
+  });
+
   it("deducts another client's weight exactly, unless it is that of the last print", () => {
     const { find, reportWeight, used } = connected(false);
     find(figure(100));
