@@ -74,12 +74,17 @@ const IMPLIED_MAKERS = [
 /**
  * Different models that print each other's files, by `compatible_machine` in Bambu Studio's printer definitions and
  * the compatibility groups in Prusa's firmware. An MK4S needs a compatibility mode for an MK4's file, so it is left out.
+ * Creality's families have one build volume and one kind of extruder, and Cura has no profile for some of their members.
  */
 const COMPATIBLE = [
   { maker: 'bambu', keys: ['x1', 'x1c', 'x1e', 'p1p', 'p1s'] },
   { maker: 'bambu', keys: ['h2d', 'h2dpro'] },
   { maker: 'prusa', keys: ['mk4', 'mk39'] },
   { maker: 'prusa', keys: ['mk4s', 'mk39s'] },
+  { maker: 'creality', keys: ['ender3', 'ender3pro', 'ender3neo', 'ender3v2', 'ender3v2neo'] },
+  { maker: 'creality', keys: ['ender3s1', 'ender3s1pro'] },
+  { maker: 'creality', keys: ['ender5', 'ender5pro'] },
+  { maker: 'creality', keys: ['cr10', 'cr10s', 'cr10v2'] },
 ];
 
 /** All but `key` are undefined if the name does not state them. */
