@@ -15,7 +15,15 @@ const files = existsSync(CASES) ? readdirSync(CASES, { recursive: true, encoding
 const names = files.filter((name) => name.endsWith('.case.json'));
 
 /** The cases in `open/` that pass by now. The others there describe known faults, and are expected to fail. */
-const FIXED: readonly string[] = ['end-macro', 'looped', 'push-below-top', 'spool-weight', 'two-models'];
+const FIXED: readonly string[] = [
+  'change-by-hand',
+  'end-macro',
+  'ender-3-v2',
+  'looped',
+  'push-below-top',
+  'spool-weight',
+  'two-models',
+];
 const isOpen = (name: string) =>
   name.startsWith(`open${sep}`) && !FIXED.includes(basename(name, '.case.json'));
 

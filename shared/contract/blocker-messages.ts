@@ -176,7 +176,7 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'unlinked':
       return t(`blockers.fixes.${blocker.code}`, { slot: blocker.slot });
     case 'model':
-      return t(blocker.has === null ? 'blockers.fixes.sliceForShop' : 'blockers.fixes.slice');
+      return t(blocker.has === null ? 'blockers.fixes.sliceForShop' : 'blockers.fixes.model');
     case 'changer':
     case 'missingTool':
     case 'slots':
@@ -195,6 +195,8 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
     case 'runsOut':
     case 'sharedSpool':
       return t('blockers.fixes.otherSpool');
+    case 'changeByHand':
+      return t('blockers.fixes.unknownModel');
     case 'busy':
     case 'inUse':
     case 'settling':

@@ -50,6 +50,7 @@ export const MappedMaterial = z.object({
     .array(z.object({ spool: z.string(), plannedMg: z.int() }))
     .readonly()
     .meta({ description: 'The spools that supply the rest if `spool` runs out.' }),
+  byHand: z.literal(true).optional().meta({ description: 'A person loads it when the print pauses.' }),
 });
 
 /** The response of `GET /api/v2/jobs/:id/preflight`. */

@@ -1,6 +1,7 @@
 /** Which spool a person is about to replace, worked out from the records and the printer's report. */
 import type { Print, Printer, Shop } from '../domain/model.ts';
 import { currentPrintId } from '../domain/printers/spool-change.ts';
+import { spoolsInTurn } from '../domain/prints/schema.ts';
 import type { Id } from '../domain/text.ts';
 import type { PrinterStatus } from './printer-status.ts';
 
@@ -52,6 +53,8 @@ function isUnused(shop: Records, print: Print, status: Status | undefined, slot:
 
 /** A spool that has fed from the slot, and that the printer's sensor or another spool's tag has unloaded. */
 function unrecordedRemoval(shop: Records, print: Print, slot: number): Id | undefined {
+  // Such a print's other spools are on the shelf by plan.
+  if (spoolsInTurn(print).length > 0) return undefined;
   const uses = [...(print.reading?.usage ?? []), ...(print.outside === null ? print.materials : [])];
   return uses
     .flatMap((use) => (use.slot === slot ? (shop.spools.get(use.spool ?? '') ?? []) : []))

@@ -278,6 +278,8 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>, printers: readonly Pr
   return (tools: readonly ToolNeed[]): Need[] => {
     const needs: Need[] = [];
     for (const sample of tools) {
+      // Nothing has to be loaded for it before the start.
+      if (sample.byHand) continue;
       const { entry, slots } = sample;
       const requirement = byEntry.get(entry) ?? requirementOf(entry);
       const index = needs.findIndex(

@@ -174,6 +174,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   recordOnly: BY_HAND,
   noFile: BY_HAND,
   stock: BY_HAND,
+  changeByHand: BY_HAND,
   sharedSpool: BY_HAND,
   noPrinter: BY_HAND,
   noJob: BY_HAND,

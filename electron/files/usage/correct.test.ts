@@ -123,3 +123,50 @@ it.each(['corner-bracket.gcode', 'spacer.gcode', 'first-aid-sign.gcode'])(
     });
   },
 );
+
+describe('filament that is changed by hand', () => {
+  /** The order of the tools, for a plate with a layer between each two of the changes. */
+  function order(changes: readonly string[], tools = [0, 1], start = '') {
+    const layer = (n: number) => `;LAYER_CHANGE\nG1 X${10 + n} Y5 Z${n + 1} E100\n`;
+    const scanner = new Scanner();
+    scanner.write(Buffer.from(`M83\n${start}\n${layer(0)}`));
+    changes.forEach((change, n) => scanner.write(Buffer.from(`${change}\n${layer(n + 1)}`)));
+    const filaments = tools.map((tool) => pla({ tool }));
+    const summary: Plate = { index: 1, estimateSeconds: 60, filaments, objectCount: 1, thumbnail: false };
+    return withScan(summary, scanner.finish()).scan?.changedByHand;
+  }
+
+  it.each([
+    'M600\n; MANUAL_TOOL_CHANGE T1',
+    'SWAP_FILAMENT\n; MANUAL_TOOL_CHANGE T1',
+    'M600\nG1 E5\nT1',
+    'T1\nM0 Change the filament',
+    'M601\nT1',
+    'PAUSE\nT1',
+    '@pause\nT1',
+    'M620 S1A\nM400 U1\nT1\nM621 S1A',
+    'M600',
+  ])('is found in %j', (change) => {
+    expect(order([change])).toEqual([0, 1]);
+  });
+
+  it('is listed in the order of first use', () => {
+    expect(order(['M600\nT0', 'M600\nT2', 'M600\nT1'], [0, 1, 2], `${PRIME}T2`)).toEqual([2, 0, 1]);
+    expect(order(['M600', 'M600'], [0, 1, 3])).toEqual([0, 1, 3]);
+  });
+
+  it.each([
+    ['a change without a pause', ['T1']],
+    ['a wait for the moves to end', ['M400\nT1']],
+    ['a pause for a magnet', ['M601', 'T1']],
+    ['one change of two without a pause', ['M600\nT1', 'T0']],
+    ['a change by a macro', ['CHANGE_TOOL TOOL=1']],
+    ['a macro with a similar name', ['PAUSE_HEATER\nT1']],
+  ])('is not found in %s', (_, changes) => {
+    expect(order(changes, [0, 1], 'M0')).toBeUndefined();
+  });
+
+  it('is not found in a plate with one filament', () => {
+    expect(order(['M600'], [0])).toBeUndefined();
+  });
+});

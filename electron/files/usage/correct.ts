@@ -118,9 +118,16 @@ export function withScan(summary: Plate, scan: Scan | null): Plate {
   if (summary.scan !== undefined) return summary;
   const { heightMm = null, repeats = 1, footprint } = scan ?? {};
   const digest = scan && digestOf(summary, scan);
+  const changedByHand = scan?.pauses.changedByHand(summary.filaments.map(({ tool }) => tool));
   const scanned: Plate = {
     ...summary,
-    scan: { heightMm, repeats, ...(footprint && { footprint }), ...(digest && { digest }) },
+    scan: {
+      heightMm,
+      repeats,
+      ...(footprint && { footprint }),
+      ...(digest && { digest }),
+      ...(changedByHand && { changedByHand }),
+    },
   };
   if (heightMm !== null)
     scanned.requiredVolume = { widthMm: null, depthMm: null, ...summary.requiredVolume, heightMm };

@@ -8,6 +8,7 @@ import { checksumOf, extendChecksum } from './checksum.ts';
 import { Deposits, type Shape } from './deposits.ts';
 import type { Drawing } from './drawing.ts';
 import { Head } from './head.ts';
+import { PAUSE_CODES, Pauses } from './pauses.ts';
 import { type Draft, MAX_LAYERS, Recording, renumber } from './recording.ts';
 import { parameters, processedName, secondsOf, sectionOf } from './text.ts';
 
@@ -53,6 +54,8 @@ const SECTION_COMMENTS = [';TYPE:', '; FEATURE:', '; feature ', ';TIME_ELAPSED:'
 /** The comments with which slicers state a plate's printing time. */
 const TIME_COMMENTS = [';TIME:', '; estimated printing time (normal', '; model printing time'];
 const VOLUMES_COMMENT = '; use_volumetric_e = 1';
+/** OrcaSlicer writes this instead of `T` if the filament is changed by hand. */
+const MANUAL_CHANGE = '; MANUAL_TOOL_CHANGE T';
 /** The other lines that matter, besides G, M and T codes. */
 const PREFIXES = [
   ...LAYER_COMMENTS,
@@ -60,6 +63,9 @@ const PREFIXES = [
   ...TIME_COMMENTS,
   VOLUMES_COMMENT,
   ORCA_PROGRAM,
+  MANUAL_CHANGE,
+  'PAUSE',
+  '@pause',
   ';VG1 ',
   ';MESH:',
   ';PRINTING:',
@@ -70,7 +76,7 @@ const PREFIXES = [
   'EXCLUDE_OBJECT_',
   'SET_PRINT_STATS_INFO',
 ];
-const M_CODES = new Set([73, 82, 83, 200, 221, 486, 620, 621, 6211]);
+const M_CODES = new Set([73, 82, 83, 200, 221, 400, 486, 620, 621, 6211, ...PAUSE_CODES]);
 
 const decoder = new TextDecoder();
 
@@ -115,6 +121,7 @@ export type Scan = Readonly<{
   declaresVolumes: boolean;
   objectNames: readonly string[];
   checksum: number;
+  pauses: Pauses;
 }> &
   Shape;
 
@@ -122,6 +129,7 @@ export class Scanner {
   readonly #recording = new Recording();
   readonly #head = new Head();
   readonly #deposits = new Deposits();
+  readonly #pauses = new Pauses();
   readonly #drawing: Drawing | undefined;
   readonly #labelLines = new LabelLines();
   #checksum = 0;
@@ -211,6 +219,7 @@ export class Scanner {
     addTo(commandedMm, firstTool, this.#commandedMm[UNSELECTED] ?? 0);
     return {
       draft: renumber(draft, (tool) => (tool === UNSELECTED ? firstTool : tool)),
+      pauses: this.#pauses,
       commandedMm,
       longestMoveMm: this.#longestMoveMm,
       statedSeconds: this.#statedSeconds,
@@ -309,6 +318,9 @@ export class Scanner {
     const mm = this.#extrude(units * (this.#mmPerUnit[this.#tool] ?? 1), start, end);
     if (!(units > 0) || !travels || this.#isChangingFilament) return;
     this.#deposits.add(this.#head, mm > ROUNDING_MM ? mm : 0, end + 1);
+    // Start and change code may prime the nozzle. Until the first `T` in a layer, tool 0 prints.
+    if (this.#layerComment !== undefined && this.#deposits.section !== 'custom')
+      this.#pauses.print(this.#tool === UNSELECTED ? 0 : this.#tool);
     if (mm > ROUNDING_MM) this.#drawing?.add(this.#head, this.#deposits.section, this.#tool);
   }
 
@@ -346,11 +358,13 @@ export class Scanner {
   #readM(code: number, text: string, offset: number): void {
     if (code === 486) this.#labelLines.add(`M486${text}`);
     // What follows `A` in `M486` is the object's name.
-    const { D, L, P, S, T: tool } = parameters(code === 486 ? text.replace(/A.*/i, '') : text);
+    const { D, L, P, S, T: tool, U } = parameters(code === 486 ? text.replace(/A.*/i, '') : text);
     // Without `T`, a setting applies to every tool, as it does where a changer feeds one extruder.
     const set = (byTool: Float64Array, value: number) =>
       byTool.fill(value, tool, tool === undefined ? undefined : tool + 1);
     if (code === 82 || code === 83) this.#isRelativeE = code === 83;
+    // Bambu Lab pauses with `M400 U1`.
+    else if (PAUSE_CODES.has(code) || (code === 400 && U === 1)) this.#pauses.pause();
     else if ((code === 620 || code === 621) && S !== undefined) this.#isChangingFilament = code === 620;
     else if (code === 6211 && tool !== undefined) this.#changeAndFlush(tool, L ?? 0, offset);
     else if (code === 486 && S !== undefined) this.#label(LABELS.number, S >= 0 ? String(S) : null);
@@ -390,6 +404,8 @@ export class Scanner {
       this.#statedSeconds.push(secondsOf(line));
     else if (line.startsWith(VOLUMES_COMMENT)) this.#declaresVolumes = true;
     else if (line.startsWith(ORCA_PROGRAM)) this.#ignoresCuraLayers = true;
+    else if (line.startsWith(MANUAL_CHANGE)) this.#changeByHand(line, start);
+    else if (/^(?:PAUSE|@pause)\b/.test(line)) this.#pauses.pause();
     else if (line.startsWith('SET_'))
       this.#announceLayer(Number(/CURRENT_LAYER=(\d+)/i.exec(line)?.[1]), start);
     // Bambu Studio's note of a purge that the firmware performs by itself.
@@ -397,6 +413,12 @@ export class Scanner {
     // The Ultimaker 2 always takes volumes.
     else if (line.startsWith(';FLAVOR')) this.#mmPerUnit.fill(1 / crossSection(2.85));
     else this.#readLabel(line);
+  }
+
+  #changeByHand(line: string, offset: number): void {
+    const tool = Number.parseInt(line.slice(MANUAL_CHANGE.length));
+    this.#pauses.pause();
+    if (tool >= 0) this.#selectTool(tool, offset);
   }
 
   #readLayer(line: string, comment: string, offset: number): void {

@@ -8,7 +8,7 @@ import { addTo } from '#shared/lib/maps.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
 
 /** Raise this whenever the same file would get another profile. Stored ones are then computed again. */
-const VERSION = 3;
+const VERSION = 4;
 
 const isSorted = (values: readonly number[]) => values.every((value, n) => value >= (values[n - 1] ?? 0));
 const Places = z.array(z.number().max(1)).refine(isSorted);

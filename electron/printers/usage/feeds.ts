@@ -129,6 +129,9 @@ export function feedsOf(
         spool = filament.spool;
         guessed.add(tool);
       }
+      // Few people record a change by hand, so the slot may still name another colour's spool, or be in doubt.
+      if (plan.inTurn?.length && (spool === null || plan.inTurn.includes(spool)))
+        spool = filament.spool || null;
       // The tube holds little, so a print that went on unwatched from an empty slot was probably given another spool.
       const isEmpty = stretches[index]?.spools[(slot ?? 0) - 1] === EMPTY;
       if (track.hasGap && isEmpty && !isPoint(stretches[index])) guessed.add(tool);

@@ -3,6 +3,7 @@ import { USUAL_DIAMETER_UM } from '#shared/domain/filaments/schema.ts';
 import type { Plate, PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity, weightOf } from '#shared/domain/files/weight.ts';
 import type { Filament, LiveState, Print } from '#shared/domain/model.ts';
+import { spoolsInTurn } from '#shared/domain/prints/schema.ts';
 import type { FileDetails } from '#shared/domain/prints/sighting-schema.ts';
 import { MAX_MG, Parts, Seconds } from '#shared/domain/quantities.ts';
 import { extrudedMm, type UsageProfile } from '../../files/usage/profile.ts';
@@ -27,6 +28,8 @@ export type Plan = Readonly<{
   plateIndex: number | null;
   /** Whether the plan comes from a file that may not be the one that was printed. */
   isGuess: boolean;
+  /** The result of `spoolsInTurn` for a job's print. */
+  inTurn?: readonly string[];
 }>;
 
 export const NO_PLAN: Plan = {
@@ -106,6 +109,7 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
     fileId,
     plateIndex,
     isGuess: print.attempt === null,
+    inTurn: spoolsInTurn(print),
     objects: profile?.objects.length || (plate?.objectCount ?? null),
     estimateSeconds: print.estimateSeconds ?? shop.jobs.get(print.job ?? '')?.estimateSeconds ?? null,
   };

@@ -91,6 +91,7 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
   const hasChoice = factsOf(shop).keepsSpools || shop.printers.get(printer)?.slots !== 1;
   const isUncertain =
     mustLoad ||
+    spools.some(({ byHand }) => byHand) ||
     manual.some(({ code }) => code === 'sharedSpool' || (code === 'unlinked' && hasChoice)) ||
     (spools.length > 1 && (changes > 0 || otherColours > 0));
   return {

@@ -4,7 +4,7 @@ import { colourMatches } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { likelySpools, reportedContent } from '#shared/domain/machines/slot-states.ts';
-import { currentPrintId } from '#shared/domain/printers/spool-change.ts';
+import { currentPrintId, isInTurn } from '#shared/domain/printers/spool-change.ts';
 import { countedMg } from '#shared/domain/prints/usage.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { formatNumberInput } from '../../components/forms/format-input.ts';
@@ -25,8 +25,9 @@ function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | und
   const wanted =
     reportedContent(tray) ??
     shop.jobs.get(live.print?.job ?? '')?.materials.find(({ tool }) => tool === materials[0]?.tool);
+  const isPlanned = (id: string) => id === next || isInTurn(live.print, id);
   const spools = withFilaments(shop).filter(({ spool }) =>
-    spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || spool.id === next),
+    spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || isPlanned(spool.id)),
   );
   const [likely] = tray && !like ? likelySpools(tray, spools) : [];
   const wish: Wish = {
@@ -73,7 +74,16 @@ export function changeValues(
     currentPrintId(printer) !== null && !feed.isFresh && (faults.includes('runout') || isPlanned);
   const isEmpty = feed.from !== null && (hasRunOut || shop.spools.get(feed.from)?.remainingMg === 0);
   const isRefed = !isEmpty && status?.state === 'paused' && (feed.isFresh || faults.includes('filament'));
-  const { wish, ranked } = rank(shop, live, feed, suggested, isRefed);
+  const nextColour = print?.materials.find(
+    ({ byHand, spool }) => byHand && !print.spoolChanges.some(({ to }) => to === spool),
+  );
+  const { wish, ranked } = rank(
+    shop,
+    live,
+    feed,
+    suggested ?? (isEmpty ? undefined : nextColour?.spool),
+    isRefed,
+  );
   const job = shop.jobs.get(print?.job ?? '');
   const usedMg = materials.reduce((sum, material) => {
     if (material.next.length > 0) return sum + countedMg(material) + material.plannedMg;
@@ -94,7 +104,7 @@ export function mismatchOf(shop: Shop, live: LivePrinter, feed: Feed, spool: str
   const old = filamentOf(feed.from);
   const chosen = filamentOf(spool);
   const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;
-  if (!old || !chosen || !isUsed || old.id === chosen.id) return null;
+  if (!old || !chosen || !isUsed || old.id === chosen.id || isInTurn(live.print, spool)) return null;
   if (familyOf(old) !== familyOf(chosen))
     return { kind: 'material', has: chosen.material, wants: old.material };
   return colourMatches(old.colour, chosen) ? null : { kind: 'colour', has: chosen.colour, wants: old.colour };

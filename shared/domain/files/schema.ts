@@ -56,6 +56,8 @@ export const PlateScan = z.strictObject({
    * Absent if the moves could not be read, and then the plate equals no other.
    */
   digest: Sha256.optional(),
+  /** Present if the program pauses at every change of filament: its tools, in the order of first use. */
+  changedByHand: z.array(PlateFilament.shape.tool).max(MAX_TOOLS).optional(),
 });
 export type PlateScan = z.output<typeof PlateScan>;
 

@@ -34,6 +34,7 @@ const MANUAL = new Set<BlockerCode>([
   'settling',
   'unknownModel',
   'unscanned',
+  'changeByHand',
   'sharedSpool',
   'unlinked',
 ]);

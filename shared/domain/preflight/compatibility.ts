@@ -104,6 +104,7 @@ function toolBlockers({ plate, tools, isFixed, isSent }: Requirements, slots: nu
   if (isSent && unlisted) return [{ code: 'unlistedTool', tool: unlisted.tool }];
   const missing = tools.find(({ entry }) => entry.tool >= slots);
   if (isFixed && missing) return [{ code: 'missingTool', tool: missing.entry.tool, slots }];
+  if (tools.some(({ byHand }) => byHand)) return [{ code: 'changeByHand' }];
   return tools.length > slots ? [{ code: 'slots', wants: tools.length, has: slots }] : [];
 }
 

@@ -29,6 +29,8 @@ export type MappedMaterial = Readonly<{
   plannedMg: number;
   /** The spools that supply the rest, if `spool` will run out. */
   next: readonly SpoolReservation[];
+  /** A person puts it into `slot` when the print pauses. */
+  byHand?: true;
 }>;
 
 export type Mapping = Readonly<{
@@ -99,7 +101,7 @@ class Mapper {
 
   complete(): Mapping {
     const { tools, variant, isFixed } = this.#requirements;
-    for (const need of tools) this.#accept(this.#asStarted(need) ?? this.#asChosen(need));
+    for (const need of tools) if (!need.byHand) this.#accept(this.#asStarted(need) ?? this.#asChosen(need));
     let isShort = false;
     if (this.#accepted.length < tools.length) {
       isShort = !this.#facts.allocation.coversNextCopy(this.#job);
@@ -107,7 +109,8 @@ class Mapper {
       const hasStock = !isShort || variant.materials !== this.#job.materials;
       if (hasStock && !isFixed) this.#mapLoaded();
       for (const need of this.#unmapped())
-        this.#accept(this.#bestOption(need, hasStock) ?? this.#fromBlank(need));
+        if (!need.byHand) this.#accept(this.#bestOption(need, hasStock) ?? this.#fromBlank(need));
+      for (const need of tools) if (need.byHand) this.#accept(this.#forLater(need, hasStock));
     }
     return this.#result(isShort);
   }
@@ -136,6 +139,18 @@ class Mapper {
     const found = this.#facts.finder.get(choice?.spool ?? (slot ? null : need.entry.spool));
     if (found === undefined) return slot && this.#place(this.#checker.fromSlot(need, slot));
     return this.#place(this.#checker.fromSpool(need, found), slot);
+  }
+
+  /** Finds the spool that a person will load during the print. One that has no record will do too. */
+  #forLater(need: ToolNeed, hasStock: boolean): Option {
+    const { tool, spool } = need.entry;
+    const { chosen, print } = this.#options;
+    const choice = (print?.materials ?? chosen)?.find((one) => one.tool === tool);
+    const found = this.#facts.finder.get(choice?.spool ?? spool);
+    const offered = print ? [] : this.#inShop(need);
+    const option = found ? this.#checker.fromSpool(need, found) : this.#bestOf(need, offered);
+    const blockers: Blocker[] = hasStock || print ? [] : [{ code: 'noSpool' }];
+    return { need, content: null, parts: [], blockers, ...option, slot: undefined };
   }
 
   /**
@@ -359,7 +374,7 @@ class Mapper {
         if (!isExplained || 'has' in blocker) blockers.push(blocker);
       }
       if (option && this.#isShared(option)) blockers.push({ code: 'sharedSpool' });
-      if (slot === undefined || loadInto !== undefined) toLoad.add(first?.spool.id ?? tool);
+      if (!need.byHand && (slot === undefined || loadInto !== undefined)) toLoad.add(first?.spool.id ?? tool);
       if (colour !== null && !colourRequired && content && !hasColour(colour, content)) otherColours += 1;
       return {
         tool,
@@ -369,6 +384,7 @@ class Mapper {
         loadInto: loadInto?.slot ?? null,
         plannedMg: first?.mg ?? 0,
         next: rest.map(({ spool, mg }) => ({ spool: spool.id, plannedMg: mg })),
+        ...(need.byHand && { slot: 1, byHand: true }),
       };
     });
     const shortfalls = isLacking ? this.#facts.allocation.shortfalls(this.#job) : [];

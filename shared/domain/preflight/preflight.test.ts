@@ -82,6 +82,77 @@ const ams = (...trays: readonly Partial<TrayFacts>[]): Partial<Machine> => ({
   trays: trays.map((facts, index) => tray(index + 1, { loaded: true, material: 'PLA', ...facts })),
 });
 
+describe('filament that is changed by hand', () => {
+  const RED = { colour: 'Red', hex: '#ff0000' };
+  const byHand = (changedByHand: number[], setup: Setup = {}) =>
+    shopWith({
+      record: { slots: 1 },
+      tools: [BLACK, WHITE, RED].slice(0, changedByHand.length).map(({ hex }) => ({ colourHex: hex })),
+      plate: { scan: { heightMm: null, repeats: 1, changedByHand } },
+      ...setup,
+    });
+  const reserved = (shop: ShopFixture, ...ids: string[]) => ids.map((id) => shop.spool(id).printingMg);
+
+  it.each([{}, null, ams({ external: true })])('promises each spool to a start by hand (%j)', (machine) => {
+    const shop = byHand([0, 1, 2], { machine }).do(spool('W', {}, WHITE), spool('R', {}, RED));
+    expect(verdict(shop)).toEqual(['manual changeByHand']);
+    expect(dispatch(shop)).toBe(false);
+    expect(start(shop)).toBe('accepted');
+    expect(reserved(shop, 'S1', 'W', 'R')).toEqual([50_000, 50_000, 50_000]);
+    expect(shop.printer('P').loaded).toEqual(['S1']);
+    expect(verdict(shop, { print: running(shop) })).toEqual(['manual changeByHand']);
+  });
+
+  it('needs the colour that prints first in the slot', () => {
+    const shop = byHand([1, 0]).do(spool('W', {}, WHITE));
+    expect(start(shop)).toMatchObject({ params: { reasons: [{ code: 'colour', has: 'Black' }] } });
+    expect(check(shop, { shelf: true }).mapping).toMatchObject([
+      { spool: 'S1', loadInto: null },
+      { spool: 'W', loadInto: 1 },
+    ]);
+  });
+
+  it('warns if the shop lacks a later colour, and keeps asking for it', () => {
+    const shop = byHand([0, 1]);
+    expect(verdict(shop)).toEqual(['soft shortfall', 'manual changeByHand']);
+    expect(start(shop, { anyway: true })).toBe('accepted');
+    shop.do({ type: 'spool.link', id: 'S1', printer: 'P', slot: 1 });
+    expect(running(shop).materials).toMatchObject([{ spool: 'S1' }, { spool: '' }]);
+    expect(shop.job('J').materials[1]?.colour).toBe('#ffffff');
+  });
+
+  it('starts in a shop without spools, and then forgets what the slot held', () => {
+    const shop = byHand([0, 1], { loaded: [], machine: null });
+    shop.do({ type: 'printer.setFilament', id: 'P', slot: 1, filament: { material: 'PLA', ...BLACK } });
+    expect(start(shop)).toBe('accepted');
+    expect(shop.do({ type: 'job.finish', id: 'J' }).printer('P').stated).toEqual([]);
+  });
+
+  it('takes a spool out of an idle printer, which must not start with it', () => {
+    const shop = byHand([0, 1]).do(printer('Q'), spool('W', {}, WHITE));
+    shop.do({ type: 'spool.move', id: 'W', printer: 'Q', slot: 1 });
+    expect(start(shop)).toBe('accepted');
+    expect(shop.printer('Q').loaded).toEqual([]);
+  });
+
+  it.each([true, false])('charges both spools (change recorded: %s)', (isRecorded) => {
+    const shop = byHand([0, 1], { machine: null }).do(spool('W', {}, WHITE));
+    start(shop);
+    if (isRecorded) shop.do({ type: 'printer.changeSpool', id: 'P', from: 'S1', spool: 'W' });
+    shop.do({ type: 'job.finish', id: 'J' });
+    expect(['S1', 'W'].map((id) => shop.spool(id).remainingMg)).toEqual([950_000, 950_000]);
+    // Otherwise the next print would be white, and booked as black.
+    expect(shop.spool(isRecorded ? 'W' : 'S1')).toMatchObject({
+      slot: 1,
+      doubt: isRecorded ? null : 'changed',
+    });
+  });
+
+  it('is left to a printer that has a slot for each tool', () => {
+    expect(verdict(byHand([0, 1], { record: { slots: 2 }, loaded: [BLACK, WHITE] }))).toEqual([]);
+  });
+});
+
 describe('fixed tools', () => {
   it('never prints PLA from a tool that holds PETG, and names the spool to move', () => {
     const shop = shopWith({ loaded: [{ ...BLACK, material: 'PETG' }, BLACK] });

@@ -59,9 +59,10 @@ export function preflight(
 export const mappedContent =
   (facts: ShopFacts, printer: Printer, { mapping }: Pick<Mapping, 'mapping'>) =>
   (tool: number): Content | null => {
-    const { spool = null, slot } = mapping.find((one) => one.tool === tool) ?? {};
+    const { spool = null, slot, byHand } = mapping.find((one) => one.tool === tool) ?? {};
     const found = facts.finder.get(spool);
-    return found ? contentOf(found.filament) : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);
+    if (found) return contentOf(found.filament);
+    return byHand ? null : (facts.about(printer).slots[(slot ?? 0) - 1]?.content ?? null);
   };
 
 /** `apply` maps by the committed facts, so a slot that has changed matters if either mapping might use it. */

@@ -3,6 +3,7 @@ import type { Plate, PlateFilament } from '../files/schema.ts';
 import type { Variant } from '../jobs/variants.ts';
 import type { JobMaterial, LibraryFile, Printer } from '../model.ts';
 import type { Machine, Nozzle } from '../machines/schema.ts';
+import { slotCount } from '../machines/slot-states.ts';
 
 /** One tool of a plate. `stated` is what the file says about it. */
 export type ToolNeed = Readonly<{
@@ -10,6 +11,8 @@ export type ToolNeed = Readonly<{
   stated: PlateFilament | undefined;
   /** The slots that can feed it through the right nozzle, counted from 1. Null means any. */
   slots: readonly number[] | null;
+  /** A person puts it into the only slot when the print pauses, so no slot feeds it at the start. */
+  byHand?: true;
 }>;
 
 export const canFeed = ({ slots }: Pick<ToolNeed, 'slots'>, { slot }: Readonly<{ slot: number }>): boolean =>
@@ -35,10 +38,13 @@ export function requirementsOf(
   const plate = file?.plates.find(({ index }) => index === variant.plateIndex);
   const isSent = variant.fileId !== null && printer.connection !== null;
   // A job without a file has no tools, and whoever sends a 3MF package from a slicer chooses its slots there.
-  const isFixed = isSent ? machine.toolMapping === 'fixed' : file !== undefined && file.format !== '3mf';
+  const hasOwnSlots = isSent ? machine.toolMapping === 'fixed' : file !== undefined && file.format !== '3mf';
+  const inTurn = slotCount(printer, machine) === 1 ? plate?.scan?.changedByHand : undefined;
+  const isFixed = hasOwnSlots && inTurn === undefined;
   const requirements = { variant, file, plate, isSent, isFixed, tools: [] };
   const tools = variant.materials.map((entry): ToolNeed => {
     const need = { entry, stated: plate?.filaments.find(({ tool }) => tool === entry.tool), slots: null };
+    if (inTurn && entry.tool !== inTurn[0]) return { ...need, slots: [], byHand: true };
     if (isFixed) return { ...need, slots: [entry.tool + 1] };
     return isSent ? { ...need, slots: feedingSlots(requirements, need, machine) } : need;
   });

@@ -59,6 +59,8 @@ export const Blocker = z.discriminatedUnion('code', [
   /** The file uses a tool that the job's materials leave out. */
   of('unlistedTool', { tool: number }),
   of('slots', { wants: number, has: number }),
+  /** The print pauses for a person to change the filament. */
+  of('changeByHand', {}),
   /** `reported` means that the printer says so, and not only its record. */
   of('nozzle', {
     wantsUm: number,

@@ -110,6 +110,7 @@ export const setFilament = command(
 export function reviewSlots(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
     if (table === 'prints' && before === undefined) noteSlots(draft, id);
+    if (table === 'prints' && before?.outcome === 'running') doubtAfterChanges(draft, id);
     const printer = table === 'printers' ? draft.get(table, id) : undefined;
     if (table !== 'printers' || !printer?.stated.length) continue;
     const stated = printer.stated.filter(({ slot }) => {
@@ -120,6 +121,18 @@ export function reviewSlots(draft: Draft): void {
     });
     if (stated.length < printer.stated.length) edit(draft, table, id, { stated });
   }
+}
+
+/** Once a print ends whose filament was changed by hand and not in the records, nobody knows what its slot holds. */
+function doubtAfterChanges(draft: Draft, id: Id): void {
+  const print = draft.get('prints', id);
+  if (print === undefined || print.outcome === 'running') return;
+  const isRecorded = (spool: Id) => print.spoolChanges.some(({ to }) => to === spool);
+  if (!print.materials.some(({ byHand, usedMg, spool }) => byHand && usedMg > 0 && !isRecorded(spool)))
+    return;
+  const linked = spoolIn(draft, print.printer, 1);
+  if (linked) edit(draft, 'spools', linked.id, { doubt: 'changed' });
+  else edit(draft, 'printers', print.printer, { stated: [] });
 }
 
 function noteSlots(draft: Draft, id: Id): void {

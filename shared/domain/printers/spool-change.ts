@@ -6,6 +6,7 @@ import { unassignSpools } from '../jobs/handlers.ts';
 import { releaseWaiting, reserveWaiting, waitingReservations } from '../jobs/reservations.ts';
 import type { Print, Printer, PrintMaterial } from '../model.ts';
 import { continueMaterial, MAX_SPOOL_CHANGES } from './continue-print.ts';
+import { spoolsInTurn } from '../prints/schema.ts';
 import { split } from '../prints/usage.ts';
 import { Mg, Slots } from '../quantities.ts';
 import type { CommandResult } from '../results.ts';
@@ -51,7 +52,9 @@ export const replaceSpool = command(
     if (printer === undefined) return notFound('printers', id);
     const print = draft.get('prints', currentPrintId(printer) ?? '');
     // An outside print has no plan to continue: its printer's owner follows the slots.
-    const materials = print?.outside === null ? print.materials.filter((one) => isFedBy(one, change)) : [];
+    const fed = print?.outside === null ? print.materials.filter((one) => isFedBy(one, change)) : [];
+    // The next colour of the print continues nothing.
+    const materials = isInTurn(print, spool) ? [] : fed;
     const refusal = check(draft, printer, print, materials, change);
     if (refusal !== null) return refusal;
     if (spool === from) {
@@ -84,6 +87,10 @@ export const replaceSpool = command(
 const isFedBy = (material: PrintMaterial, { slot, from }: Change) =>
   material.spool === from || (material.spool === '' && material.slot === slot);
 
+/** Whether the spool is one of the colours that a person loads in turn during the print. */
+export const isInTurn = (print: Print | undefined, spool: Id) =>
+  print !== undefined && spoolsInTurn(print).includes(spool);
+
 function check(
   draft: Draft,
   printer: Printer,
@@ -109,7 +116,9 @@ function check(
     if (occupant !== from && !isUnloaded) return ALREADY_DONE;
   }
   if (spool === from) return null;
-  if (next.printingMg > 0 && !materials.some((one) => one.next.some((planned) => planned.spool === spool)))
+  const isPlanned =
+    isInTurn(print, spool) || materials.some((one) => one.next.some((planned) => planned.spool === spool));
+  if (next.printingMg > 0 && !isPlanned)
     return refuse({ code: 'printing', params: { kind: 'spool', id: spool } });
   const changes = print?.spoolChanges.length ?? 0;
   return changes < MAX_SPOOL_CHANGES

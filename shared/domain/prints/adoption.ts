@@ -19,8 +19,8 @@ function editMaterials(draft: Draft, printer: Id | null, change: (material: Prin
 
 /** A material that has no spool takes the one that is now known to be in its slot. */
 export function adoptSpools(draft: Draft, printer: Id): void {
-  for (const { tool, spool, slot, weightMg } of printOn(draft, printer)?.materials ?? []) {
-    const state = spool === '' ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;
+  for (const { tool, spool, slot, weightMg, byHand } of printOn(draft, printer)?.materials ?? []) {
+    const state = spool === '' && !byHand ? slotsIn(draft, printer)[(slot ?? 0) - 1] : undefined;
     if (state?.linked === undefined || state.inDoubt) continue;
     const adopted = state.linked.spool;
     const plannedMg = clamp(freeOn(adopted), 0, weightMg);

@@ -82,13 +82,13 @@ function materialWithoutSpool(
   return slotsIn(draft, printer)[(slot ?? 0) - 1]?.unrecorded?.material ?? wanted?.material ?? '';
 }
 
-const UNPLANNED = { spool: '', slot: null, weightMg: 0 };
+const UNPLANNED = { spool: '', slot: null, weightMg: 0, byHand: undefined };
 
 /** Converts the figures to materials, one for each tool. A tool that used nothing keeps its planned spool. */
 function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure[]): PrintMaterial[] {
   const tools = distinct([...planned, ...usage].map(({ tool }) => tool)).sort((a, b) => a - b);
   return tools.map((tool) => {
-    const { weightMg, ...plan } = planned.find((one) => one.tool === tool) ?? UNPLANNED;
+    const { weightMg, byHand, ...plan } = planned.find((one) => one.tool === tool) ?? UNPLANNED;
     const figures = usage.filter((one) => one.tool === tool);
     const { spool, slot } = figures.at(-1) ?? plan;
     return {
@@ -99,6 +99,7 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
       plannedMg: 0,
       usedMg: sumBy(figures, 'usedMg'),
       next: [],
+      ...(byHand && { byHand }),
       earlier: figures.slice(0, -1).map((one) => ({ spool: one.spool ?? '', usedMg: one.usedMg })),
     };
   });

@@ -34,6 +34,7 @@ const PrintMaterial = z.strictObject({
   usedMg: Count.meta({ description: 'Deducted so far from `spool` and the earlier spools.' }),
   earlier: z.array(SpoolUsage).readonly().meta({ description: 'Spools that were replaced or ran out.' }),
   next: z.array(SpoolReservation).readonly().meta({ description: 'Reserved for when `spool` runs out.' }),
+  byHand: z.literal(true).optional().meta({ description: 'A person loads it when the print pauses.' }),
 });
 export type PrintMaterial = Readonly<z.output<typeof PrintMaterial>>;
 
@@ -232,6 +233,10 @@ export type AttemptedPrint = Print & Readonly<{ job: string; attempt: Attempt }>
 
 export const hasLiveAttempt = (print: Print | undefined): print is AttemptedPrint =>
   print?.outcome === 'running' && print.attempt !== null;
+
+/** The spools that a person loads in turn during a print, including the first. Empty for any other print. */
+export const spoolsInTurn = ({ materials }: Pick<Print, 'materials'>): readonly string[] =>
+  materials.some(({ byHand }) => byHand) ? materials.map(({ spool }) => spool) : [];
 
 /** What a running print reserves. A spool can appear more than once. */
 export const reservationsOf = ({ materials }: Pick<Print, 'materials'>): readonly SpoolReservation[] =>

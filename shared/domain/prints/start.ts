@@ -218,14 +218,19 @@ function mountSpools(
       unload(draft, draft.get('printers', printer.id)?.loaded[loadInto - 1] ?? '', '');
       load(draft, spool.id, printer.id, loadInto);
     }
+    // Another printer must not start with a spool that is about to be fetched.
+    const isIdleElsewhere = spool?.printer && spool.printer !== printer.id && spool.printingMg === 0;
+    if (mapped.byHand && isIdleElsewhere) unload(draft, spool.id, '');
     return { ...mapped, spool: mapped.spool ?? '', usedMg: 0, earlier: [] };
   });
-  const current = materials.map(({ spool }) => spool);
+  const current = materials.flatMap(({ spool, byHand }) => (byHand ? [] : spool));
   // A spool that is only needed after a run-out gives up its slot as a last resort.
   for (const keep of [reservationsOf({ materials }).map(({ spool }) => spool), current])
     for (const spool of current) mount(draft, spool, printer.id, keep);
   return materials.map((material) =>
-    material.spool === '' ? material : { ...material, slot: slotOf(draft, material.spool, printer.id) },
+    material.spool === '' || material.byHand
+      ? material
+      : { ...material, slot: slotOf(draft, material.spool, printer.id) },
   );
 }
 

@@ -25,6 +25,7 @@ export const materials: Translation<typeof english> = {
   noSpool: 'Keine Spule',
   emptySlot: 'Leer',
   unknown: 'Unbekanntes Filament',
+  loadAtPause: 'Einlegen, wenn der Druck pausiert',
   loadFirst: 'Zuerst einlegen',
   runsOut: '{{spool}} ist nach {{weight}} leer; der Druck geht mit {{next}} weiter.',
   unknownSpool: 'unbekannter Spule',

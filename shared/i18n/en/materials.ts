@@ -23,6 +23,7 @@ export const materials = {
   noSpool: 'No spool',
   emptySlot: 'Empty',
   unknown: 'Unknown filament',
+  loadAtPause: 'Load it when the print pauses',
   loadFirst: 'Load it first',
   runsOut: '{{spool}} runs out after {{weight}}; the print continues on {{next}}.',
   unknownSpool: 'an unknown spool',

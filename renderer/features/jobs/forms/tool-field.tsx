@@ -91,10 +91,10 @@ export function ToolField({ printer, plan, need }: ToolFieldProps) {
 type MappedFilamentProps = Readonly<{ mapped: MappedMaterial; slots: readonly SlotState[] }>;
 
 /** The spool that a tool gets, or else what the printer says about its slot. */
-export function MappedFilament({ mapped: { spool, slot }, slots }: MappedFilamentProps) {
+export function MappedFilament({ mapped: { spool, slot, byHand }, slots }: MappedFilamentProps) {
   const translator = useTranslator();
   if (spool !== null) return <SpoolLabel id={spool} />;
-  const state = slots[(slot ?? 0) - 1];
+  const state = byHand ? undefined : slots[(slot ?? 0) - 1];
   if (state === undefined) return <span className="muted">{translator.t('materials.noSpool')}</span>;
   return (
     <span className="product">
@@ -123,6 +123,7 @@ function formatPlace(
   need: ToolNeed,
   mapped: MappedMaterial,
 ): string {
+  if (mapped.byHand) return t('materials.loadAtPause');
   const labelOf = (slot: number | null | undefined) => slots[(slot ?? 0) - 1]?.label;
   const from = labelOf(mapped.slot);
   const slot = labelOf(mapped.loadInto);
