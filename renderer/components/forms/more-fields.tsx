@@ -8,15 +8,16 @@ type MoreFieldsProps = Readonly<{
   /** Names of the contained fields. The section expands if one is invalid. */
   names: readonly string[];
   label?: string;
+  startsOpen?: boolean;
   children: ReactNode;
 }>;
 
 /** Collapsible section for rarely changed fields. */
-export function MoreFields({ names, label, children }: MoreFieldsProps) {
+export function MoreFields({ names, label, startsOpen = false, children }: MoreFieldsProps) {
   const { t } = useTranslator();
   // Start expanded if the draft has input for any of these fields.
-  const [open, setOpen] = useState(() =>
-    names.some((name) => name in (useUiStore.getState().draft?.values ?? {})),
+  const [open, setOpen] = useState(
+    () => startsOpen || names.some((name) => name in (useUiStore.getState().draft?.values ?? {})),
   );
   const { formState, setFocus } = useFormContext<Record<string, string>>();
   const invalidField = names.find((name) => formState.errors[name] !== undefined);

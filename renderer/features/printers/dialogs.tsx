@@ -9,7 +9,7 @@ import { AddPrinter, EditPrinter } from './printer-forms.tsx';
 
 export const PRINTER_DIALOGS = {
   'printer.create': dialog(AddPrinter, {}),
-  'printer.edit': recordDialog('printer', EditPrinter),
+  'printer.edit': recordDialog('printer', EditPrinter, { expanded: z.boolean().optional() }),
   'printer.connect': recordDialog('printer', ConnectPrinter, { url: z.string().optional() }),
   'printer.disconnect': dialog(DisconnectPrinter, BY_ID),
   'printer.importHistory': recordDialog('printer', ImportHistory),

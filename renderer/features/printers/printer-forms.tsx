@@ -63,7 +63,7 @@ export function AddPrinter() {
   );
 }
 
-export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
+export function EditPrinter({ printer, expanded }: Readonly<{ printer: Printer; expanded?: boolean }>) {
   const { t } = useTranslator();
   const { printerEdit, decimal } = useSchemas();
   const { id } = printer;
@@ -79,7 +79,7 @@ export function EditPrinter({ printer }: Readonly<{ printer: Printer }>) {
       <ModelFields />
       <TextField name="name" label={t('forms.fields.name')} hint={t('forms.printer.nameHint')} />
       <TextField name="note" label={t('forms.fields.note')} />
-      <CapabilityFields />
+      <CapabilityFields startsOpen={expanded} />
     </CommandForm>
   );
 }
@@ -100,11 +100,11 @@ const CAPABILITY_FIELDS = [
 ];
 
 /** Printer capabilities, used to match jobs to printers, and its running costs. */
-function CapabilityFields() {
+function CapabilityFields({ startsOpen }: Readonly<{ startsOpen?: boolean }>) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   return (
-    <MoreFields names={CAPABILITY_FIELDS}>
+    <MoreFields names={CAPABILITY_FIELDS} startsOpen={startsOpen}>
       <TextField name="slots" label={t('forms.fields.slots')} width={3} numeric />
       <TextField
         name="nozzlesUm"

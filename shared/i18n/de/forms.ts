@@ -308,6 +308,7 @@ export const forms: Translation<typeof english> = {
       loadFirst_other: 'Erst {{count}} Spulen einlegen',
       linkFirst_one: 'Die eingelegte Spule zuordnen',
       linkFirst_other: 'Die {{count}} eingelegten Spulen zuordnen',
+      editPrinter: 'Drucker bearbeiten…',
       asLoaded: 'Eingelegtes verwenden',
       loaded_one: 'Spule eingelegt, {{action}}',
       loaded_other: 'Spulen eingelegt, {{action}}',

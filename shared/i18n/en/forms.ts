@@ -310,6 +310,7 @@ export const forms = {
       loadFirst_other: 'Load {{count}} spools first',
       linkFirst_one: 'Link the spool that is loaded',
       linkFirst_other: 'Link the {{count}} spools that are loaded',
+      editPrinter: 'Edit the printer…',
       asLoaded: 'Use what is loaded',
       loaded_one: 'Spool is loaded, {{action}}',
       loaded_other: 'Spools are loaded, {{action}}',

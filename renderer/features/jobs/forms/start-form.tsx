@@ -9,6 +9,7 @@ import type { Variant } from '#shared/domain/jobs/variants.ts';
 import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Id } from '#shared/domain/text.ts';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { CheckboxField, SelectField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
@@ -113,6 +114,13 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
           blocking={false}
         />
       </div>
+      {blockers.some(({ code }) => code === 'model') && (
+        <p>
+          <DialogButton needs="printer.edit" dialog={{ form: 'printer.edit', id: printer, expanded: true }}>
+            {t('forms.job.start.editPrinter')}
+          </DialogButton>
+        </p>
+      )}
       {blockers.length === 0 && isSubstitute(job, warnings) && (
         <>
           <p className="material-note hint">{t('jobs.substitute.toStock')}</p>
