@@ -184,6 +184,10 @@ export const ITEM_SCHEMAS = [
       }),
     ),
   }),
+  item('colour', ['allowAnyColour'], 'Jobs wait for their file’s colour, which the shop does not keep.', {
+    ...Content.shape,
+    jobs: z.array(Named),
+  }),
   item('approval', ['approve'], 'A job waits for approval.', { customer: z.string() }),
   item('folder', ['openSettings'], 'Nothing is taken from a watched folder.', {
     path: z.string(),

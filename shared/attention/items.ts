@@ -2,6 +2,7 @@
 import type { Health } from '../contract/health.ts';
 import type { PrinterStatus } from '../contract/printer-status.ts';
 import type { Permission } from '../domain/access/permissions.ts';
+import { keepsSpools } from '../domain/jobs/allocation.ts';
 import type { Shop } from '../domain/model.ts';
 import { byId } from '../domain/text.ts';
 import { compareNatural } from '../lib/strings.ts';
@@ -48,8 +49,15 @@ const worstFirst = (a: AttentionItem, b: AttentionItem) =>
 /** Returns everything that needs a person, worst first. */
 export function attentionItems(input: AttentionInput): AttentionItem[] {
   const { shop, statuses, health, now, plan = {}, allows = () => true } = input;
+  const asked = new Set(plan.stock?.colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
+  // The question about a colour stands for the printers that wait for it. Only a shop without spool records may have some to load.
+  const isAsked = (item: AttentionItem) =>
+    item.kind === 'waiting' &&
+    asked.has(item.job.id) &&
+    ['reorder', 'changeSpool'].includes(item.action) &&
+    keepsSpools(shop);
   return [
-    ...printerItems(shop, statuses, plan.agenda, now),
+    ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item)),
     ...queueItems(shop, plan),
     ...folderItems(shop, health),
     ...orderItems(shop, plan),

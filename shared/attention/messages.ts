@@ -167,6 +167,13 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
         t('attention.titles.slots'),
         item.slots.map((slot) => formatSlot(translator, slot)).join(' · '),
       ];
+    case 'colour': {
+      const jobs = formatNames(translator, distinct(namesOf(item.jobs)));
+      return [
+        t('attention.titles.colour'),
+        t('attention.noColour', { wants: formatMaterial(translator, item), jobs }),
+      ];
+    }
     case 'approval':
       return [t('attention.titles.approval'), item.customer];
     case 'folder':
@@ -301,6 +308,7 @@ function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [st
 export const needsFullDetail = (item: AttentionItem | null): boolean =>
   item?.kind === 'waiting' ||
   item?.kind === 'held' ||
+  item?.kind === 'colour' ||
   item?.kind === 'samePart' ||
   (item?.kind === 'plate' && (item.obstacle !== null || item.noFilament));
 

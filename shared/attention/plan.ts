@@ -4,9 +4,11 @@ import type { PlanInput } from '../dispatch/model.ts';
 import type { JobOutlooks } from '../dispatch/order-outlook.ts';
 import { productName } from '../contract/refusal-messages.ts';
 import { shortagesOf, stockOf } from '../domain/spools/stock.ts';
+import { colourItems } from './colours.ts';
 import type { ItemOf } from './item.ts';
 
-type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'>;
+type LowStock = Pick<ItemOf<'stock'>, 'filaments' | 'shortages'> &
+  Readonly<{ colours: readonly ItemOf<'colour'>[] }>;
 
 /** The part of a forecast that says which jobs and orders are late. */
 export type Lateness = JobOutlooks & Pick<Forecast, 'late'>;
@@ -19,11 +21,16 @@ export type AttentionPlan = Readonly<{
 }>;
 
 export function lowStock(shop: PlanInput['shop']): LowStock {
+  const colours = colourItems(shop);
+  const asked = new Set(colours.flatMap(({ jobs }) => jobs.map(({ id }) => id)));
   return {
+    colours,
     filaments: stockOf(shop)
       .filter(({ filament, missingMg, shortMg }) => !filament.retired && shortMg === 0 && missingMg > 0)
       .map(({ filament }) => ({ id: filament.id, name: productName(filament) })),
-    shortages: shortagesOf(shop).map(({ material, colour }) => ({ material, colour })),
+    shortages: shortagesOf(shop)
+      .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => asked.has(id)))
+      .map(({ material, colour }) => ({ material, colour })),
   };
 }
 

@@ -32,6 +32,7 @@ export function queueItems(shop: Shop, plan: AttentionPlan): AttentionItem[] {
     ...[...(plan.agenda?.held ?? [])].flatMap(([printer, job]) => heldItem(shop, printer, job)),
     // The count is that of the filter on Jobs, so it includes the jobs with an item of their own.
     ...group('held', 'notice', held.some(({ id }) => !wanted.has(id)) ? held.map(({ id }) => id) : []),
+    ...(plan.stock?.colours ?? []),
     ...stockItems(plan),
     ...(hasPrinters ? settingsItems(shop) : []),
   ];
@@ -53,9 +54,9 @@ function heldItem(shop: Shop, printerId: string, jobId: string): AttentionItem |
 
 function stockItems({ stock }: AttentionPlan): AttentionItem[] {
   if (!stock || stock.filaments.length + stock.shortages.length === 0) return [];
-  return [
-    { ...about('stock', stock.shortages.length > 0 ? 'task' : 'notice', SHOP), action: 'reorder', ...stock },
-  ];
+  const { filaments, shortages } = stock;
+  const severity = shortages.length > 0 ? 'task' : 'notice';
+  return [{ ...about('stock', severity, SHOP), action: 'reorder', filaments, shortages }];
 }
 
 function settingsItems(shop: Shop): AttentionItem[] {

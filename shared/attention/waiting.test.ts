@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '../contract/printer-status.ts';
 import type { PlanInput } from '../dispatch/model.ts';
+import type { Plate } from '../domain/files/schema.ts';
 import { drain } from '../domain/steps.ts';
 import { clearPlate, connect, fileJob, nozzle, reportsOf, tray } from '../domain/testing/connected.ts';
 import { automaticShop, dispatch, endAs } from '../domain/testing/dispatch.ts';
@@ -53,6 +54,55 @@ const PASSING: [Report, RegExp][] = [
   [{ problem: { code: 'notReady', detail: 'Level the bed' } }, /openPrinter: .*Level the bed/],
   [{ nozzles: [nozzle(400)] }, /openPrinter: .*have just changed/],
 ];
+
+const PLA = { tool: 0, material: 'PLA', colourHex: '#000000', weightMg: 20_000, lengthMm: null };
+const queued = (id: string, metadata: Partial<Plate>) => [
+  file(id, { plates: [plate(metadata)] }),
+  { type: 'job.create', id, fileId: fileId(id) } as const,
+];
+
+describe('a colour that the shop does not have', () => {
+  const sliced = (id: string, colourHex: string, material = 'PLA') =>
+    queued(id, { filaments: [{ ...PLA, colourHex, material }] });
+
+  it.each(['#00ae42', '#ffffff', '#ff0000', '#808080'])('is one question for all jobs in %s', (hex) => {
+    const shop = onePrinter().do(...sliced('A', hex), ...sliced('B', hex));
+    expect(today(shop)).toEqual([
+      expect.stringMatching(/^colour\S+ allowAnyColour: Will any colour do\?: .*no PLA \w+.* A and B/),
+    ]);
+    shop.do(...['A', 'B'].map((id) => ({ type: 'job.edit', id, anyColour: true }) as const));
+    expect(today(shop)).toEqual([]);
+    expect(shop.try(dispatch(shop, 'A')).ok).toBe(true);
+  });
+
+  it('is not asked about once the shop has it', () => {
+    const shop = onePrinter().do(
+      ...sliced('A', '#00ae42'),
+      spool('G', {}, { colour: 'Green', hex: '#00ae42' }),
+    );
+    expect(today(shop)).toEqual([expect.stringMatching(/^spoolChange\/P1 .*Green/)]);
+  });
+
+  it('is a shortage if a person has chosen it, or no other colour would help', () => {
+    const chosen = onePrinter().do(...sliced('A', '#00ae42'), { type: 'job.edit', id: 'A', colour: 'Blue' });
+    for (const shop of [chosen, onePrinter().do(...sliced('A', '#00ae42', 'ASA'))]) {
+      expect(today(shop)).toContainEqual(expect.stringMatching(/^stock reorder/));
+      expect(today(shop)).not.toContainEqual(expect.stringMatching(/^colour/));
+    }
+  });
+});
+
+it('asks a person to start a plate whose filament is changed by hand', () => {
+  const shop = onePrinter().do(
+    spool('W', {}, { colour: 'White', hex: '#ffffff' }),
+    { type: 'printer.edit', id: 'P1', slots: 1 },
+    ...queued('A', {
+      filaments: [PLA, { ...PLA, tool: 1, colourHex: '#ffffff' }],
+      scan: { heightMm: null, repeats: 1, changedByHand: [0, 1] },
+    }),
+  );
+  expect(today(shop)).toEqual([expect.stringMatching(/^waiting\/P1 start: Start by hand: .*pauses/)]);
+});
 
 describe('a printer that reports something in the way', () => {
   it.each<[Report, RegExp]>([

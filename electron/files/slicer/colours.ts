@@ -41,7 +41,7 @@ export function prusaColour(filament: RawFilament, extruderColour: string | unde
 
 /**
  * The default filament colours of OrcaSlicer (two), ElegooSlicer, Creality Print and QIDI Studio. Bambu Studio's
- * `#00AE42` is left out, because it is also sold as Bambu Green.
+ * `#00AE42` is left out, because it is also sold as Bambu Green. Today asks about it in a shop that has none.
  */
 const ORCA_FILAMENTS = list('26a69a f2754e 36a8e1 56df3d 4479fb');
 

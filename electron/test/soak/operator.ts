@@ -89,6 +89,9 @@ export class Operator {
             await this.#buy(filament);
         }
         return;
+      case 'colour':
+        for (const { id } of item.jobs) await this.#client.execute({ type: 'job.edit', id, anyColour: true });
+        return;
       case 'held':
         for (const { id } of item.jobs) await this.#client.execute({ type: 'job.hold', id, held: false });
         return;

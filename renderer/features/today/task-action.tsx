@@ -2,7 +2,7 @@
 import { Check, Link, Play, RefreshCcw, RotateCcw, TriangleAlert, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
-import type { SingleInput } from '#shared/domain/commands.ts';
+import { MAX_BATCH, type SingleInput } from '#shared/domain/commands.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -128,6 +128,14 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
       return <SpoolChange item={item} />;
     case 'slots':
       return <LinkSlot printer={id} slot={item.slots[0]?.slot ?? 1} />;
+    case 'colour': {
+      const edits = item.jobs.map((job): SingleInput => ({ type: 'job.edit', id: job.id, anyColour: true }));
+      return (
+        <Runs needs="jobs.manage" command={allOf(...edits.slice(0, MAX_BATCH))}>
+          {t('materials.allowAnyColour')}
+        </Runs>
+      );
+    }
     case 'approval':
       return <Approval id={id} />;
     case 'folder':

@@ -1,0 +1,48 @@
+/** Finds the jobs that wait for a colour only because their file has it. It may be a default that nobody chose. */
+import type { PlanInput } from '../dispatch/model.ts';
+import { holdsStock, isOnHold } from '../domain/jobs/schema.ts';
+import { filamentSuits } from '../domain/jobs/suitability.ts';
+import { unrecordedIn } from '../domain/machines/slot-states.ts';
+import type { Job, JobMaterial } from '../domain/model.ts';
+import { findPlate } from '../domain/parts/plates.ts';
+import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
+import { groupBy } from '../lib/maps.ts';
+import { about, type ItemOf, SHOP } from './item.ts';
+
+/** One question for each colour that the shop does not keep, if it has the material in another. */
+export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
+  const finder = new SpoolFinder(shop);
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const unrecorded = printers.flatMap(unrecordedIn).filter((one) => one !== undefined);
+  const kept = [...shop.filaments.values(), ...unrecorded].filter(({ retired }) => !retired);
+  const isKept = (entry: JobMaterial) =>
+    kept.some((one) => filamentSuits(entry, one)) ||
+    printers.some((printer) => finder.loadedIn(printer, entry).length > 0);
+  const hasOther = (entry: JobMaterial) => {
+    const any = { ...entry, colourRequired: false };
+    return finder.inShop(any).length > 0 || unrecorded.some((one) => filamentSuits(any, one));
+  };
+  const asked = [...shop.jobs.values()].flatMap((job) => {
+    const entry = fromFile(shop, job).find((one) => !isKept(one) && hasOther(one));
+    return entry ? { job, id: `colour/${entry.material}/${entry.colour}`, entry } : [];
+  });
+  return [...groupBy(asked, ({ id }) => id)].map(([id, group]) => ({
+    ...about('colour', 'task', SHOP),
+    id,
+    action: 'allowAnyColour',
+    material: group[0]?.entry.material ?? null,
+    colour: group[0]?.entry.colour ?? null,
+    jobs: group.map(({ job }) => ({ id: job.id, name: job.name })),
+  }));
+}
+
+/** The materials of a waiting job whose colour is required only by its file. */
+function fromFile({ files }: PlanInput['shop'], job: Job): JobMaterial[] {
+  const file = files.get(job.fileId ?? '');
+  const isDecided = job.ownColourRule || job.runningParts + job.goodParts > 0;
+  if (!file || isDecided || !holdsStock(job) || isOnHold(job)) return [];
+  const sliced = findPlate(file, job.plateIndex)?.filaments ?? [];
+  return job.materials.filter(
+    ({ colour, colourRequired }) => colourRequired && sliced.some(({ colourHex }) => colourHex === colour),
+  );
+}
