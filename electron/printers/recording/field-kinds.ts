@@ -11,9 +11,10 @@ export type FieldKind =
   | 'name'
   /** A name, path or URL, in which a known word such as `usb` or `lane1` may stay. */
   | 'path'
-  /** Kept if it has the expected shape: one word, a few words, hexadecimal digits, or a field's name. */
+  /** Only known makers and models stay, because a person may have typed it. */
+  | 'model'
+  /** Kept if it has the expected shape: one word, hexadecimal digits, or a field's name. */
   | 'code'
-  | 'product'
   | 'hex'
   | 'field'
   | 'text';
@@ -31,10 +32,10 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
       (access|pin|check|auth|pair|pairing|bind|verify|security|device|user|lan|activation|recovery|register)_?code`),
   ],
   ['picture', ending('thumbnail thumb image img picture photo snapshot preview icon polygon')],
-  [
-    'product',
-    /^modules?\.(project_)?name$|^(filament|vendor|color_map)\.name$|\.(product|vendor|brand|material|firmware)_name$|^attributes\.machine_name$/,
-  ],
+  ['model', /^vendor\.name$|\.(product|vendor|brand)_name$|^attributes\.machine_name$/],
+  ['text', /^(filament|color_map)\.name$|\.(material|firmware)_name$/],
+  ['text', ending('(tray|filament|material|machine|printer)_type')],
+  ['code', /^modules?\.(project_)?name$/],
   ['code', /\.(sequence_id|fila(ment)?_id|setting_id|tray_info_idx|tray_id_name|fail_reason)$/],
   [
     'id',
@@ -54,7 +55,8 @@ const RULES: readonly (readonly [FieldKind, RegExp])[] = [
   ['path', ending('name path dir directory folder url uri link href resource download topic')],
   ['hex', ending('colou?r color_m col rgba? hex bit bits_raw flag fun stat cfg aux info')],
   ['code', ending('state status stage phase code err mode method command action event result kind service')],
-  ['product', ending('type material brand vendor manufacturer model version ver firmware original server')],
+  ['code', ending('type version ver firmware original server')],
+  ['model', ending('brand vendor manufacturer maker model')],
 ];
 
 /** Fields whose large numbers are measurements or codes. Elsewhere, one may be an address or an account. */

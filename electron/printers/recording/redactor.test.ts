@@ -28,6 +28,8 @@ it.each([
   { printStartTime: 1785991119, historyList: [{ id: 1785991119, usagematerial: 123456, usagetime: 200000 }] },
   { modelVersion: 'printer hw ver:;DWIN sw ver:1.3.3.46;', color: '#0ff6f1e', nozzleTemp: '219.980000' },
   { Status: { TimeLapseStatus: 0, CurrenCoord: '202.00,264.50,24.59', PrintInfo: { TotalTicks: 180000 } } },
+  { profile: { vendor: 'Prusa Research', model: 'Original Prusa i3 MK3S+' }, original: 'PrusaLink I3MK3S' },
+  ['Generic RepRap Printer', 'Centauri Carbon 2', 'AD5X', 'CR-K1 Max', 'F008'].map((model) => ({ model })),
 ])('keeps %j', (value) => {
   expect(redact(value)).toEqual(value);
 });
@@ -85,3 +87,26 @@ it('removes the logins of printers that it was not told', () => {
   const text = JSON.stringify(redact({ ...values, zq: Object.values(values).join(' ') }));
   for (const value of Object.values(values)) expect(text).not.toContain(value);
 });
+
+it('keeps only the known makers and models in what a person has typed', () => {
+  expect(redact({ profile: { model: 'Northwind Dental MK3S', vendor: 'Green Design' } })).toEqual({
+    profile: { model: '<text-1> <text-2> MK3S', vendor: '<text-3> <text-4>' },
+  });
+});
+
+it.each([
+  ...['brand', 'manufacturer', 'vendor_name', 'material', 'tray_type', 'printer_type', 'firmware_name'].map(
+    (field) => ({ [field]: 'Northwind' }),
+  ),
+  { filament: { name: 'Northwind blue' } },
+  { type: 'Northwind Dental', firmware: 'Marlin for Northwind' },
+])('removes the typed name from %j', (value) => {
+  expect(JSON.stringify(redact(value))).not.toContain('Northwind');
+});
+
+it.each(['http://cam/snap?loginpas=4711', '/webcam/?code=4711', 'rtsp://cam/live?4711'])(
+  'removes the whole query of the address %s',
+  (stream_url) => {
+    expect(JSON.stringify(redact({ stream_url }))).not.toContain('4711');
+  },
+);

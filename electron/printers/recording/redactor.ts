@@ -5,7 +5,7 @@
 import { drain } from '#shared/domain/steps.ts';
 import { describeField, type FieldKind } from './field-kinds.ts';
 import { type Match, Placeholders } from './placeholders.ts';
-import { isGeneric, partsOf } from './vocabulary.ts';
+import { isGeneric, isModelName, partsOf } from './vocabulary.ts';
 
 /** What the workstation knows about the connection. */
 export type PrivateValues = Readonly<{
@@ -179,14 +179,10 @@ export class Redactor {
     const segments = route
       .split('/')
       .map((segment) => this.#string(segment, /^([a-z_]+\d?|\d+)$/.test(segment) ? 'field' : 'path'));
-    return segments.join('/') + this.#query(query);
-  }
-
-  #query(query: string): string {
     const pairs = [...new URLSearchParams(query)].map(
       ([name, value]) => this.#string(name, 'field') + (value && `=${this.value(value, name) as string}`),
     );
-    return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
+    return segments.join('/') + (pairs.length === 0 ? '' : `?${pairs.join('&')}`);
   }
 
   #numbers(values: readonly number[], field: Field): number[] {
@@ -217,7 +213,6 @@ export class Redactor {
 
   #redact(value: string, kind: FieldKind): string {
     const text = decode(value);
-    const words = text.split(/\s+/).length;
     switch (kind) {
       case 'picture':
         return '<picture>';
@@ -239,8 +234,9 @@ export class Redactor {
           ? rewrite(text, [this.#known, (rest) => this.#placeholders.find(rest, false)])
           : this.#text(text, 'text');
       case 'code':
-      case 'product':
-        return this.#text(text, words <= (kind === 'code' ? 1 : 4) ? 'code' : 'field');
+        return this.#text(text, /\s/.test(text) ? 'field' : 'code');
+      case 'model':
+        return this.#text(text, 'model');
       case 'text':
         return /^#[\da-f]{6}(ff)?$/i.test(text) ? text : this.#text(text, 'text');
     }
@@ -271,17 +267,20 @@ export class Redactor {
     for (const part of login.split(':')) this.#placeholders.learn('secret', part);
     const isOwn = /^(|localhost|127\.0\.0\.1|\[::1\])$/.test(host);
     const origin = `${this.#text(scheme, 'code')}://${isOwn ? host : this.#placeholders.learn('host', host)}${port}`;
-    return (scheme && origin) + this.#name(path, true, true) + this.#query(query);
+    // A camera may take its password in any parameter.
+    const hiddenQuery = query && `?${this.#placeholders.for('secret', query)}`;
+    return (scheme && origin) + this.#name(path, true, true) + hiddenQuery;
   }
 
   /**
    * @param level `code` keeps unknown words. `field` does not, and `text` also removes the names that consist of
-   *   known words, which in a state or a field's name would be a coincidence.
+   *   known words, which in a state or a field's name would be a coincidence. `model` keeps only makers and models.
    */
-  #text(text: string, level: 'code' | 'field' | 'text'): string {
+  #text(text: string, level: 'code' | 'field' | 'text' | 'model'): string {
     const placeholders = this.#placeholders;
     const host = (match: string) => placeholders.learn('host', match);
-    const keeps = (match: string) => isGeneric(match) || (level === 'code' && !looksRandom(match));
+    const isKnown = level === 'model' ? isModelName : isGeneric;
+    const keeps = (match: string) => isKnown(match) || (level === 'code' && !looksRandom(match));
     const unknown = (match: string) => (keeps(match) ? null : placeholders.for('text', match));
     return rewrite(text, [
       rule(URL_PATTERN, (match) => this.#url(match)),

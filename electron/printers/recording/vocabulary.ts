@@ -6,7 +6,7 @@ const WORDS = new Set(
   `
 abnormal abort about above abs absolute accel accelerometer accept access accuracy ace ack across acrylic action
 activate active ad adapted adaptive adc add address adjust
-adjustment advance adventurer adxl afc after again against agent ahead
+adjustment advance adventurer adxl aero afc after again against agent ahead
 air airflow alarm alert alias aligned alignment alive all allocation allow almost along already also
 alternative although always amber ambient among amount ams an analysis and angle anker anomaly another any
 anycubic anymore anything api app application applied apply arc archive are area argument arm armored around
@@ -16,7 +16,7 @@ awaiting away axes axis back backup backward bad bambu bar base baseline basic b
 because become bed been beep before begin behind beige being below belt best between big bin binary bind
 bits black blade blank blob block blockage bltouch blue board body boolean boot both bottom bound bowden box
 boxturtle branch brand brass break brim bring broke broken bronze brown buddy buffer build built bundled bus busy
-but button buzzer by bypass byte cable cache calib calibrate calibration calibrator call callback cam came
+but button buzzer bvoh by bypass byte cable cache calib calibrate calibration calibrator call callback cam came
 camera can can't canbus cancel cancelled cancelling cannot canvas
 capabilities capacity capture carbon card carriage cartesian
 case caught cause ceiling cell centauri center centre cf cfg cfs chain chamber change channel charset check
@@ -26,7 +26,7 @@ column columns com combined come command communicate communication compact compa
 compensation complete component compressed concluding condition config configuration configure conflict
 connect connection connector connectors consider constant consult contact contain container content continue
 continuous control controller cookie cool cooldown cooling coord copy core corexy correct correction
-corresponding corrupt corruption could couldn't count cover cpu crash crc creality create credential
+corresponding corrupt corruption could couldn't count cover cpe cpu crash crc creality create credential
 credentials critical cropped cross curren current curve custom cut cuts cutter cwd cyan cycle damage damp dark data
 database date day db dbm deactivate deadline debris debug decision decoding decompression default define
 definition degree degrees dele delete delta design destination detach detail detect determine dev developer
@@ -44,11 +44,11 @@ fell felt few fg fiber field fil filament file filename fill filter final find f
 finishing fire firmware first fit fitted fitting fix flag flash flashforge flat flex float flow fluidd flush
 folder follow for forbidden force foreign form format formatted forming forward found frame free freeze freq
 frequency from front frozen fsensor ftp full fully further fw gain gantry gap gate gateway gather gcode
-gcodes gear gears generally generic get git given glass go gold gone good goodbye got gpio grab gradient
+gcodes gear gears generally generic get gf git given glass go gold gone good goodbye got gpio grab gradient
 gram gray great greater green grey grind group guide had half halt handler happy hardened hardware hare has
 hash hasn't hatchbox have having he head header heart heat heatbed heatbreak heater heatup heavy height help
 helper hepa here hf hidden high higher hint hips history hit hms hold home homed homing hook hop host
-hostname hot hotbed hotend hour hours how however ht html http https hub huge humidity hw hyper hz icon id idle
+hostname hot hotbed hotend hour hours how however ht html http https hub huge humidity hw hyper hz i3mk25s i3mk3s icon id idle
 idler if ignored ignoring illegal image immediate implement import impossible improper improve in inactivity
 include incompatible incomplete inconsistent incorrect increasing index indicative indx ineffective inf
 infer infill info information init initial initialization initialize initiate inner input insert inserted
@@ -71,18 +71,18 @@ note nothing notice notification notifications notifier notify now nozzle null n
 obstruct obtain occur occurred octet octoprint of off offline offset often ok okay old on once one online
 only onto ooze open operating operation operational opt optimal option options opts or orange orca order
 origin original ota other otherwise our ours out outage outdated output outside over overcurrent overflows
-overheat overlaps overload override overrun overture overwrite owl own pa package packet page pair panel
+overheat overlaps overload override overrun overture overwrite owl own pa package packet page paht pair panel
 panic para parameter params park parse parseable part partial pass passive password past pasv patch path pause
-pausing pbsz pc pct pctg peak peek peer pending per percent perform performance perhaps permission permitted
+pausing pbsz pc pct pctg peak peek peer pei pekk pending per percent perform performance perhaps permission permitted
 persistent persists pet petg phase pi pick picked pickup pid
 piece pin ping pink pla place placement plain plane plat
 plate platform play please plug plugin plugins plus png point polarity poll polling polymaker pong poor pop port
-pos position positive possible post potential power pp pre preheat prep prepare prepped present press
+pos position positive possible post potential power pp ppa pps pre preheat prep prepare prepped present press
 pressure prevent preview previous primary prime print printer prior priority pro probably probe problem proc
 proceed process processor product profile progress project prompt proper properly prot protect protection
 protocol prototype provided provider proxy prusa prusalink prusament publish pull pulley pullup pulse puppy
-purge purple push put pva pwd pwm python qidi qos quad quality queries query queue quick quit quite rack
-radius rail ram ran range rapid rate rather ratio raw re reach reached read readable ready real really realm rear
+purge purple push put pva pvb pwd pwm python qidi qos quad quality queries query queue quick quit quite rack
+radius rail ram ran range rapid rate rather ratio raw rc re reach reached read readable ready real really realm rear
 reason reboot receive recommended reconnect record recover recovery rectangular recursive recv red redirect
 ref refer reference refill refresh refused region register registration reinsert reinstall reject relative
 relay release reliability reload remain remaining remote remove removed rename render repeat repetier
@@ -107,7 +107,7 @@ system table tag take taken tangle tank tap tare target task tcp td tech telemet
 template tension terminal terminate test text textured than that the their them then there thermal
 thermistor these they thing this those three throttle through thumb thumbnail thus tick tight tighten tile
 tilt time timelapse timeout timer timeslot tip title tlp tls tmc tmp to today together token tolerance too took
-tool toolchange toolchanger toolhead top topic torque total touch touchscreen toward tower tplink tpu trace
+tool toolchange toolchanger toolhead top topic torque total touch touchscreen toward tower tpe tplink tpu trace
 traceback track transfer transferring transform transition transmit transparent travel tray trident tried
 trigger true try ttg tty tube tuning turn turtle twice twist two txt type uart udisk uid unable unauthorized
 unavailable unblocking uncancel undefined under underlying underrun undervoltage undock unexpected unhandled
@@ -120,6 +120,14 @@ watchdog way we weak wear web webcam webhooks webrtc websocket weight well went 
 whether which while white whitespace who whole whose why wide width will window wipe wiper wire wiring wish
 with within without wizard wled won't wood work worn would wrap write written wrong www xb xl xy xyz yellow yes
 yet you your yourself zero zhop zone
+`.split(/\s/),
+);
+/** The words of makers and models. The list above will not do for them, since "Green Design" is somebody's firm. */
+const MODEL_WORDS = new Set(
+  `
+ad adventurer ams anker anycubic artillery bambu bl carbon centauri cfs combo core cr creality elegoo ender esun flashforge
+flsun generic hatchbox hi ht ke klipper kobra lab lite max mega mini mk mmu neo neptune one original overture plus polymaker
+printer pro prusa prusament qidi ratrig reprap research se snapmaker sovol sparkx sunlu sv trident ultra virtual voron xl
 `.split(/\s/),
 );
 const ENDINGS = [/s$/, /es$/, /d$/, /ed$/, /ing$/, /ly$/, /(?<=(.))\1(ed|ing)$/];
@@ -137,13 +145,20 @@ const isWord = (word: string) =>
 export const partsOf = (text: string): string[] =>
   (text.match(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|\d+|[^\0-\x7f]/gu) ?? []).map((part) => part.toLowerCase());
 
-/** Whether a text is made only of known words and a few digits, and so can be neither a secret nor a name. */
-export function isGeneric(text: string): boolean {
-  if (WORDS.has(text.toLowerCase()) || FIGURE.test(text)) return true;
+/** Single letters and a few digits may be among the words. */
+function isMadeOf(text: string, isKnown: (word: string) => boolean): boolean {
   const parts = partsOf(text);
   return (
-    parts.every((part) => /^([a-z]|\d+)$/.test(part) || isWord(part)) &&
+    parts.every((part) => /^([a-z]|\d+)$/.test(part) || isKnown(part)) &&
     parts.filter((part) => part.length < 3 || /\d/.test(part)).length <= MAX_FRAGMENTS &&
     text.replace(/\D/g, '').length <= MAX_DIGITS
   );
 }
+
+/** Whether a text is made only of known words and a few digits, and so can be neither a secret nor a name. */
+export const isGeneric = (text: string): boolean =>
+  WORDS.has(text.toLowerCase()) || FIGURE.test(text) || isMadeOf(text, isWord);
+
+/** Whether a text is a known maker or model, or a part of one such as `MK3S` or a nozzle's `0.4mm`. */
+export const isModelName = (text: string): boolean =>
+  MODEL_WORDS.has(text.toLowerCase()) || FIGURE.test(text) || isMadeOf(text, (part) => MODEL_WORDS.has(part));
