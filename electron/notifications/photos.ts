@@ -19,13 +19,13 @@ const RECENT_MS = 30_000;
 const URGENT_UPLOAD_MS = 3_000;
 
 export type PhotoPorts = Readonly<{
-  /** Resolves with a print's stored JPEG, or null. */
-  photo: (print: string) => Promise<Uint8Array | null>;
-  /** Resolves with a print's stored JPEG, or else with a picture from the printer's camera, or null. */
+  /** Resolves with a print's stored photo, or null. */
+  photo: (print: string) => Promise<Picture | null>;
+  /** Resolves with a print's stored photo, or else with a picture from the printer's camera, or null. */
   picture: (
     of: Readonly<{ printer: string; print: string | undefined }>,
     waitMs: number,
-  ) => Promise<Uint8Array | null>;
+  ) => Promise<Picture | null>;
   /** See `readPlatePicture`. */
   platePicture: (event: Event) => Promise<Picture | null> | null;
   /** Runs a task with a sender of its own. */
@@ -35,16 +35,13 @@ export type PhotoPorts = Readonly<{
 const isPictured = ({ type, data: { item } }: Event) =>
   item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);
 
-async function findPhoto(
+function findPhoto(
   { photo, picture }: PhotoPorts,
   { at, data: { printer, print, item, late } }: Event,
 ): Promise<Picture | null> {
   const id = (item && 'print' in item ? item.print : print)?.id;
   const isRecent = !late && Math.abs(Date.now() - at) < RECENT_MS;
-  const bytes = await (printer && isRecent
-    ? picture({ printer: printer.id, print: id }, RECENT_MS)
-    : photo(id ?? ''));
-  return bytes && { type: 'image/jpeg', bytes };
+  return printer && isRecent ? picture({ printer: printer.id, print: id }, RECENT_MS) : photo(id ?? '');
 }
 
 /** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */

@@ -25,7 +25,8 @@ export type Photo = Picture &
     timeoutMs: number;
   }>;
 
-export const fileNameOf = ({ type }: Picture): string => (type === 'image/png' ? 'photo.png' : 'photo.jpg');
+export const fileNameOf = ({ type }: Picture): string =>
+  type.replace('image/', 'photo.').replace('jpeg', 'jpg');
 
 /** Each method resolves once the target has acknowledged. Pass a rejection to `toDeliveryError`. */
 export type Sender = Readonly<{

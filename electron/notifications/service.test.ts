@@ -234,12 +234,12 @@ it('waits as long as Telegram asks, and keeps the backlog of a chat that it does
 });
 
 describe('photos', () => {
-  const JPEG = Buffer.from([0xff, 0xd8, 0xff, 0xd9]);
+  const JPEG = { type: 'image/jpeg', bytes: Buffer.from([0xff, 0xd8, 0xff, 0xd9]) } as const;
 
   async function endPrint(
     ending: 'job.finish' | 'job.fail',
     destination: object,
-    picture: Promise<Uint8Array>,
+    picture: Promise<Picture>,
     takesPhotos: boolean | 'slowly' = true,
   ) {
     const { shop, add, tick, view } = setUp({ picture: () => picture, photo: () => picture });
@@ -258,13 +258,16 @@ describe('photos', () => {
     [TELEGRAM, '/x/bot123:a-b/sendPhoto', /"caption"\s+Berlin: MK4 finished A.gcode.*name="photo"/s],
   ])('go with the message to %o', async (destination, path, body) => {
     const [request, ...more] = await endPrint('job.finish', destination, Promise.resolve(JPEG));
-    expect([request!.path, request!.bytes.includes(JPEG), more]).toEqual([path, true, []]);
+    expect([request!.path, request!.bytes.includes(JPEG.bytes), more]).toEqual([path, true, []]);
     expect(request!.body).toMatch(body);
   });
 
   it('are left out if they are refused', async () => {
     const requests = await endPrint('job.fail', { kind: 'ntfy' }, Promise.resolve(JPEG), false);
-    expect(requests).toMatchObject([{ bytes: JPEG }, { json: { message: 'Print failed on MK4: A.gcode' } }]);
+    expect(requests).toMatchObject([
+      { bytes: JPEG.bytes },
+      { json: { message: 'Print failed on MK4: A.gcode' } },
+    ]);
   });
 
   it('follow an alarm silently if their upload is slow', async () => {
@@ -274,7 +277,7 @@ describe('photos', () => {
   });
 
   it('follow an alarm silently if the camera is slow', async () => {
-    let answer: (jpeg: Uint8Array) => void = () => undefined;
+    let answer: (photo: Picture) => void = () => undefined;
     const requests = await endPrint(
       'job.fail',
       { kind: 'ntfy' },
@@ -288,9 +291,9 @@ describe('photos', () => {
 
 describe("the plate's picture", () => {
   const PNG = { type: 'image/png', bytes: Buffer.from('a plate') } as const;
-  const PHOTO = Buffer.from('a photo');
+  const PHOTO = { type: 'image/webp', bytes: Buffer.from('a photo') } as const;
   const START = { type: 'job.start', id: 'A', printer: 'MK4', spool: 'S' } as const;
-  const showing = (picture: Promise<Picture>) => ({ library: { openThumbnail: () => picture } });
+  const showing = <P>(picture: Promise<P>) => ({ library: { openThumbnail: () => picture } });
 
   /** Prints a library file that has a picture, and returns the requests for one type of event. */
   async function notify(
@@ -337,19 +340,20 @@ describe("the plate's picture", () => {
   it('gives way to a photo', async () => {
     const picture = () => Promise.resolve(PHOTO);
     const requests = await notify('print.finished', { picture, photo: picture });
-    expect(requests).toMatchObject([{ bytes: PHOTO }]);
+    expect(requests).toMatchObject([{ bytes: PHOTO.bytes, headers: { 'content-type': PHOTO.type } }]);
+    expect(requests[0]!.path).toContain('filename=photo.webp');
   });
 
   it.each([true, false])('does not keep a late photo from following (accepted: %s)', async (isAccepted) => {
-    let answer: (jpeg: Uint8Array) => void = () => undefined;
-    const picture = () => new Promise<Uint8Array>((resolve) => (answer = resolve));
+    let answer: (photo: Picture) => void = () => undefined;
+    const picture = () => new Promise<Picture>((resolve) => (answer = resolve));
     const requests = await notify('print.failed', { picture, photo: picture }, undefined, isAccepted);
     expect(requests).toMatchObject([
       { bytes: PNG.bytes },
       ...(isAccepted ? [] : [{ json: { priority: 4 } }]),
     ]);
     answer(PHOTO);
-    const followUp = await until('the photo', () => requests.find(({ bytes }) => bytes.equals(PHOTO)));
+    const followUp = await until('the photo', () => requests.find(({ bytes }) => bytes.equals(PHOTO.bytes)));
     expect(followUp.path).toContain('priority=2');
   });
 

@@ -1,10 +1,12 @@
 /** A printer's live pictures and its prints' photos, on any workstation. */
 import type { CameraSize } from '#shared/contract/camera.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { sleep } from '../platform/deadline.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { type DialerPorts, readKey } from './connection/dialer.ts';
 import { networkError } from './drivers/address.ts';
+import { toPicture } from './drivers/picture.ts';
 import type { Holders } from './ownership/holders.ts';
 import { type PhotoPorts, Photos } from './photos/photos.ts';
 import { toProblem } from './connection/supervisor.ts';
@@ -68,35 +70,35 @@ export class Pictures {
   }
 
   /**
-   * A JPEG for a notification: the photo of `print` if it has one, or else what the printer's camera sees now. Resolves
+   * A picture for a notification: the photo of `print` if it has one, or else what the printer's camera sees now. Resolves
    * within `waitMs`, with null if there is none by then. It needs no majority, and never rejects.
    */
   picture(
     { printer, print }: Readonly<{ printer: string; print?: string | null | undefined }>,
     waitMs: number,
-  ): Promise<Uint8Array | null> {
-    const find = async () =>
-      (await this.printPhoto(print ?? ''))?.bytes ?? this.#cameras.capture(printer, waitMs);
+  ): Promise<Picture | null> {
+    const find = async () => (await this.printPhoto(print ?? '')) ?? this.#cameras.capture(printer, waitMs);
     return Promise.race([find(), sleep(waitMs)]);
   }
 
   async printPhoto(id: string) {
     const print = this.#ports.findPrint(id);
     const bytes = print && (await this.#photos.read(print));
-    return bytes ? ({ type: 'image/jpeg', bytes } as const) : null;
+    return bytes ? toPicture(bytes) : null;
   }
 
   #cameraRoute(id: string): CameraRoute | null {
     const connection = this.#holders.records.get(id);
     const [node, reading] = this.#holders.bestReading(id) ?? [];
     if (connection === undefined || node === undefined || !reading?.camera) return null;
-    const { url, cameraUrl, cameraSecretName, revision } = connection;
+    const { url, cameraUrl, cameraSecretName, cameraQuerySecretName = null, revision } = connection;
     const key = `${node} ${revision}`;
     if (node !== this.#ports.self) return { key, peer: node };
     if (cameraUrl !== null) {
       const readLogin = () => readKey(this.#ports, { secretName: cameraSecretName });
+      const readQuery = () => readKey(this.#ports, { secretName: cameraQuerySecretName });
       const source = { kind: 'snapshot', url: cameraUrl } as const;
-      return { key, source, configuredUrl: cameraUrl, ...(cameraSecretName && { readLogin }) };
+      return { key, source, configuredUrl: cameraUrl, readQuery, ...(cameraSecretName && { readLogin }) };
     }
     const driver = this.#holders.connections.get(id)?.session?.driver;
     return driver?.camera ? { key: driver, source: driver.camera, configuredUrl: url } : null;

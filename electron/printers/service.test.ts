@@ -484,7 +484,7 @@ describe('manifests', () => {
     await expect(c.handlers.setConnection({ printer: ID, connection: newer }, {})).rejects.toMatchObject({
       code: 'noDriver',
     });
-    for (const [field, url] of Object.entries({ url: 'http://ada:pw@mk4', cameraUrl: 'http://cam/?pwd=x' }))
+    for (const [field, url] of Object.entries({ url: 'http://ada:pw@mk4', cameraUrl: 'ftp://cam/?pwd=x' }))
       expect(
         await c.handlers.setConnection({ printer: ID, connection: { ...ADDRESS, [field]: url } }, {}),
       ).toMatchObject({

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import type { Translator } from '../i18n/translator.ts';
+import type { Picture } from './print-files.ts';
 
-/** A video's pictures are made in the size that someone wants. A camera's own JPEG images are passed on as they are. */
+/** A video's pictures are made in the size that someone wants. A camera's own images are passed on as they are. */
 export const CameraSize = z.enum(['small', 'large']);
 export type CameraSize = z.output<typeof CameraSize>;
 
@@ -10,6 +11,7 @@ export const CameraProblem = z.object({
   code: z.enum([
     'unreachable',
     'login',
+    'secretMissing',
     'notFound',
     'address',
     'certificate',
@@ -25,7 +27,7 @@ export const formatCameraProblem = ({ t }: Translator, problem: CameraProblem | 
   t(`cameras.problems.${problem?.code ?? 'silent'}`, { codec: problem?.detail ?? '' });
 
 /** A camera's latest image. `ageMs` is the time since it arrived from the camera. */
-type CameraFrame = Readonly<{ id: string; ageMs: number; jpeg: Uint8Array }>;
+type CameraFrame = Picture & Readonly<{ id: string; ageMs: number }>;
 
 /** The last image stays while there is a problem. The next image ends the problem. */
 export type CameraView<Frame = CameraFrame> = Readonly<{
@@ -34,7 +36,7 @@ export type CameraView<Frame = CameraFrame> = Readonly<{
 }>;
 
 /** A view in the client protocol. `base64` is null if the client already has this frame. */
-export type CameraReply = CameraView<Readonly<{ id: string; ageMs: number; base64: string | null }>>;
+export type CameraReply = CameraView<Omit<CameraFrame, 'bytes'> & Readonly<{ base64: string | null }>>;
 
 /** An image older than this is no longer shown as live. */
 export const CAMERA_STALE_MS = 15_000;

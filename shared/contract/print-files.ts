@@ -1,6 +1,5 @@
 /** The file of a print that PrintRaft did not start. It is on the printer until a person saves it. */
 import { z } from 'zod';
-import type { Thumbnail } from '../domain/files/schema.ts';
 import { isLibraryErrorCode, type LibraryErrorCode } from './library.ts';
 import { PrinterProblem } from './printer-status.ts';
 
@@ -12,7 +11,10 @@ export const SavedPrintFile = z.union([
 ]);
 export type SavedPrintFile = z.output<typeof SavedPrintFile>;
 
-export type Picture = Readonly<{ type: Thumbnail['type']; bytes: Uint8Array }>;
+export type Picture = Readonly<{
+  type: `image/${'jpeg' | 'png' | 'webp' | 'gif' | 'bmp'}`;
+  bytes: Uint8Array;
+}>;
 
 /** The address of any print's picture, which may not exist. The `app://` scheme serves the same path as HTTP. */
 export const printThumbnailPath = (id: string): string => `/api/v2/prints/${id}/thumbnail`;

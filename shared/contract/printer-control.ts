@@ -1,6 +1,6 @@
 /** Requests that configure or command a connected printer. */
 import { z } from 'zod';
-import { normaliseAddress } from '../drivers/address.ts';
+import { normaliseAddress, parseCameraAddress } from '../drivers/address.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '../drivers/manifests.ts';
 import { type ButtonControl, type ControlAction, type ControlParams, CONTROLS } from './controls.ts';
 import {
@@ -57,16 +57,12 @@ export const ConnectionInput = z
     }),
     cameraUrl: z
       .string()
-      .max(400)
-      .refine((text) => /^rtsp/i.test(text) || z.url().safeParse(text).success, 'must be a URL')
-      .regex(
-        /^(https?:\/\/[^/@]+(\/|$)|rtsps?:\/\/\S)/i,
-        'must be an http, https, rtsp or rtsps URL, and only the last two may contain a password',
-      )
+      .max(1000, { abort: true })
+      .refine((text) => parseCameraAddress(text) !== null, 'must be an http, https, rtsp or rtsps URL')
       .nullish()
       .meta({
         description:
-          'A snapshot, MJPEG or RTSP URL to use instead of the camera that the printer reports. A user name and password in an RTSP URL are taken out and stored as a secret.',
+          'A snapshot, MJPEG or RTSP URL to use instead of the camera that the printer reports. Its user name, password and query are stored as secrets. A query of `***` keeps the stored one, unless the scheme, host or port changes.',
       }),
     cameraUser: z
       .string()

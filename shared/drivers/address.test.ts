@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { normaliseAddress, normaliseCameraAddress, splitLogin } from './address.ts';
+import { normaliseAddress, parseCameraAddress } from './address.ts';
 import { MANIFESTS } from './manifests.ts';
 
 it.each([
@@ -17,17 +17,27 @@ it.each([
   expect(normaliseAddress(MANIFESTS[kind].address, text)).toBe(url);
 });
 
-it("keeps a camera's query unless it has a password", () => {
-  expect(normaliseCameraAddress('cam/webcam/?action=stream')).toBe('http://cam/webcam/?action=stream');
-  expect(normaliseCameraAddress('cam/snap?user=a&pwd=b')).toBeNull();
+it.each([
+  ['rtsp://Cam:554/live#top', 'rtsp://cam/live', undefined, undefined],
+  [
+    'http://cam/snap.cgi?loginuse=ada&loginpas=x',
+    'http://cam/snap.cgi?***',
+    'loginuse=ada&loginpas=x',
+    undefined,
+  ],
+  ['http://cam?password=$&!(ä) \r\nx', 'http://cam?***', 'password=$&!(%C3%A4)%20%0D%0Ax', undefined],
+  ['rtsp://cam:8554/live?pwd=p@ss', 'rtsp://cam:8554/live?***', 'pwd=p@ss', undefined],
+  ['rtsp://cam/user=ada&password=x.sdp?real', 'rtsp://cam/user=***', 'ada&password=x.sdp?real', undefined],
+  ['http://cam/snap.cgi?***', 'http://cam/snap.cgi?***', undefined, undefined],
+  ['rtsp://ada:p%40ss@cam:8554/live', 'rtsp://cam:8554/live', undefined, 'ada:p@ss'],
+  ['rtsps://ada:10%/#@:x@cam/live', 'rtsps://cam/live', undefined, 'ada:10%/#@:x'],
+  ['https://ada:p@s=s@[::1]/?to=a@b.example', 'https://[::1]/?***', 'to=a@b.example', 'ada:p@s=s'],
+  ['http://ada@cam', 'http://cam', undefined, 'ada:'],
+])('keeps no password in the camera address %j', (text, url, query, login) => {
+  expect(parseCameraAddress(text)).toEqual({ url, query, login });
 });
 
-it.each([
-  ['rtsp://Cam:554/live?channel=1', 'rtsp://cam/live?channel=1', undefined],
-  ['rtsp://ada:p%40ss@cam:8554/live', 'rtsp://cam:8554/live', 'ada:p@ss'],
-  ['rtsps://ada:10%/#@:x@cam/live', 'rtsps://cam/live', 'ada:10%/#@:x'],
-  ['rtsp://cam/user=ada_password=x_channel=1', null, undefined],
-])('keeps no password in the address %s', (text, expected, login) => {
-  const split = splitLogin(text);
-  expect([normaliseCameraAddress(split.address), split.login]).toEqual([expected, login]);
-});
+it.each(['ftp://cam/a?b', 'http://cam:70000', 'http://cäm:81/?pwd=p@ss', 'rtsp://ada:12/3@cam/live'])(
+  'refuses the camera address %s',
+  (text) => expect(parseCameraAddress(text)).toBeNull(),
+);

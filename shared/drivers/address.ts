@@ -1,5 +1,5 @@
 /** Printer and camera addresses. `URL` is not used, because browsers and Node.js would disagree about some. */
-import { MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
+import { HIDDEN_QUERY, MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
 
 export type AddressSyntax = Readonly<{
   /** The default port of each scheme, which a normalised address omits. The first scheme is the default. */
@@ -20,7 +20,10 @@ const CAMERA_ADDRESS: AddressSyntax = {
 /** Matches an address. It allows no user name or password, because every viewer can read an address. */
 const ADDRESS =
   /^(?:([a-z]+):\/\/)?(\w[\w.-]*|\[[\da-f:.]+\])(?::(\d{1,5}))?(\/[\w.~%+,=:/-]*)?(\?[\w.~%+,=&:/-]*)?(?:#[^@]*)?$/i;
-const CREDENTIAL_PARAMETER = /(?:key|token|pass|password|pwd|secret)=/i;
+/** A password or a query may contain `@`, so a login is only what stands before the first possible host. */
+const WITH_LOGIN = /^(\w+:\/\/)(?:([^:/?]*?)(?::(.*?))?@)??((?:[^:/?@=]+|\[[^\]]*\])(?::\d+)?(?:[/?].*)?)$/s;
+/** Some cameras take their parameters in the path, as in `/user=ada&password=x`. */
+const WITH_QUERY = /^([^?=]*[?=]?)(.*)$/s;
 
 function parse(text: string, { schemes }: AddressSyntax) {
   const [, given, host, digits, path = '', query = ''] = ADDRESS.exec(text.trim()) ?? [];
@@ -43,27 +46,28 @@ export function normaliseAddress(syntax: AddressSyntax, text: string): string | 
   return isValid ? parts.origin + path + parts.query : null;
 }
 
-/** Like `normaliseAddress`, but keeps the path and query as they are. */
-export function normaliseCameraAddress(text: string): string | null {
-  const parts = parse(text, CAMERA_ADDRESS);
-  return parts === null || CREDENTIAL_PARAMETER.test(parts.path + parts.query)
-    ? null
-    : parts.origin + parts.path + parts.query;
+/**
+ * Splits a camera's address into the `url` that anyone may see, and its secrets: the `USER:PASSWORD` and the whole query,
+ * since any parameter may be a password. A query that is already hidden is left out. Null if the address is not valid.
+ */
+export function parseCameraAddress(text: string) {
+  const address = text.trim().replace(/#[^@]*$/, '');
+  const [, scheme = '', user, password = '', rest = ''] = WITH_LOGIN.exec(address) ?? [];
+  const [, visible = '', query = ''] = WITH_QUERY.exec(rest) ?? [];
+  const parts = parse(scheme + visible, CAMERA_ADDRESS);
+  if (parts === null || /\p{Cs}/u.test(query)) return null;
+  return {
+    url: parts.origin + parts.path + parts.query + (query && HIDDEN_QUERY),
+    query: ['', HIDDEN_QUERY].includes(query) ? undefined : query.replace(/[^!-~]+/g, encodeURI),
+    login: user === undefined ? undefined : decodeIfEncoded(`${user}:${password}`),
+  };
 }
 
-/**
- * Takes the `USER:PASSWORD` out of an RTSP address, where cameras' manuals put it. The password may be percent-encoded
- * or not.
- */
-export function splitLogin(text: string): Readonly<{ address: string; login?: string }> {
-  const [, scheme = '', user = '', password = '', rest] =
-    /^(rtsps?:\/\/)([^:/]*?)(?::(.*))?@([^@]*)$/i.exec(text.trim()) ?? [];
-  if (rest === undefined) return { address: text };
-  const login = `${user}:${password}`;
+function decodeIfEncoded(text: string): string {
   try {
-    return { address: scheme + rest, login: decodeURIComponent(login) };
+    return decodeURIComponent(text);
   } catch {
-    return { address: scheme + rest, login };
+    return text;
   }
 }
 

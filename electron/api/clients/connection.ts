@@ -279,8 +279,8 @@ async function readCamera(
   });
   // A client that is behind skips images, so that they do not delay its changes.
   if (frame === null || port.unsent() > WAIT_AT_BYTES / 2) return { frame: null, problem };
-  const { jpeg, ...rest } = frame;
-  const base64 = frame.id === known ? null : Buffer.from(jpeg).toString('base64');
+  const { bytes, ...rest } = frame;
+  const base64 = frame.id === known ? null : Buffer.from(bytes).toString('base64');
   return { frame: { ...rest, base64 }, problem };
 }
 

@@ -6,6 +6,8 @@ import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Secret } from '#shared/domain/secrets/schema.ts';
+import { encrypt } from '../../platform/aes-gcm.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { restrictFile } from '../membership/identity/permissions.ts';
 import type { Keychain } from '../../platform/keychain.ts';
@@ -15,6 +17,12 @@ const FORMAT = 1;
 const KeyFile = z.strictObject({ format: z.literal(FORMAT), keychain: z.boolean(), key: z.base64() });
 
 export const keyIdOf = (key: Uint8Array): string => createHash('sha256').update(key).digest('hex');
+
+export const sealSecret = (key: Uint8Array, name: string, value: string): Secret => ({
+  id: name,
+  keyId: keyIdOf(key),
+  ciphertext: encrypt(key, Buffer.from(value), name),
+});
 
 export class KeyFiles {
   readonly #directory: string;

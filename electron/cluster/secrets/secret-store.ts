@@ -8,9 +8,9 @@ import { SHOP_KEY_MISSING, shopKeyId } from '#shared/domain/secrets/handlers.ts'
 import { KeyId, type Secret } from '#shared/domain/secrets/schema.ts';
 import { type ChangeBatch, type RequestHandlers, Unavailable } from '../../api/workstation-interface.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
-import { decrypt, encrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
+import { decrypt, KEY_BYTES } from '../../platform/aes-gcm.ts';
 import type { Channel } from '../transport/channel.ts';
-import { type KeyFiles, keyIdOf } from './key-files.ts';
+import { type KeyFiles, keyIdOf, sealSecret } from './key-files.ts';
 import type { PlugSettings } from '#shared/domain/power/handlers.ts';
 import type { ConnectionSettings } from '#shared/domain/printers/connection-handlers.ts';
 
@@ -107,15 +107,16 @@ export class SecretStore {
   }
 
   /**
-   * Saves a printer's connection, its key and its camera's login in one command. An empty value removes the stored one.
-   * Each gets a new name, so a reader can never pair it with another revision's address.
+   * Saves a printer's connection, its key and its camera's login and query in one command. An empty key or login removes
+   * the stored one. Each gets a new name, so a reader can never pair it with another revision's address.
    */
   async setConnection(
     {
       secret,
       cameraLogin,
+      cameraQuery,
       ...settings
-    }: ConnectionSettings & Readonly<{ secret?: string | undefined; cameraLogin?: string | undefined }>,
+    }: ConnectionSettings & Partial<Record<'secret' | 'cameraLogin' | 'cameraQuery', string | undefined>>,
     author?: Author,
   ): Promise<CommandResult> {
     const command = { ...settings, type: 'printer.connect' } as const;
@@ -127,11 +128,12 @@ export class SecretStore {
           ...command,
           ...(secret !== undefined && { secret: sealed(secret) }),
           ...(cameraLogin !== undefined && { cameraSecret: sealed(cameraLogin) }),
+          ...(cameraQuery && { cameraQuerySecret: sealed(cameraQuery) }),
         },
         author,
       );
     };
-    return secret || cameraLogin ? this.#withKey(submit) : submit();
+    return secret || cameraLogin || cameraQuery ? this.#withKey(submit) : submit();
   }
 
   /** Saves or removes a printer's plug together with its login, in the manner of `setConnection`. */
@@ -166,11 +168,7 @@ export class SecretStore {
       const key = id === undefined ? (this.#candidate ??= randomBytes(KEY_BYTES)) : await this.obtainKey(id);
       if (key === null) return SHOP_KEY_MISSING;
       await this.#replicate(key);
-      const result = await submit((name, value) => ({
-        id: name,
-        keyId: keyIdOf(key),
-        ciphertext: encrypt(key, Buffer.from(value), name),
-      }));
+      const result = await submit((name, value) => sealSecret(key, name, value));
       if (key === this.#candidate) this.#candidate = undefined;
       // This refusal means that another workstation's key was committed first.
       if (result.ok || result.refusal.code !== 'shopKeyMissing') return result;

@@ -31,6 +31,7 @@ it.each([
   { url: 'http://ada:hunter2@voron' },
   { url: 'file:///hunter2' },
   { secret: 'hunter2\r\nHost: x' },
+  { cameraUrl: 'http://cam:70000/?pwd=hunter2' },
   { kind: 'duet' },
   { traits: { formats: ['3mf'], uniqueIdentity: false } },
 ])('refuses a connection with %j without repeating it', async (fields) => {
@@ -44,7 +45,7 @@ it.each([
   expect(JSON.stringify(body)).not.toContain('hunter2');
 });
 
-it.each([null, { id: 'old', ageMs: 60_000, jpeg: Buffer.of(0xff) }])(
+it.each([null, { id: 'old', ageMs: 60_000, type: 'image/jpeg' as const, bytes: Buffer.of(0xff) }])(
   'answers 502 without a recent picture',
   async (frame) => {
     server.solo.printers.set('live', { camera: true });

@@ -60,11 +60,11 @@ export function registerStatuses(app: ZodApp): void {
 export function registerCamera(app: ZodApp): void {
   app.get(`${PATH}/camera`, {
     schema: {
-      summary: "Get the latest picture from a printer's camera.",
+      summary: "Get the latest picture from a printer's camera, as JPEG, PNG, WebP, GIF or BMP.",
       description:
         'The `Age` header is its age in seconds. Returns 404 if there is no camera, and 502 if it sends no pictures.',
       params: IdParams,
-      response: { 200: mediaResponse('image/jpeg', Binary), ...problems(404, 502) },
+      response: { 200: mediaResponse('image/*', Binary), ...problems(404, 502) },
     },
     handler: async ({ workstation, params }, reply) => {
       await requirePrinter(workstation, params.id);
@@ -85,9 +85,9 @@ export function registerCamera(app: ZodApp): void {
       if (frame === null || frame.ageMs > CAMERA_STALE_MS)
         throw new HttpError(502, formatCameraProblem(ENGLISH, problem), {}, 'noPicture');
       return reply
-        .type('image/jpeg')
+        .type(frame.type)
         .headers({ 'cache-control': 'no-store', age: Math.floor(frame.ageMs / 1000) })
-        .send(Buffer.from(frame.jpeg));
+        .send(Buffer.from(frame.bytes));
     },
   });
 }
@@ -155,7 +155,7 @@ export function registerRecording(app: ZodApp): void {
 export function registerPrintPictures(app: ZodApp): void {
   app.get('/api/v2/prints/:id/thumbnail', {
     schema: {
-      summary: "Get a print's picture, as PNG or JPEG.",
+      summary: "Get a print's picture.",
       description: 'It comes from the library, or else from the printer while that has the file.',
       params: IdParams,
       response: { 200: mediaResponse('image/*', Binary), ...problems(404) },
@@ -173,7 +173,7 @@ export function registerPrintPictures(app: ZodApp): void {
       description:
         "It exists once the print's `photoAt` is set, a few seconds after the end, and until newer photos need its space.",
       params: IdParams,
-      response: { 200: mediaResponse('image/jpeg', Binary), ...problems(404) },
+      response: { 200: mediaResponse('image/*', Binary), ...problems(404) },
     },
     handler: async ({ workstation, params }, reply) => {
       await requirePrint(workstation, params.id);

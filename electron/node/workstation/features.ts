@@ -78,7 +78,7 @@ export function addFeatures(
       leader: () => replica.core.leader,
       health,
       hasQuit: (id) => membership.hasQuit(id),
-      photo: async (print) => (await printers.handlers.printPhoto({ print }))?.bytes ?? null,
+      photo: (print) => printers.handlers.printPhoto({ print }),
       picture: (...args) => printers.picture(...args),
       library,
       secrets,

@@ -5,15 +5,23 @@ import { Readable } from 'node:stream';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { decode } from 'jpeg-js';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { DriverError } from '../drivers/driver.ts';
 import { resolveCamera } from './address.ts';
 import { type CameraRoute, Cameras } from './cameras.ts';
-import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
+import { MAX_FRAME_BYTES, splitMjpeg } from './frames.ts';
 import { CameraMessage } from './messages.ts';
 import { interleaved, rtpPacket, serveRtsp, SLICE } from './testing/rtsp-server.ts';
 
 const WAIT = { timeout: 4_000 };
 const jpeg = (size: number) =>
   Buffer.concat([Buffer.of(0xff, 0xd8, 0xff), Buffer.alloc(size, 'abc\r\n\r\n')]);
+/** The headers of pictures of 48 × 32 pixels. */
+const OTHER_FORMATS = Object.entries({
+  'image/png': '89504e470d0a1a0a0000000d49484452000000300000002008020000',
+  'image/webp': '52494646240000005745425056503820180000003001009d012a30002000',
+  'image/gif': '47494638396130002000800000',
+  'image/bmp': '424d361200000000000036000000280000003000000020000000',
+}).map(([type, hex]) => ({ type, bytes: Buffer.from(hex, 'hex') }));
 const part = (image: Buffer, header = `Content-Length: ${image.length}`) =>
   Buffer.concat([Buffer.from(`--edge\r\n${header}\r\n\r\n`), image, Buffer.from('\r\n')]);
 const stream = (bytes: Buffer) => (response: ServerResponse) =>
@@ -80,7 +88,7 @@ describe('Cameras', () => {
     const image = jpeg(300_000);
     const { owner, viewer, requests } = await setUp(stream(part(image)), { idleMs: 200 });
     const frames = await Promise.all([owner, viewer, viewer].map((node) => frameOf(node, WAIT.timeout)));
-    expect(frames.map((frame) => image.equals(frame!.jpeg))).toEqual([true, true, true]);
+    expect(frames.map((frame) => image.equals(frame!.bytes))).toEqual([true, true, true]);
     await expect.poll(() => requests, WAIT).toEqual({ total: 1, open: 0 });
   });
 
@@ -126,14 +134,38 @@ describe('Cameras', () => {
       configuredUrl: '',
       source: { kind: 'frames', open: () => Readable.from([jpeg(9)]) },
     };
-    expect((await frameOf(viewer, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    expect((await frameOf(viewer, WAIT.timeout))?.bytes).toEqual(jpeg(9));
     await expect.poll(async () => (await frameOf(viewer, 0))?.ageMs, WAIT).toBeGreaterThan(50);
   });
 
   it('relays an image that takes longer than one request is held', async () => {
     const slow = (response: ServerResponse) => setTimeout(150).then(() => response.end(jpeg(9)));
     const { viewer } = await setUp(slow, { relayMs: 10, freshMs: 20 });
-    expect((await frameOf(viewer, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    expect((await frameOf(viewer, WAIT.timeout))?.bytes).toEqual(jpeg(9));
+  });
+
+  it.each([...OTHER_FORMATS, { type: 'image/jpeg', bytes: jpeg(9) }])(
+    'relays a snapshot or stream of $type, whatever the camera calls it',
+    async (picture) => {
+      const snapshot = (response: ServerResponse) =>
+        response.writeHead(200, { 'content-type': 'text/html' }).end(picture.bytes);
+      for (const answer of [snapshot, stream(part(picture.bytes))]) {
+        const { viewer } = await setUp(answer);
+        expect(await frameOf(viewer, WAIT.timeout)).toMatchObject(picture);
+      }
+    },
+  );
+
+  it('sends the stored query, and asks for it if it is missing', async () => {
+    const { owner, routes } = await setUp((response) =>
+      response.end(response.req.url === '/snap?pwd=a$&b' ? jpeg(9) : ''),
+    );
+    const url = `${(routes.owner as { configuredUrl: string }).configuredUrl}/snap?***`;
+    const route = { source: { kind: 'snapshot', url }, configuredUrl: url } as const;
+    routes.owner = { ...route, key: '2', readQuery: () => Promise.reject(new DriverError('keyMissing')) };
+    expect(await problemOf(owner)).toMatchObject({ code: 'secretMissing' });
+    routes.owner = { ...route, key: '3', readQuery: () => Promise.resolve('pwd=a$&b') };
+    expect((await frameOf(owner, WAIT.timeout))?.bytes).toEqual(jpeg(9));
   });
 
   it('reopens a camera that hangs', async () => {
@@ -145,7 +177,7 @@ describe('Cameras', () => {
     expect(await problemOf(owner)).toMatchObject({ code: 'silent' });
     await expect
       .poll(() => owner.view('P', 'small', 0), WAIT)
-      .toMatchObject({ frame: { jpeg: jpeg(9) }, problem: null });
+      .toMatchObject({ frame: { bytes: jpeg(9) }, problem: null });
   });
 
   it.each([
@@ -159,7 +191,7 @@ describe('Cameras', () => {
     );
     expect(await problemOf(owner)).toMatchObject({ code: 'login' });
     routes.owner = { ...routes.owner!, key: '2', readLogin: () => Promise.resolve('ada:p:w') };
-    expect((await frameOf(owner, WAIT.timeout))?.jpeg).toEqual(jpeg(9));
+    expect((await frameOf(owner, WAIT.timeout))?.bytes).toEqual(jpeg(9));
   });
 
   it('reads no more of a flood than a camera could send', async () => {
@@ -197,6 +229,12 @@ describe('Cameras', () => {
       (response) => response.end(Buffer.from('ffd8ffe00004ffc000ffc0001108fde8fde803', 'hex')),
     ],
     [
+      'a PNG of four gigapixels',
+      (response) => response.end(Buffer.from('89504e470d0a1a0a0000000d494844520001000000010000', 'hex')),
+    ],
+    ['text that begins like a bitmap', (response) => response.end('BM is not logged in to this camera')],
+    ['a PNG that is cut short', (response) => response.end(Buffer.from('89504e470d0a1a0a', 'hex'))],
+    [
       'a header that is all padding',
       (response) => response.end(Buffer.concat([jpeg(0), Buffer.alloc(1e6, 0xff)])),
     ],
@@ -228,7 +266,7 @@ describe('an RTSP camera', () => {
 
   it('is shown on another workstation, kept alive while it is watched, and then released', async () => {
     const { viewer, camera } = await watch(send(SLICE));
-    const look = async () => (await frameOf(viewer, 1_000))?.jpeg;
+    const look = async () => (await frameOf(viewer, 1_000))?.bytes;
     await expect.poll(look, { timeout: 30_000 }).toBeDefined();
     expect(decode((await look())!)).toMatchObject({ width: 48, height: 32 });
     await expect.poll(() => look().then(() => camera.requests.length), WAIT).toBeGreaterThan(4);
@@ -241,6 +279,14 @@ describe('an RTSP camera', () => {
       'OPTIONS /live',
       'TEARDOWN /live',
     ]);
+  });
+
+  it('is sent the stored query', async () => {
+    const { owner, routes, camera } = await watch(() => undefined);
+    const source = { kind: 'snapshot', url: `${camera.url}?***` } as const;
+    routes.owner = { key: '2', source, configuredUrl: source.url, readQuery: () => Promise.resolve('pwd=x') };
+    await frameOf(owner, 0);
+    await expect.poll(() => camera.requests, WAIT).toContain('DESCRIBE /live?pwd=x');
   });
 
   it.each([

@@ -5,11 +5,13 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CameraProblem, CameraSize, CameraView } from '#shared/contract/camera.ts';
+import type { Picture } from '#shared/contract/print-files.ts';
+import { withQuery } from '#shared/domain/printers/connection-schema.ts';
 import { networkError } from '../drivers/address.ts';
 import { type CameraSource, DriverError } from '../drivers/driver.ts';
 import { Decoder } from './decoder.ts';
+import { toFrame } from './frames.ts';
 import { readHttpCamera } from './http-camera.ts';
-import { isJpegFrame } from './jpeg.ts';
 import { type CameraMessage, CHUNK_BYTES } from './messages.ts';
 import { createPacer } from './pace.ts';
 import { openRtsp, readKeyframes } from './rtsp-camera.ts';
@@ -21,6 +23,8 @@ type LocalRoute = Readonly<{
   configuredUrl: string;
   /** Reads `USER:PASSWORD` for a camera that has an address and a login of its own. */
   readLogin?: () => Promise<string | null>;
+  /** Reads the query that the source's address hides. */
+  readQuery?: () => Promise<string>;
 }>;
 
 export type CameraPorts = Readonly<{
@@ -60,7 +64,7 @@ const PROBLEMS: Readonly<Partial<Record<DriverError['code'], CameraProblem['code
   unreachable: 'unreachable',
   timeout: 'silent',
   wrongKey: 'login',
-  keyMissing: 'login',
+  keyMissing: 'secretMissing',
   fileMissing: 'notFound',
   refused: 'address',
   loopbackOnly: 'address',
@@ -86,7 +90,7 @@ type Feed = {
   /** Peers with a reply in progress. */
   readonly replying: Set<string>;
   readonly timer: NodeJS.Timeout;
-  latest: Readonly<{ id: string; at: number; jpeg: Uint8Array }> | null;
+  latest: Readonly<{ id: string; at: number; picture: Picture }> | null;
   partial: Readonly<{ id: string; chunks: (Uint8Array | null)[] }> | null;
   problem: CameraProblem | null;
   watchedAt: number;
@@ -132,19 +136,19 @@ export class Cameras {
     }
     const { latest: image, problem } = feed;
     const frame = image && {
+      ...image.picture,
       id: image.id,
-      jpeg: image.jpeg,
       ageMs: Math.round(performance.now() - image.at),
     };
     return { frame, problem };
   }
 
-  /** Returns a large JPEG that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
-  async capture(printer: string, waitMs: number): Promise<Uint8Array | null> {
+  /** Returns a large image that is no older than the call, or null if none arrives within `waitMs`. Never rejects. */
+  async capture(printer: string, waitMs: number): Promise<Picture | null> {
     const calledAt = performance.now();
     for (let waited = 0; waited < waitMs; waited = performance.now() - calledAt) {
       const { frame } = await this.view(printer, 'large', waitMs - waited);
-      if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame.jpeg;
+      if (frame !== null && frame.ageMs <= performance.now() - calledAt) return frame;
       if (!this.#feeds.has(printer)) break;
       await sleep(CAPTURE_POLL_MS);
     }
@@ -164,9 +168,9 @@ export class Cameras {
     if (!chunks.every((chunk) => chunk !== null)) return;
     feed.partial = null;
     feed.requestedAt = -Infinity;
-    const jpeg = Buffer.concat(chunks);
-    if (isJpegFrame(jpeg))
-      update(feed, { latest: { id, jpeg, at: performance.now() - ageMs }, problem: null });
+    const picture = toFrame(Buffer.concat(chunks));
+    if (picture !== null)
+      update(feed, { latest: { id, picture, at: performance.now() - ageMs }, problem: null });
   }
 
   stop(): void {
@@ -240,12 +244,13 @@ export class Cameras {
       signal.addEventListener('abort', fail);
       const limitMs = isVideo(route.source) ? videoSilenceMs : silenceMs;
       const silence = setTimeout(fail, limitMs, new DriverError('timeout')).unref();
-      const show = (jpeg: Uint8Array, at = performance.now()): void => {
+      const show = (bytes: Uint8Array, at = performance.now()): void => {
         if (attempt.signal.aborted) return;
-        if (!isJpegFrame(jpeg)) return fail(new DriverError('badResponse', 'not a JPEG image, or too large'));
+        const picture = toFrame(bytes);
+        if (picture === null) return fail(new DriverError('badResponse', 'not a picture, or too large'));
         failures = 0;
         silence.refresh();
-        update(feed, { latest: { id: randomUUID(), at, jpeg }, problem: null });
+        update(feed, { latest: { id: randomUUID(), at, picture }, problem: null });
       };
       await this.#readOnce(feed, route, attempt.signal, show, fail).catch(fail);
       clearTimeout(silence);
@@ -260,26 +265,26 @@ export class Cameras {
 
   async #readOnce(
     feed: Feed,
-    { source, configuredUrl, readLogin }: LocalRoute,
+    { source, configuredUrl, readLogin, readQuery }: LocalRoute,
     signal: AbortSignal,
-    onImage: (jpeg: Uint8Array, at?: number) => void,
+    onImage: (bytes: Uint8Array, at?: number) => void,
     onError: (error: unknown) => void,
   ): Promise<void> {
     const policy = { loopbackOnly: this.#ports.loopbackOnly, configuredUrl };
     const login = (await readLogin?.()) ?? null;
+    const url = 'url' in source ? withQuery(source.url, (await readQuery?.()) ?? '') : '';
     signal.throwIfAborted();
     const sample = (open: Parameters<typeof readKeyframes>[0]) =>
       this.#decoder.sample(readKeyframes(open, signal), { size: () => this.#sizeOf(feed), onImage, onError });
     if (source.kind === 'rtsp') return sample(source.open);
-    if (source.kind !== 'frames' && isVideo(source))
-      return sample((closing) => openRtsp(source.url, login, policy, closing));
+    if (isVideo(source)) return sample((closing) => openRtsp(url, login, policy, closing));
     const pace = createPacer(MIN_IMAGE_BYTES);
     const images =
-      source.kind === 'frames' ? source.open(signal) : readHttpCamera(source.url, login, policy, signal);
-    for await (const jpeg of images) {
-      onImage(jpeg);
+      source.kind === 'frames' ? source.open(signal) : readHttpCamera(url, login, policy, signal);
+    for await (const image of images) {
+      onImage(image);
       if (signal.aborted) return;
-      await pace(jpeg.length);
+      await pace(image.length);
     }
   }
 
@@ -294,10 +299,10 @@ export class Cameras {
     if ((feed.latest?.id ?? known) === known) await nextFrame(feed, this.#timing.relayMs);
     const { frame, problem } = await this.view(printer, size, 0);
     if (frame !== null && frame.id !== known) {
-      const { id, ageMs, jpeg } = frame;
-      const count = Math.ceil(jpeg.length / CHUNK_BYTES);
+      const { id, ageMs, bytes: image } = frame;
+      const count = Math.ceil(image.length / CHUNK_BYTES);
       for (let index = 0; index < count; index += 1) {
-        const bytes = jpeg.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
+        const bytes = image.subarray(index * CHUNK_BYTES, (index + 1) * CHUNK_BYTES);
         await this.#ports.send(peer, { type: 'cameraChunk', printer, frame: id, ageMs, index, count, bytes });
       }
     }

@@ -4,7 +4,7 @@ import https from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DriverError } from '../drivers/driver.ts';
 import { type AddressPolicy, resolveCamera } from './address.ts';
-import { MAX_FRAME_BYTES, splitMjpeg } from './jpeg.ts';
+import { MAX_FRAME_BYTES, splitMjpeg } from './frames.ts';
 import { Authenticator } from './login.ts';
 import { createPacer, MIN_PIECE_BYTES } from './pace.ts';
 

@@ -1,7 +1,7 @@
 /** Camera messages between workstations. A lost one is made up for by the viewer's next request. */
 import { z } from 'zod';
 import { CameraProblem, CameraSize } from '#shared/contract/camera.ts';
-import { MAX_FRAME_BYTES } from './jpeg.ts';
+import { MAX_FRAME_BYTES } from './frames.ts';
 
 /** Small, so that Raft messages never wait behind a whole image. */
 export const CHUNK_BYTES = 64 * 1024;

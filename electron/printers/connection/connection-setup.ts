@@ -5,7 +5,7 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import { refuse } from '#shared/domain/handler.ts';
 import type { ConnectionSettings } from '#shared/domain/printers/connection-handlers.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
-import { hostOf, normaliseCameraAddress, splitLogin, withHost } from '#shared/drivers/address.ts';
+import { hostOf, parseCameraAddress, withHost } from '#shared/drivers/address.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { applyManifest, type DialerPorts, dialInput, dialMoved, mustProve, tryConnection } from './dialer.ts';
 import { withTimeLimit } from '../drivers/time-limit.ts';
@@ -18,7 +18,7 @@ export type SetupPorts = DialerPorts &
   Readonly<{
     submit: (command: CommandInput, author?: Author) => Promise<CommandResult>;
     saveConnection: (
-      settings: ConnectionSettings & { secret?: string; cameraLogin?: string },
+      settings: ConnectionSettings & { secret?: string; cameraLogin?: string; cameraQuery?: string },
       author?: Author,
     ) => Promise<CommandResult>;
   }>;
@@ -37,13 +37,17 @@ export class ConnectionSetup {
   async setConnection(id: string, input: ConnectionInput | null, author?: Author): Promise<CommandResult> {
     if (input === null) return this.#ports.submit({ type: 'printer.disconnect', id }, author);
     const { url, samePrinter, cameraUser, cameraPassword, ...rest } = applyManifest(this.#ports, input);
-    const typed = input.cameraUrl ? splitLogin(input.cameraUrl) : undefined;
-    const cameraUrl = typed ? normaliseCameraAddress(typed.address) : input.cameraUrl;
+    const typed = input.cameraUrl ? parseCameraAddress(input.cameraUrl) : undefined;
+    const cameraUrl = typed?.url ?? input.cameraUrl;
     const hasFields = typeof (cameraUser ?? cameraPassword) === 'string';
     const cameraLogin = hasFields ? `${cameraUser ?? ''}:${cameraPassword ?? ''}` : typed?.login;
-    const settings = { ...rest, cameraLogin: cameraLogin === ':' ? '' : cameraLogin };
+    const settings = {
+      ...rest,
+      cameraLogin: cameraLogin === ':' ? '' : cameraLogin,
+      cameraQuery: typed?.query,
+    };
     // Addresses are checked here, not in `apply`: refused commands are logged too, and may contain a password.
-    if (url === null || (input.cameraUrl && cameraUrl === null))
+    if (url === null || typed === null)
       return refuse({ code: 'badAddress', params: { field: url === null ? 'url' : 'cameraUrl' } });
     const stored = this.#ports.shop().printers.get(id)?.connection;
     if (stored && mustProve(stored, { ...settings, url, samePrinter })) {

@@ -157,7 +157,7 @@ export type CameraSource =
       /** Called when the camera has answered with an error, before it is tried again. */
       switchOn?: () => Promise<unknown>;
     }>
-  /** A camera that needs the printer's credentials. Yields JPEG images until `signal` aborts. */
+  /** A camera that needs the printer's credentials. Yields images until `signal` aborts. */
   | Readonly<{ kind: 'frames'; open: (signal: AbortSignal) => AsyncIterable<Uint8Array> }>
   /**
    * Like `frames`, for an RTSP stream. `isOff` says whether it is switched off in the printer's settings at present.

@@ -2,9 +2,9 @@
 import { DAY_MS } from '#shared/lib/time.ts';
 import { DriverError } from './driver.ts';
 import type { HttpClient, HttpResponse } from './http.ts';
+import { toPicture } from './picture.ts';
 
 const MAX_PICTURE_BYTES = 4 * 1024 * 1024;
-const PNG_OR_JPEG = /^(89504e47|ffd8ff)/;
 /** The `Date` header is rounded down, and a proxy may have written it. */
 const CLOCK_TOLERANCE_MS = 5000;
 /** An older date comes from a host that started without a clock. */
@@ -23,6 +23,6 @@ export function ageOf(
 export async function fetchPicture(http: HttpClient, path: string): Promise<Uint8Array> {
   const response = await http.request('GET', path, { maxBytes: MAX_PICTURE_BYTES });
   const { body } = http.check(response, { 404: 'fileMissing' });
-  if (!PNG_OR_JPEG.test(body.toString('hex', 0, 4))) throw new DriverError('badResponse');
+  if (toPicture(body) === null) throw new DriverError('badResponse');
   return body;
 }

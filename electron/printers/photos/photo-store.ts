@@ -10,7 +10,7 @@ export type PhotoKey = Readonly<{ print: string; at: number }>;
 /** The free space that photos must leave for the shop's records. */
 const MIN_FREE_BYTES = 512 * 1024 * 1024;
 
-/** A photo's file name, which sorts by age. */
+/** A photo's file name, which sorts by age. It ends in `.jpg` whatever the format, because the key has to find it. */
 const nameOf = ({ print, at }: PhotoKey) =>
   `${String(at).padStart(14, '0')}-${encodeURIComponent(print)}.jpg`;
 
@@ -34,19 +34,19 @@ export class PhotoStore {
   }
 
   /** Stores a photo and deletes the oldest beyond the quota. Returns whether it was kept. Rejects with the system error. */
-  write(key: PhotoKey, jpeg: Uint8Array): Promise<boolean> {
-    const writing = this.#queue.then(() => this.#write(nameOf(key), jpeg));
+  write(key: PhotoKey, photo: Uint8Array): Promise<boolean> {
+    const writing = this.#queue.then(() => this.#write(nameOf(key), photo));
     this.#queue = writing.catch(() => undefined);
     return writing;
   }
 
-  async #write(name: string, jpeg: Uint8Array): Promise<boolean> {
-    if (jpeg.length > this.#quotaBytes) return false;
+  async #write(name: string, photo: Uint8Array): Promise<boolean> {
+    if (photo.length > this.#quotaBytes) return false;
     if ((await this.#freeBytes(dirname(this.#directory))) < MIN_FREE_BYTES) return false;
     const sizes = (this.#sizes ??= await this.#list());
     await makeDirectory(this.#directory);
-    await writeAtomically(join(this.#directory, name), jpeg);
-    sizes.set(name, jpeg.length);
+    await writeAtomically(join(this.#directory, name), photo);
+    sizes.set(name, photo.length);
     let total = sum(sizes.values());
     for (const oldest of [...sizes.keys()].sort()) {
       if (total <= this.#quotaBytes) break;

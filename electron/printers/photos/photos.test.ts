@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { Picture } from '#shared/contract/print-files.ts';
 import { CONNECTED_SETUP, reportsOf } from '#shared/domain/testing/connected.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
 import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
@@ -25,7 +26,7 @@ async function setUp() {
   const shop = new ShopFixture().advance(3_600_000).do(...CONNECTED_SETUP);
   const network = new ChannelNetwork();
   const folder = await newFolder();
-  const capture = vi.fn((): Promise<Uint8Array | null> => Promise.resolve(PHOTO));
+  const capture = vi.fn((): Promise<Picture | null> => Promise.resolve({ type: 'image/jpeg', bytes: PHOTO }));
   const errors: unknown[] = [];
   const start = (self: string) =>
     new Photos({
@@ -94,7 +95,9 @@ describe('Photos on a self-clearing printer', () => {
     const { shop, nodes, capture } = world;
     shop.do({ type: 'printer.edit', id: 'P1', selfClearing: true });
     let shown = 1;
-    capture.mockImplementation(() => Promise.resolve(jpeg(10).fill(shown * 100, 3)));
+    capture.mockImplementation(() =>
+      Promise.resolve({ type: 'image/jpeg', bytes: jpeg(10).fill(shown * 100, 3) }),
+    );
     async function report(...shares: number[]) {
       for (const left of shares) {
         shown = left;

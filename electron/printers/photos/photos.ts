@@ -3,12 +3,13 @@
  * and notes in the log that it exists; the others then fetch a copy. Nothing waits for any of this.
  */
 import { z } from 'zod';
+import type { Picture } from '#shared/contract/print-files.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';
 import type { Print, Shop } from '#shared/domain/model.ts';
 import { Id } from '#shared/domain/text.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
-import { isJpegFrame, MAX_FRAME_BYTES } from '../cameras/jpeg.ts';
+import { MAX_FRAME_BYTES, toFrame } from '../cameras/frames.ts';
 import { Chunk, CHUNK_BYTES } from '../cameras/messages.ts';
 import type { PhotoKey, PhotoStore } from './photo-store.ts';
 
@@ -28,7 +29,7 @@ export type PhotoPorts = Readonly<{
   /** Whether this workstation is the one that reads the printer's camera. */
   readsCamera: (printer: string) => boolean;
   /** See `Cameras.capture`. */
-  capture: (printer: string, waitMs: number) => Promise<Uint8Array | null>;
+  capture: (printer: string, waitMs: number) => Promise<Picture | null>;
   onError: (error: unknown) => void;
 }>;
 
@@ -36,7 +37,7 @@ const ChunkRequest = z.object({ print: Id, at: z.int().nonnegative(), offset: z.
 const ChunkReply = z.object({ size: z.int().max(MAX_FRAME_BYTES), bytes: Chunk }).nullable();
 
 /** `at` is in epoch ms. */
-type Shot = Readonly<{ jpeg: Uint8Array; at: number }>;
+type Shot = Readonly<{ bytes: Uint8Array; at: number }>;
 
 /** The shots of a print that will eject its part. */
 type Series = {
@@ -68,8 +69,8 @@ export class Photos {
       'photo',
       { params: ChunkRequest, result: ChunkReply, timeoutMs: PEER_TIMEOUT_MS, bulk: true },
       async (_from, { offset, ...key }) => {
-        const jpeg = await ports.store.read(key);
-        return jpeg && { size: jpeg.length, bytes: jpeg.subarray(offset, offset + CHUNK_BYTES) };
+        const photo = await ports.store.read(key);
+        return photo && { size: photo.length, bytes: photo.subarray(offset, offset + CHUNK_BYTES) };
       },
     );
   }
@@ -105,7 +106,7 @@ export class Photos {
     void this.#shoot(print).then((shot) => (series.unsure = shot));
   }
 
-  /** Returns the JPEG from this workstation or another, or null if none that can be reached has it. Never rejects. */
+  /** Returns the photo from this workstation or another, or null if none that can be reached has it. Never rejects. */
   async read({ id, photoAt }: Print): Promise<Uint8Array | null> {
     if (photoAt === null) return null;
     const key = { print: id, at: photoAt };
@@ -128,8 +129,8 @@ export class Photos {
   }
 
   async #shoot({ printer }: Print): Promise<Shot | null> {
-    const jpeg = await this.#ports.capture(printer, CAMERA_WAIT_MS);
-    return jpeg && { jpeg, at: Math.round(this.#ports.now()) };
+    const picture = await this.#ports.capture(printer, CAMERA_WAIT_MS);
+    return picture && { bytes: picture.bytes, at: Math.round(this.#ports.now()) };
   }
 
   async #keep(print: Print, taking: Shot | null | Promise<Shot | null>): Promise<void> {
@@ -139,15 +140,15 @@ export class Photos {
     const shot = await taking;
     if (shot === null) return;
     const key = { print: print.id, at: shot.at };
-    if (await store.write(key, shot.jpeg)) await submit({ type: 'print.photo', ...key });
+    if (await store.write(key, shot.bytes)) await submit({ type: 'print.photo', ...key });
   }
 
   async #fetch(key: PhotoKey): Promise<Uint8Array | null> {
     const { channel, store, onError } = this.#ports;
     const copies = Array.from(channel.connected(), (peer) => this.#fetchFrom(peer, key));
-    const jpeg = await Promise.any(copies).catch(() => null);
-    if (jpeg !== null) store.write(key, jpeg).catch(onError);
-    return jpeg;
+    const photo = await Promise.any(copies).catch(() => null);
+    if (photo !== null) store.write(key, photo).catch(onError);
+    return photo;
   }
 
   async #fetchFrom(peer: string, key: PhotoKey): Promise<Uint8Array> {
@@ -158,8 +159,8 @@ export class Photos {
       size = reply.size;
       chunks.push(Buffer.from(reply.bytes));
     }
-    const jpeg = Buffer.concat(chunks);
-    if (!isJpegFrame(jpeg)) throw new Error(`${peer} has a damaged photo.`);
-    return jpeg;
+    const photo = Buffer.concat(chunks);
+    if (toFrame(photo) === null) throw new Error(`${peer} has a damaged photo.`);
+    return photo;
   }
 }

@@ -5,6 +5,7 @@ import { type Author, Principal } from '#shared/domain/access/permissions.ts';
 import type { Print } from '#shared/domain/model.ts';
 import { type Library, LibraryError, type PrintableFiles } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
+import { toPicture } from '../drivers/picture.ts';
 import type { ShopAccess } from '../journal/journal.ts';
 import { type Session, toFailure } from '../connection/supervisor.ts';
 import { inspectOnPrinter } from './file-reader.ts';
@@ -117,11 +118,4 @@ export class PrintFiles {
       stream.destroy();
     }
   }
-}
-
-/** Returns null unless the bytes are a PNG or JPEG, so that nothing else from a printer reaches clients. */
-function toPicture(bytes: Buffer): Picture | null {
-  const signature = bytes.toString('hex', 0, 4);
-  if (signature === '89504e47') return { type: 'image/png', bytes };
-  return signature.startsWith('ffd8ff') ? { type: 'image/jpeg', bytes } : null;
 }

@@ -1,6 +1,8 @@
 /** Connecting simulated printers through the UI. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { SSDP_GROUP } from '#electron/printers/discovery/announcements.ts';
@@ -60,6 +62,14 @@ async function recordStorage(page: Page): Promise<() => Promise<string>> {
   return async () => (await writes.jsonValue()).join();
 }
 
+async function pictureWidth(page: Page, printer: string): Promise<number> {
+  const camera = page.locator('.camera[data-place=page]');
+  // A camera loads only while it is in view, and the rest of the page may still be moving it.
+  await camera.scrollIntoViewIfNeeded();
+  const picture = camera.getByRole('img', { name: `Camera picture of ${printer}` });
+  return picture.evaluateAll(([image]: HTMLImageElement[]) => image?.naturalWidth ?? 0);
+}
+
 it('adds a connected printer by keyboard, never stores its key, and shows its camera', async () => {
   const page = await fixture().ui.open(1);
   const jpeg = await page.screenshot({ type: 'jpeg' });
@@ -100,14 +110,7 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   expect(await stored()).not.toContain(secret);
 
   await printerOf(page, 'Panda').getByRole('link', { name: 'Panda' }).click();
-  const camera = page.locator('.camera[data-place=page]');
-  const picture = camera.getByRole('img', { name: 'Camera picture of Panda' });
-  const pictureWidth = async () => {
-    // A camera loads only while it is in view, and the rest of the page may still be moving it.
-    await camera.scrollIntoViewIfNeeded();
-    return picture.evaluateAll(([image]: HTMLImageElement[]) => image?.naturalWidth ?? 0);
-  };
-  await expect.poll(pictureWidth, WAIT).toBeGreaterThan(0);
+  await expect.poll(() => pictureWidth(page, 'Panda'), WAIT).toBeGreaterThan(0);
 
   await page.evaluate(() => (location.hash = '#/printers'));
   await page.getByRole('button', { name: 'Cameras' }).press('Enter');
@@ -118,6 +121,40 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   await expect.poll(() => enlarge.evaluate((button) => button === document.activeElement)).toBe(true);
   // The view is remembered.
   await page.getByRole('button', { name: 'Tiles' }).press('Enter');
+});
+
+it('shows a PNG camera whose password is in its address, and hides that password', async () => {
+  const page = await fixture().ui.open(1);
+  const png = await page.screenshot({ type: 'png' });
+  const path = '/snap.cgi?user=ada&password=open@sesame';
+  const camera = createServer((request, response) => response.end(request.url === path ? png : ''));
+  onTestFinished(() => camera.close().closeAllConnections());
+  await once(camera.listen(0, '127.0.0.1'), 'listening');
+  const origin = `http://127.0.0.1:${(camera.address() as AddressInfo).port}`;
+  const { url, secret } = await simulate('prusalink');
+  const adding = await openByButton(page, 'Add printer', 'Add printer');
+  await button(adding, 'Enter an address').click();
+  await fill(adding, { 'Connection type': 'prusalink', Address: url, Password: secret });
+  await adding.getByText('Advanced connection settings').click();
+  await fill(adding, { 'Camera address': origin + path, Manufacturer: 'Prusa', Model: 'MK4', ID: 'MK4-9' });
+  await submit(adding, 'Add printer');
+
+  const dialog = await openByMenu(
+    printerOf(page, 'MK4-9'),
+    'MK4-9',
+    'Edit connection',
+    'Connection for MK4-9',
+  );
+  expect(await fieldOf(dialog, 'Camera address').inputValue()).toBe(`${origin}/snap.cgi?***`);
+  await submit(dialog, 'Save');
+
+  await printerOf(page, 'MK4-9').getByRole('link').first().click();
+  await expect.poll(() => pictureWidth(page, 'MK4-9'), WAIT).toBeGreaterThan(0);
+  const get = (route: string) => fetchAsOwner(`${fixture().shop.url(1)}/api/v2/${route}`);
+  expect((await get('printers/MK4-9/camera')).headers.get('content-type')).toBe('image/png');
+  for (const route of ['printers', 'activity', 'export'])
+    expect(await (await get(route)).text()).not.toContain('sesame');
+  await page.evaluate(() => (location.hash = '#/printers'));
 });
 
 it('connects an existing printer, trusts its replacement and disconnects it', async () => {

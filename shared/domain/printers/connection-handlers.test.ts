@@ -37,8 +37,24 @@ it.each([
   expect([connection()?.cameraSecretName, [...shop.secrets.keys()]]).toEqual([names[0] ?? null, names]);
 });
 
+const withQuery = { cameraUrl: 'http://cam/a?***', cameraQuerySecret: { ...secret, id: 'printer.3' } };
+
+it.each([
+  [{}, 'http://cam/a?***', ['printer.3']],
+  [{ cameraUrl: 'http://cam/b?***', cameraSecret: null }, 'http://cam/b?***', ['printer.3']],
+  [{ ...withQuery, cameraQuerySecret: { ...secret, id: 'printer.4' } }, 'http://cam/a?***', ['printer.4']],
+  [{ cameraUrl: 'http://cam/a' }, 'http://cam/a', []],
+  [{ cameraUrl: 'http://impostor/a?***' }, 'http://impostor/a?', []],
+  [{ cameraUrl: 'http://cam:81/a?***' }, 'http://cam:81/a?', []],
+  [{ cameraUrl: null }, null, []],
+])("keeps a camera's query only for the same camera: %j", (change, url, names) => {
+  shop.do(connect('P1', withQuery), connect('P1', change));
+  expect([connection()?.cameraUrl, connection()?.cameraQuerySecretName]).toEqual([url, names[0]]);
+  expect([...shop.secrets.keys()]).toEqual(names);
+});
+
 it.each(['printer.disconnect', 'printer.retire'] as const)('%s deletes the keys', (type) => {
-  shop.do(connect('P1', { secret, ...camera }), { type, id: 'P1' });
+  shop.do(connect('P1', { secret, ...camera, ...withQuery }), { type, id: 'P1' });
   expect([connection(), shop.secrets.size]).toEqual([null, 0]);
 });
 

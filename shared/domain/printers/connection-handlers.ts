@@ -11,7 +11,7 @@ import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, requiredLine } from '../text.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
-import { type Connection, MAX_ADDRESS, Traits } from './connection-schema.ts';
+import { type Connection, HIDDEN_QUERY, MAX_ADDRESS, Traits, withQuery } from './connection-schema.ts';
 import { isSameEndpoint, looksAlike, mergeMarks } from './identity.ts';
 import { Machine, Marks, NO_MARKS, reportedText, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import { updateLookalikes } from './lookalikes.ts';
@@ -39,6 +39,13 @@ export const ConnectionSettings = ById.extend({
 });
 export type ConnectionSettings = z.output<typeof ConnectionSettings>;
 
+const Connect = ConnectionSettings.extend({
+  secret: EncryptedSecret.nullish(),
+  cameraSecret: EncryptedSecret.nullish(),
+  cameraQuerySecret: EncryptedSecret.nullish(),
+});
+type Connect = z.output<typeof Connect>;
+
 const UNPINNED = { identity: null, fingerprint: null, marks: NO_MARKS };
 const UNSEEN = {
   ...UNPINNED,
@@ -51,8 +58,6 @@ const UNSEEN = {
 };
 const NEW_CONNECTION = {
   ...UNSEEN,
-  cameraUrl: null,
-  cameraSecretName: null,
   lookalikes: [],
   recognisedAt: 0,
   secretName: null,
@@ -70,53 +75,39 @@ const NEW_CONNECTION = {
 const nextGeneration = (generation: number, { index }: Meta) => Math.max(generation + 1, index);
 
 /** Saves a connection together with its key. An omitted key is kept only if the address stays the same, or with `provenAt`. */
-export const connectPrinter = command(
-  { permission: 'printers.manage' },
-  ConnectionSettings.extend({ secret: EncryptedSecret.nullish(), cameraSecret: EncryptedSecret.nullish() }),
-  (draft, { secret, cameraSecret, ...settings }, meta) => {
-    const { id } = settings;
-    const printer = draft.get('printers', id);
-    if (printer === undefined) return notFound('printers', id);
-    if (printer.retired) return retired('printers', id);
-    const isPrinting = (attemptOn(draft, printer)?.attempt.state ?? 'uploading') !== 'uploading';
-    if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
-      return refuse({ code: 'printing', params: { kind: 'printer', id } });
+export const connectPrinter = command({ permission: 'printers.manage' }, Connect, (draft, settings, meta) => {
+  const { id, secret, cameraSecret, cameraQuerySecret } = settings;
+  const printer = draft.get('printers', id);
+  if (printer === undefined) return notFound('printers', id);
+  if (printer.retired) return retired('printers', id);
+  const isPrinting = (attemptOn(draft, printer)?.attempt.state ?? 'uploading') !== 'uploading';
+  if (isPrinting && printer.connection !== null && printer.connection.kind !== settings.kind)
+    return refuse({ code: 'printing', params: { kind: 'printer', id } });
 
-    if (settings.provenAt !== undefined && settings.provenAt !== printer.connection?.revision)
-      return refuse({ code: 'notSamePrinter', params: { printer: id } });
-    const isSwap =
-      printer.connection?.kind === settings.kind &&
-      [...draft.all('printers')].some(
-        (other) =>
-          other.id !== id && other.connection !== null && isSameEndpoint(other.connection.url, settings.url),
-      );
-    const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
-    const secretName = secret === undefined ? connection.secretName : (secret?.id ?? null);
-    const cameraSecretName =
-      cameraSecret === undefined || connection.cameraUrl === null
-        ? connection.cameraSecretName
-        : (cameraSecret?.id ?? null);
-    const names = [secretName, cameraSecretName, connection.plug?.secretName ?? null];
-    deleteKeys(draft, printer, names);
-    let refusal = checkUnique(draft, id, connection);
-    for (const one of [secret, cameraSecret])
-      if (one && names.includes(one.id)) refusal ??= storeSecret(draft, one);
-    if (refusal !== null) return refusal;
-    const saved = withStartOptions(
-      { ...connection, secretName, cameraSecretName },
-      printer.connection,
-      settings,
+  if (settings.provenAt !== undefined && settings.provenAt !== printer.connection?.revision)
+    return refuse({ code: 'notSamePrinter', params: { printer: id } });
+  const isSwap =
+    printer.connection?.kind === settings.kind &&
+    [...draft.all('printers')].some(
+      (other) =>
+        other.id !== id && other.connection !== null && isSameEndpoint(other.connection.url, settings.url),
     );
-    if (isNewMachine) endExternal(draft, id, meta.at);
-    edit(draft, 'printers', id, { connection: saved });
-    updateLookalikes(draft, meta.at);
-    if (isNewMachine) occupyPlate(draft, id, null);
-    const action =
-      saved.revision === printer.connection?.revision ? 'printer.startOptions' : 'printer.connect';
-    draft.event = { action, printer: id, note: connection.url };
-    return accept(id);
-  },
-);
+  const { connection, isNewMachine } = revise(printer.connection, settings, { isPrinting, isSwap }, meta);
+  const names = secretNamesOf(connection);
+  deleteKeys(draft, printer, names);
+  let refusal = checkUnique(draft, id, connection);
+  for (const one of [secret, cameraSecret, cameraQuerySecret])
+    if (one && names.includes(one.id)) refusal ??= storeSecret(draft, one);
+  if (refusal !== null) return refusal;
+  const saved = withStartOptions(connection, printer.connection, settings);
+  if (isNewMachine) endExternal(draft, id, meta.at);
+  edit(draft, 'printers', id, { connection: saved });
+  updateLookalikes(draft, meta.at);
+  if (isNewMachine) occupyPlate(draft, id, null);
+  const action = saved.revision === printer.connection?.revision ? 'printer.startOptions' : 'printer.connect';
+  draft.event = { action, printer: id, note: connection.url };
+  return accept(id);
+});
 
 /**
  * Returns the connection with new settings. The pins are kept in mid-print, and while another printer still has the new
@@ -124,12 +115,12 @@ export const connectPrinter = command(
  */
 function revise(
   old: Connection | null,
-  settings: ConnectionSettings,
+  settings: Connect,
   { isPrinting, isSwap }: Readonly<{ isPrinting: boolean; isSwap: boolean }>,
   meta: Meta,
 ) {
-  const { trial, commands, ...base } = old ?? { ...NEW_CONNECTION, trial: undefined, commands: undefined };
-  const { kind, traits, url, serial, cameraUrl = base.cameraUrl } = settings;
+  const { trial, commands, cameraQuerySecretName, ...base } = { ...NEW_CONNECTION, ...old };
+  const { kind, traits, url, serial, secret } = settings;
   const hasMoved = old?.kind !== kind || (old.url !== url && settings.provenAt === undefined);
   const isReplaced = settings.retrust === true || (serial ?? base.identity) !== base.identity;
   const isNewMachine = (hasMoved || isReplaced) && !isPrinting;
@@ -146,13 +137,13 @@ function revise(
     ...(isSwap && { identity: base.identity, fingerprint: base.fingerprint, marks: base.marks }),
     ...(isReplaced && UNPINNED),
     ...(hasMoved && { secretName: null }),
-    ...(!keepsCameraLogin(old, settings, cameraUrl) && { cameraSecretName: null }),
+    ...(secret !== undefined && { secretName: secret?.id ?? null }),
+    ...reviseCamera(old, settings),
     ...(serial && { identity: serial }),
     ...(trial && old?.kind === kind && !isReplaced && keptTrial(trial, traits, isNewMachine)),
     kind,
     traits,
     url,
-    cameraUrl,
     generation,
     revision: generation,
   };
@@ -168,12 +159,20 @@ const keptTrial = (trial: NonNullable<Connection['trial']>, traits: Traits, isNe
 const originOf = (url: string | null) => /^\w+:\/\/[^/?]+/.exec(url ?? '')?.[0];
 const hostOf = (url: string | null) => originOf(url)?.replace(/^\w+:\/\/|:\d+$/g, '');
 
-/** A login is never sent to another device, unless the camera has moved with a printer that proved who it is. */
-function keepsCameraLogin(
-  old: Connection | null,
-  { url, provenAt }: ConnectionSettings,
-  cameraUrl: string | null,
-) {
+/** Returns the camera's address, and the names of its login and query. Each that is omitted is kept for the same camera. */
+function reviseCamera(old: Connection | null, settings: Connect) {
+  const { cameraUrl = old?.cameraUrl ?? null, cameraSecret, cameraQuerySecret } = settings;
+  if (cameraUrl === null) return { cameraUrl, cameraSecretName: null };
+  const kept = isSameCamera(old, settings, cameraUrl) ? old : null;
+  const cameraSecretName = (cameraSecret === undefined ? kept?.cameraSecretName : cameraSecret?.id) ?? null;
+  const cameraQuerySecretName = cameraQuerySecret?.id ?? kept?.cameraQuerySecretName;
+  return cameraUrl.endsWith(HIDDEN_QUERY) && cameraQuerySecretName !== undefined
+    ? { cameraUrl, cameraSecretName, cameraQuerySecretName }
+    : { cameraUrl: withQuery(cameraUrl, ''), cameraSecretName };
+}
+
+/** Another host or port is another device, unless the camera has moved with a printer that proved who it is. */
+function isSameCamera(old: Connection | null, { url, provenAt }: ConnectionSettings, cameraUrl: string) {
   if (old === null || originOf(old.cameraUrl) === originOf(cameraUrl)) return true;
   return (
     provenAt !== undefined && hostOf(old.cameraUrl) === hostOf(old.url) && hostOf(cameraUrl) === hostOf(url)
@@ -217,8 +216,15 @@ function checkUnique(
   return printer === undefined ? null : refuse({ code: 'duplicatePrinter', params: { printer } });
 }
 
-function deleteKeys(draft: Draft, { connection }: Printer, kept: readonly (string | null)[] = []): void {
-  for (const name of [connection?.secretName, connection?.cameraSecretName, connection?.plug?.secretName])
+const secretNamesOf = (connection: Connection | null) => [
+  connection?.secretName,
+  connection?.cameraSecretName,
+  connection?.cameraQuerySecretName,
+  connection?.plug?.secretName,
+];
+
+function deleteKeys(draft: Draft, { connection }: Printer, kept = secretNamesOf(null)): void {
+  for (const name of secretNamesOf(connection))
     if (name && !kept.includes(name) && draft.get('secrets', name) !== undefined)
       draft.remove('secrets', name);
 }

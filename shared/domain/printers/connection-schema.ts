@@ -11,6 +11,12 @@ import { Machine, Marks, reportedText } from '../machines/schema.ts';
 export const MAX_ADDRESS = 500;
 export const MAX_LOOKALIKES = 10;
 
+/** Ends a camera's address in place of its query, which is a secret. */
+export const HIDDEN_QUERY = '***';
+
+export const withQuery = (url: string, query: string): string =>
+  url.endsWith(HIDDEN_QUERY) ? url.slice(0, -HIDDEN_QUERY.length) + query : url;
+
 /** Why a printer cannot be reached, or why an operation on it failed. */
 export const PRINTER_PROBLEMS = [
   'unreachable',
@@ -172,7 +178,8 @@ export const Connection = z.strictObject({
   kind: z.string().meta({ description: 'The driver. A workstation with an older version may not have it.' }),
   traits: Traits,
   url: z.string(),
-  cameraUrl: z.string().nullable(),
+  cameraUrl: z.string().nullable().meta({ description: 'A query is shown as `***`.' }),
+  cameraQuerySecretName: z.string().optional().meta({ description: 'The name of the stored query, if any.' }),
   cameraSecretName: z
     .string()
     .nullable()

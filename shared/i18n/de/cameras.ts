@@ -15,11 +15,12 @@ export const cameras: Translation<typeof english> = {
   problems: {
     unreachable: 'Die Kamera ist nicht erreichbar.',
     login: 'Die Kamera verlangt den richtigen Benutzernamen und das Passwort.',
+    secretMissing: 'Die gespeicherte Adresse oder das Passwort der Kamera fehlt. Beides erneut eingeben.',
     notFound: 'Die Kamera hat unter dieser Adresse kein Bild und keinen Stream.',
     address: 'Diese Kameraadresse ist nicht erlaubt.',
     certificate: 'Das Zertifikat der Kamera ist nicht das des Druckers.',
     codec: 'Die Kamera sendet {{codec}}, das sich nicht anzeigen lässt. Auf gewöhnliches H.264 umstellen.',
-    unreadable: 'Die Kamera sendet etwas, das kein Bild ist.',
+    unreadable: 'Die Kamera sendet etwas, das kein Bild ist, oder ein Bild über 2 MB.',
     silent: 'Die Kamera sendet keine Bilder.',
   },
 };

@@ -13,11 +13,12 @@ export const cameras = {
   problems: {
     unreachable: 'The camera cannot be reached.',
     login: 'The camera needs the right user name and password.',
+    secretMissing: 'The camera’s saved address or password is missing. Enter both again.',
     notFound: 'The camera has no picture or stream at this address.',
     address: 'This camera address is not allowed.',
     certificate: 'The camera’s certificate is not the printer’s.',
     codec: 'The camera sends {{codec}}, which cannot be shown. Set it to standard H.264.',
-    unreadable: 'The camera sends something that is not a picture.',
+    unreadable: 'The camera sends something that is not a picture, or a picture over 2 MB.',
     silent: 'The camera is not sending pictures.',
   },
 } as const;

@@ -34,7 +34,8 @@ export const connect = {
   serial: 'Serial number',
   automatic: 'Read from the printer',
   cameraUrl: 'Camera address',
-  cameraHelp: 'An rtsp:// stream in H.264, or the http:// address of a JPEG picture or an MJPEG stream.',
+  cameraHelp:
+    'An rtsp:// stream in H.264, or the http:// address of a picture or an MJPEG stream. Parameters are saved as a secret, and shown as ***.',
   cameraUser: 'Camera user name',
   cameraPassword: 'Camera password',
   retrust: 'I replaced or reset this printer. Trust the device at this address.',

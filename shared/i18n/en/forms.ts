@@ -51,7 +51,7 @@ export const forms = {
     signingSecret: 'Enter whsec_ followed by at least 32 base64 characters.',
     topic: 'Enter a topic like printraft/berlin, without + or #.',
     printerAddress: 'Enter an IP address or host name, such as 192.168.1.50.',
-    cameraAddress: 'Enter an rtsp:// or http:// address. The password has its own field.',
+    cameraAddress: 'Enter an rtsp:// or http:// address.',
     addressInUse: 'Another printer already uses this address.',
     tooShort: '{{field}} must have at least {{least}} characters.',
     mismatch: 'The two entries do not match.',

@@ -110,7 +110,8 @@ export const CONNECT: readonly Scene[] = [
     screen: 'printers/MK4S-1',
     before(page) {
       const base64 = Buffer.from(cameraPicture(new SimulatedPrinter({}, 0), '#ff6f1e')).toString('base64');
-      return stubRequests({ camera: { frame: { id: 'old', ageMs: 60_000, base64 }, problem: null } })(page);
+      const frame = { id: 'old', ageMs: 60_000, type: 'image/jpeg', base64 } as const;
+      return stubRequests({ camera: { frame, problem: null } })(page);
     },
     async act({ page, see }) {
       await page.locator('.camera[data-place=page]').scrollIntoViewIfNeeded();

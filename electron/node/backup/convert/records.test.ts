@@ -1,13 +1,21 @@
 /** Adds records of format 6 that the backup of d0cef8e5 lacks to its own. */
+import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
 import { fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
 import { StateError } from '../../../cluster/replica/errors.ts';
 import { archivedItem } from '../../../cluster/replica/state-machine/archives.ts';
 import { hashOf, HashSum } from '../../../cluster/replica/state-machine/digest.ts';
 import { StateMachine } from '../../../cluster/replica/state-machine/state-machine.ts';
-import { withArchive } from '../archive.ts';
+import { KeyFiles } from '../../../cluster/secrets/key-files.ts';
+import { decrypt } from '../../../platform/aes-gcm.ts';
+import { testLogger } from '../../../platform/logging/testing/test-logger.ts';
+import { findLeaks, readFiles } from '../../../test/support/canary.ts';
+import { createTempDir } from '../../../test/support/fixtures.ts';
+import { startInProcess } from '../../../test/support/in-process.ts';
+import { shopKeysDir } from '../../data-dir/access.ts';
+import { encodeArchive, saveArchive, withArchive } from '../archive.ts';
 import { BASELINE } from '../testing/baseline.ts';
 import { convertRecords } from './records.ts';
 
@@ -22,13 +30,17 @@ const original = (table: string, id: string) =>
   rows.find(([kind, value]) => kind === table && value['id'] === id)?.[1] ?? {};
 
 async function restore(records: readonly string[]) {
+  const seal = () => expect.unreachable();
   const machine = new StateMachine();
-  for await (const line of convertRecords(records, 0)) machine.restore(line);
+  for await (const line of convertRecords(records, { createdAt: 0, keepsSecrets: true, seal }))
+    machine.restore(line);
   machine.finishRestore();
   return machine.shop;
 }
 
-function restoreWith(added: readonly Row[], archivedJob?: Row) {
+const restoreWith = (...added: Parameters<typeof linesWith>) => restore(linesWith(...added));
+
+function linesWith(added: readonly Row[], archivedJob?: Row) {
   const [[, header] = ['', {}]] = rows;
   const sum = new HashSum();
   sum.add(Buffer.from(String(header['digest']), 'hex').toString('binary'));
@@ -40,11 +52,7 @@ function restoreWith(added: readonly Row[], archivedJob?: Row) {
     sum.add(hashOf(archivedItem('jobs', position, line)));
     extra.push(JSON.stringify(['archived', { archive: 'jobs', line }]));
   }
-  return restore([
-    JSON.stringify(['state', { ...header, digest: sum.toString() }]),
-    ...lines.slice(1),
-    ...extra,
-  ]);
+  return [JSON.stringify(['state', { ...header, digest: sum.toString() }]), ...lines.slice(1), ...extra];
 }
 
 const on = (name: string) => ({ fileId: fileId(name), plateIndex: 1 });
@@ -174,6 +182,35 @@ it('stocks the spares of an order that is still in the shop, and names its line 
     plates: [{ weightMg: 5 }],
     stock: [{ quantity: 2 }],
   });
+});
+
+it.each([
+  [{ passphrase: BASELINE.passphrase }, 10],
+  [{ withoutSecrets: true }, 1],
+])("makes a secret of a camera's query in a restore with %j", async (options, secretCount) => {
+  const query = 'loginuse=admin&loginpas=Zq7-open-sesame';
+  const voron = original('printers', 'Voron-24');
+  const connection = { ...(voron['connection'] as object), cameraUrl: `http://cam/snapshot.cgi?${query}` };
+  const records = linesWith([['printers', { ...voron, id: 'Watched', connection }]]);
+  const manifest = await withArchive(BASELINE.path, (archive) => archive.manifest);
+  const path = join(await createTempDir(), 'backup.zip');
+  await saveArchive(
+    path,
+    encodeArchive({ ...manifest, blobs: [] }, records, () => Readable.from([])),
+  );
+
+  const directory = await createTempDir();
+  const node = await startInProcess(directory, { kind: 'restore', path, ...options });
+  onTestFinished(() => node.stop());
+
+  const { printers, secrets } = node.workstation.shop;
+  const { cameraUrl, cameraQuerySecretName } = printers.get('Watched')!.connection!;
+  expect([cameraUrl, secrets.size]).toEqual(['http://cam/snapshot.cgi?***', secretCount]);
+  const { id, keyId, ciphertext } = secrets.get(cameraQuerySecretName!)!;
+  const key = await new KeyFiles(shopKeysDir(directory), undefined, testLogger()).get(keyId);
+  expect(decrypt(key!, ciphertext, id).toString()).toBe(query);
+  expect([...secrets.values()].filter((secret) => secret.keyId !== keyId)).toEqual([]);
+  expect(findLeaks({ query }, await readFiles(directory))).toEqual([]);
 });
 
 it.each([

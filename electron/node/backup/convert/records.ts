@@ -1,11 +1,21 @@
 /** Converts the snapshot records of a format 6 backup to today's. See docs/development/backups.md. */
+import { randomBytes } from 'node:crypto';
 import { canonical } from '#shared/domain/canonical.ts';
 import { fieldsOf } from '#shared/domain/entities.ts';
 import { newRecord } from '#shared/domain/fields.ts';
-import { type ArchiveName, ARCHIVES, type Print, type TableName, TABLES } from '#shared/domain/model.ts';
+import {
+  type ArchiveName,
+  ARCHIVES,
+  type Print,
+  type Printer,
+  type TableName,
+  TABLES,
+} from '#shared/domain/model.ts';
+import type { Secret } from '#shared/domain/secrets/schema.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
+import { parseCameraAddress } from '#shared/drivers/address.ts';
 import { runInSlices } from '../../../api/clients/time-slices.ts';
 import { StateError } from '../../../cluster/replica/errors.ts';
 import { parseLine, parseRecord } from '../../../cluster/replica/snapshots/records.ts';
@@ -66,16 +76,44 @@ function withoutOldBooks(table: TableName, record: object): object {
   return { ...record, connection: kept };
 }
 
-function* convert(old: OldShop, machine: StateMachine, at: number): Generator<undefined, void> {
-  const draft = new Draft(new Tables(), machine.version, at);
-  const converters: Partial<Record<TableName, (record: never) => object>> = yield* convertParts(draft, old);
+export type Conversion = Readonly<{
+  /** The backup's time, in epoch ms. */
+  createdAt: number;
+  /** False if the key to the backup's own secrets is missing. */
+  keepsSecrets: boolean;
+  /** Encrypts a value that format 6 kept in the clear. */
+  seal: (name: string, value: string) => Secret;
+}>;
+
+/** Moves the query of a camera's address into a secret, which it adds to `machine`. */
+function hideCameraQuery(printer: Printer, machine: StateMachine, seal: Conversion['seal']): Printer {
+  const camera = parseCameraAddress(printer.connection?.cameraUrl ?? '');
+  if (printer.connection === null || camera?.query === undefined) return printer;
+  const secret = seal(`printer.${randomBytes(12).toString('hex')}`, camera.query);
+  machine.restore(rowItem('secrets', secret));
+  return {
+    ...printer,
+    connection: { ...printer.connection, cameraUrl: camera.url, cameraQuerySecretName: secret.id },
+  };
+}
+
+function* convert(
+  old: OldShop,
+  machine: StateMachine,
+  { createdAt, keepsSecrets, seal }: Conversion,
+): Generator<undefined, void> {
+  const draft = new Draft(new Tables(), machine.version, createdAt);
+  const converters: Partial<Record<TableName, (record: never) => object>> = {
+    ...(yield* convertParts(draft, old)),
+    printers: (printer: Printer) => hideCameraQuery(printer, machine, seal),
+  };
   // New fields get their defaults, and removed ones are dropped.
   const converted = (table: TableName, record: object) =>
     newRecord(
       fieldsOf(table),
       withoutOldBooks(table, converters[table]?.(record as never) ?? record) as never,
     );
-  for (const table of TABLES)
+  for (const table of TABLES.filter((name) => keepsSecrets || name !== 'secrets'))
     for (const row of table === 'parts' || table === 'counters' ? draft.all(table) : old.rows(table)) {
       machine.restore(rowItem(table, converted(table, row) as never));
       yield;
@@ -88,15 +126,12 @@ function* convert(old: OldShop, machine: StateMachine, at: number): Generator<un
     }
 }
 
-/**
- * Reads and verifies every line before it yields the first. Throws StateError, or what `lines` throws.
- * @param createdAt the backup's time, in epoch ms
- */
+/** Reads and verifies every line before it yields the first. Throws StateError, or what `lines` throws. */
 export async function* convertRecords(
   lines: AsyncIterable<string> | Iterable<string>,
-  createdAt: number,
+  conversion: Conversion,
 ): AsyncGenerator<string> {
   const machine = new StateMachine();
-  await runInSlices(convert(await read(lines, machine), machine, createdAt));
+  await runInSlices(convert(await read(lines, machine), machine, conversion));
   yield* machine.freeze().records;
 }

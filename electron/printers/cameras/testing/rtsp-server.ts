@@ -31,7 +31,8 @@ export async function serveRtsp(play: (socket: Socket) => unknown, sdp = SDP) {
     sockets.add(socket.on('close', () => sockets.delete(socket)).on('error', () => undefined));
     socket.on('data', (chunk: Buffer) => {
       const [method = '', url = ''] = chunk.toString().split(' ');
-      requests.push(`${method} ${new URL(url).pathname}`);
+      const { pathname, search } = new URL(url);
+      requests.push(`${method} ${pathname}${search}`);
       const body = method === 'DESCRIBE' ? sdp : '';
       socket.write(
         `RTSP/1.0 200 OK\r\nSession: 1;timeout=1\r\nContent-Length: ${body.length}\r\n\r\n${body}`,

@@ -81,7 +81,7 @@ describe.skipIf(lacksServer('aiosmtpd'))('email', () => {
     ]);
     const shop = new ShopFixture().do(printer('P', { name: 'Würfler' }), spool('S'));
     let jpeg: Buffer | null = null;
-    const photo = () => Promise.resolve(jpeg);
+    const photo = () => Promise.resolve(jpeg && ({ type: 'image/jpeg', bytes: jpeg } as const));
     const library = {
       openThumbnail: () => Promise.resolve({ type: 'image/png', bytes: Buffer.of(1) } as const),
     };

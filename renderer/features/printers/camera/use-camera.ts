@@ -30,7 +30,7 @@ export function useCamera(
       setProblem((last) => (last?.code === next?.code && last?.detail === next?.detail ? last : next));
       if (frame === null || frame.base64 === null) return;
       known = frame.id;
-      setSource(`data:image/jpeg;base64,${frame.base64}`);
+      setSource(`data:${frame.type};base64,${frame.base64}`);
       expireIn(CAMERA_STALE_MS - frame.ageMs);
     };
     let stop: (() => void) | undefined;

@@ -1,5 +1,5 @@
 /** A file for an MMU, which the real Pi and the simulated one must describe alike. */
-export const PICTURE = Buffer.from('\x89PNG a picture', 'latin1');
+export const PICTURE = Buffer.from('\x89PNG\r\n\x1a\n a picture', 'latin1');
 const ENCODED = PICTURE.toString('base64');
 
 export const SLICED = Buffer.from(`; thumbnail begin 640x480 ${ENCODED.length}

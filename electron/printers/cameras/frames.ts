@@ -1,5 +1,8 @@
-/** Recognises JPEG images and splits MJPEG streams. A camera's own images are never decoded on the workstation. */
+/** Checks a camera's images and splits MJPEG streams. A camera's own images are never decoded on the workstation. */
+import { imageSize } from 'image-size';
+import type { Picture } from '#shared/contract/print-files.ts';
 import { DriverError } from '../drivers/driver.ts';
+import { toPicture } from '../drivers/picture.ts';
 
 export const MAX_FRAME_BYTES = 2 * 1024 * 1024;
 const MAX_HEADER_BYTES = 4096;
@@ -10,7 +13,7 @@ const MAX_PIXELS = 40_000_000;
 const MAX_MARKERS = 1_000;
 
 /** The size that the first frame header declares (ITU-T T.81, B.2.2), or 0 if there is none. */
-function pixelsOf(bytes: Uint8Array): number {
+function jpegPixels(bytes: Uint8Array): number {
   const word = (at: number) => 256 * (bytes[at] ?? 0) + (bytes[at + 1] ?? 0);
   // As in a browser, anything between the segments is skipped.
   for (let at = bytes.indexOf(0xff, 2), count = 0; at >= 0; at = bytes.indexOf(0xff, at + 1)) {
@@ -23,12 +26,22 @@ function pixelsOf(bytes: Uint8Array): number {
   return 0;
 }
 
-export const isJpegFrame = (bytes: Uint8Array): boolean =>
-  bytes.length <= MAX_FRAME_BYTES &&
-  bytes[0] === 0xff &&
-  bytes[1] === 0xd8 &&
-  bytes[2] === 0xff &&
-  pixelsOf(bytes) <= MAX_PIXELS;
+function pixelsOf({ type, bytes }: Picture): number {
+  // `imageSize` gives up on the sloppy JPEG images that browsers accept.
+  if (type === 'image/jpeg') return jpegPixels(bytes);
+  try {
+    const { width, height } = imageSize(bytes);
+    return width * height;
+  } catch {
+    return Infinity;
+  }
+}
+
+/** Returns null unless the bytes are a picture that is small enough to pass on. */
+export function toFrame(bytes: Uint8Array): Picture | null {
+  const picture = bytes.length <= MAX_FRAME_BYTES ? toPicture(bytes) : null;
+  return picture !== null && pixelsOf(picture) <= MAX_PIXELS ? picture : null;
+}
 
 /** Yields the parts of a `multipart/x-mixed-replace` body. Throws `badResponse` if one is too large. */
 export async function* splitMjpeg(body: AsyncIterable<Buffer>, boundary: string): AsyncGenerator<Buffer> {
