@@ -123,8 +123,9 @@ export class Outbox {
   }
 
   async #commit(entry: OutboxEntry, access: ShopAccess): Promise<void> {
-    await access.barrier();
+    // Entries are committed side by side, so the next one may be gone after the barrier.
     const next = 'file' in entry && { next: this.#runAfter(entry) };
+    await access.barrier();
     const command = commandFor({ ...entry, ...next }, access.shop());
     if (command !== null && !(await access.submit(command)).ok) return;
     this.#entries.delete(keyOf(entry));

@@ -83,9 +83,7 @@ export function align(
 ): Alignment {
   const { historyKey, endedAt = now, startedAt = endedAt } = told;
   const sighting = { ...told, startedAt, endedAt };
-  const candidates = runs.filter(
-    (print) => print.id !== told.previous && mayBe(print, told) && agree(print.run?.historyKey, historyKey),
-  );
+  const candidates = runs.filter((print) => mayBe(print, told) && agree(print.run?.historyKey, historyKey));
   const evidence = { runs, candidates, open: openRuns(runs, sighting), sighting };
   const print =
     candidates.find(({ id }) => id === live?.connection.external?.print) ??
@@ -169,12 +167,12 @@ function nearest(prints: readonly Print[], at: number): Print | undefined {
 
 /** A workstation that was cut off or asleep may be wrong about the time, but has counted the runs of each file. */
 function witnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
-  const { file, order, endedAt } = sighting;
+  const { file, order, previous, endedAt } = sighting;
   const same =
     order && file !== null ? open.filter((one) => candidates.includes(one) && fileOf(one) === file) : [];
-  const told = same.slice(0, order?.index);
+  const told = same.slice(0, Math.max(order?.index ?? 0, 1 + same.findIndex(({ id }) => id === previous)));
   const found = nearest(
-    candidates.filter((print) => !told.includes(print) && overlaps(print, sighting)),
+    candidates.filter((print) => !told.includes(print) && print.id !== previous && overlaps(print, sighting)),
     endedAt,
   );
   const next = same[told.length];

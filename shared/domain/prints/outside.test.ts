@@ -336,3 +336,10 @@ it("keeps a person's figure for one slot when the file shows that another tool u
   );
   expect(shop.print(id).usage.map(({ usedMg }) => usedMg / G)).toEqual([58, 12]);
 });
+
+it("takes a witness's second run of a file for a reprint, once, although it has the time of the first", () => {
+  const shop = end(begin(newShop()).advance(HOUR_MS));
+  const reprint = entry('', shop.now, { historyKey: null, previous: id, order: { after: id, index: 0 } });
+  const sameOrder = entry('', shop.now, { historyKey: null, previous: id, order: { after: '', index: 1 } });
+  expect(left(shop.advance(HOUR_MS).do(reprint, reprint, sameOrder))).toBe(800);
+});
