@@ -80,6 +80,18 @@ describe('a print of 100 s with a snippet', () => {
     ['a short gap over its end', true, () => wait(70).then(() => cutOff(30))],
     ['a long gap over its end', false, () => wait(40).then(() => cutOff(70))],
     ['a long outage over its end', false, () => farm.outage(() => farm.wait(95)).then(() => lead('a'))],
+    [
+      'an outage in which it ended and was begun again',
+      false,
+      async () => {
+        await wait(50);
+        await farm.outage(() => {
+          farm.machine.finish();
+          farm.machine.start(farm.attempt?.fileName ?? '');
+        });
+        lead('a');
+      },
+    ],
     ['a skip at the panel', false, () => Promise.resolve(farm.machine.skipObject('A'))],
   ])('after %s leaves the plate clear: %s', async (_, isClear, happen) => {
     await happen();

@@ -155,7 +155,10 @@ function obstacleAtEnd(
   if (ended.failureReason !== '') return 'complaint';
   if (hasSkipped(running) || hasSkipped(ended)) return 'skipped';
   if (cancelRequested || printer.fault !== null || !draft.settings.printerControl) return 'interrupted';
-  const plate = state === 'unknown' ? 'unobserved' : plateState(printer, at, running.id);
+  // A file that has begun again in a gap may have been printed twice, and nobody saw the first part leave.
+  const { hasGap, stretches = [] } = ended.reading?.track ?? {};
+  const isRepeated = hasGap && stretches.some(({ restart }) => restart);
+  const plate = state === 'unknown' || isRepeated ? 'unobserved' : plateState(printer, at, running.id);
   if (plate !== 'free') return plate === 'unobserved' ? plate : 'interrupted';
   return obstacleOfSettings(draft, printer, running);
 }

@@ -181,9 +181,9 @@ function witnessed({ runs, candidates, open, sighting }: Evidence): Print | unde
   const isMisdated = runs.some(
     (one) => one !== next && one.startedAt < endedAt && endedAt < (one.endedAt ?? 0),
   );
-  return next.attempt !== null ||
-    isMisdated ||
-    hasBegun(next, { ...sighting, endedAt: endedAt + CLOCK_TOLERANCE_MS })
+  // A printer with ids lists every run, so the witness's cannot be missing before a listed one.
+  const isCertain = next.attempt !== null || Boolean(next.run?.historyKey && sighting.runId);
+  return isCertain || isMisdated || hasBegun(next, { ...sighting, endedAt: endedAt + CLOCK_TOLERANCE_MS })
     ? next
     : undefined;
 }

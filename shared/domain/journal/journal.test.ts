@@ -177,6 +177,29 @@ describe('a weighing', () => {
     expect([left(shop, 'S1'), shop.print('P-0001').usedMg]).toEqual([[930], 40 * G]);
   });
 
+  it('includes as much of a running print as the weighing before it did', () => {
+    const shop = connected().do(reportsOf(connected(), 'P1').run(true, { reading: null }));
+    const { usage, duration } = readingOf(100);
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    shop.do({
+      type: 'print.meter',
+      print: 'P-0001',
+      generation,
+      reading: { ...readingOf(50), ifDone: { usage, duration } },
+    });
+    shop.advance(HOUR_MS).do(weigh('S1', 940), weigh('S1', 940)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { outcome: 'done', reading: readingOf(100) }));
+    expect(left(shop, 'S1')).toEqual([900]);
+  });
+
+  it('includes a run that it found missing, if the clock has been set back since', () => {
+    const shop = connected()
+      .advance(DAY_MS)
+      .do(weigh('S1', 900))
+      .advance(-5 * HOUR_MS);
+    expect(left(shop.do(listed(1, shop.now - HOUR_MS)), 'S1')).toEqual([900]);
+  });
+
   it('includes a result of unknown weight that is found just after it', () => {
     const shop = connected();
     const reading = { ...readingOf(0), usage: [{ ...readingOf(0).usage[0]!, source: 'unknown' as const }] };

@@ -1,5 +1,5 @@
 /** Reads journals and ledgers. A spool's weight is its last weighing, less what was fed after it. Pure. */
-import { sum, sumBy } from '../../lib/arrays.ts';
+import { sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
 import type { Spool } from '../model.ts';
 import { balanceOf } from '../spools/schema.ts';
@@ -21,28 +21,47 @@ export type Statement = Readonly<{ lines: readonly Line[]; balanceMg: number; we
 export function mgAfter(weighing: LastWeighing, row: RunRow | UseRow): number {
   if (weighing === null) return row.mg;
   if (row.kind === 'run' && !row.isRunning && row.position <= weighing.position) return 0;
-  const share = weighing.includes.find(({ print }) => print === row.id);
-  return share ? Math.max(0, row.mg - includedMg(share, row.mg)) : row.mg;
+  const mg = includedMg(weighing, row.id, row.mg);
+  return mg > 0 ? Math.max(0, row.mg - mg) : row.mg;
 }
 
-const includedMg = ({ mg, fraction }: Share, wholeMg: number) => Math.max(mg, Math.round(fraction * wholeMg));
+function includedMg(weighing: Pick<WeighingRow, 'includes'> | null, id: Id, wholeMg: number): number {
+  const share = weighing?.includes.find(({ print }) => print === id);
+  return share ? Math.max(share.mg, Math.round(share.fraction * wholeMg)) : 0;
+}
 
-/** Divides what a weighing found missing between the shares that only the scale can tell. */
-function sharesOf({ includes }: WeighingRow, lostMg: number, rows: readonly Row[]): readonly Share[] {
-  const wholeOf = ({ print }: Share) =>
-    sumBy(
-      rows.filter(isUse).filter(({ id }) => id === print),
+/**
+ * Says how much of each later row a weighing includes.
+ * @param lostMg how much lighter it found the spool than the rows before it explain
+ */
+function sharesOf(
+  { includes }: WeighingRow,
+  previous: LastWeighing,
+  lostMg: number,
+  rows: readonly Row[],
+): Share[] {
+  const bounds = includes.map((share) => {
+    const wholeMg = sumBy(
+      rows.filter(isUse).filter(({ id }) => id === share.print),
       'mg',
     );
-  let leftMg = lostMg - sum(includes.map((share) => includedMg(share, wholeOf(share))));
-  const roomOf = (share: Share) =>
-    share.byScale ? Math.max(0, wholeOf(share) - includedMg(share, wholeOf(share))) : 0;
+    const earlierMg = includedMg(previous, share.print, wholeMg);
+    // What was fed before the last weighing stays fed, unless this one shows that weighing to be wrong.
+    const leastMg = Math.max(includedMg({ includes }, share.print, wholeMg), earlierMg + Math.min(0, lostMg));
+    return {
+      share,
+      leastMg,
+      newMg: leastMg - earlierMg,
+      roomMg: share.byScale ? Math.max(0, wholeMg - leastMg) : 0,
+    };
+  });
+  let leftMg = lostMg - sumBy(bounds, 'newMg');
   // A greater loss shows that the spool's record was wrong, and then tells nothing about the order.
-  if (leftMg > sum(includes.map(roomOf)) + SCALE_TOLERANCE_MG) return includes;
-  return includes.map((share) => {
-    const moreMg = clamp(leftMg, 0, roomOf(share));
+  if (leftMg > sumBy(bounds, 'roomMg') + SCALE_TOLERANCE_MG) leftMg = 0;
+  return bounds.map(({ share, leastMg, roomMg }) => {
+    const moreMg = clamp(leftMg, 0, roomMg);
     leftMg -= moreMg;
-    return moreMg > 0 ? { ...share, mg: includedMg(share, wholeOf(share)) + moreMg } : share;
+    return { ...share, mg: leastMg + moreMg };
   });
 }
 
@@ -56,7 +75,11 @@ export function statementOf({ openingMg, openingWeighing, rows }: Ledger, count 
     const beforeMg = balanceMg;
     if (isUse(row)) balanceMg -= mgAfter(weighing, row);
     else if (row.kind === 'weigh' && !row.isVoid) {
-      weighing = { position: row.position, at: row.at, includes: sharesOf(row, balanceMg - row.mg, rows) };
+      weighing = {
+        position: row.position,
+        at: row.at,
+        includes: sharesOf(row, weighing, balanceMg - row.mg, rows),
+      };
       balanceMg = row.mg;
     }
     return { row, changeMg: balanceMg - beforeMg, balanceMg };

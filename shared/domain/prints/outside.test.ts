@@ -343,3 +343,9 @@ it("takes a witness's second run of a file for a reprint, once, although it has 
   const sameOrder = entry('', shop.now, { historyKey: null, previous: id, order: { after: '', index: 1 } });
   expect(left(shop.advance(HOUR_MS).do(reprint, reprint, sameOrder))).toBe(800);
 });
+
+it("takes a witness's run with an id for the next listed one of its file, whatever the clocks say", () => {
+  const shop = newShop().advance(2 * DAY_MS);
+  const witnessed = { historyKey: null, runId: '8', order: { after: '', index: 0 } };
+  expect(left(shop.do(entry('a', shop.now), entry('', shop.now - DAY_MS, witnessed)))).toBe(900);
+});

@@ -84,7 +84,9 @@ function shareAtEnd(
 ): Partial<Share> | null {
   const isClose = isSameMoment(run.position, weighing.position);
   if (share?.isOpen) return isClose && reportedOn(print, weighing.spool ?? '') === 0 ? { byScale: true } : {};
-  const byScale = isClose && run.isUnread ? ({ byScale: true } as const) : null;
+  // If the dates and the positions disagree about the order, a clock has been set.
+  const isInDoubt = isClose || (print.endedAt ?? 0) <= weighing.at;
+  const byScale = isInDoubt && run.isUnread ? ({ byScale: true } as const) : null;
   // The run was under way, but not on record, when the spool was weighed.
   if (share !== undefined || print.outside === null || weighing.position <= run.start) return byScale;
   if (print.run?.seen === 'result') return { byScale: true };
