@@ -124,9 +124,11 @@ function store(draft: Draft, { print: { id, reports }, lastReport }: Run): void 
   const spools = reports.spools.toSorted((a, b) => byId(a.spool, b.spool));
   if (print === undefined || isSameValue(spools, print.reports.spools)) return;
   const own = print.endedAt === null ? null : ownFigures(print);
+  // Only a clock says that reports came during a run that nobody saw.
+  const cameWhileRunning = lastReport !== null && print.reading?.track?.seenAt !== null;
   const next = {
     ...print,
-    reports: { spools, own: print.reports.own, cameWhileRunning: lastReport !== null },
+    reports: { spools, own: print.reports.own, cameWhileRunning },
   };
   if (own !== null) bookWithReports(draft, print, next, own);
   else if (print.endedAt === null && print.outside === null)

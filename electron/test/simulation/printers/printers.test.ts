@@ -57,6 +57,11 @@ it(`runs ${PRINTS} prints under faults with no wrong start, double start or wron
     total.set('fault points', FAULT_POINTS.filter((point) => total.has(point)).length);
   }
   expect(missing()).toEqual([]);
+  const share = (kind: string, of: string) => (total.get(kind) ?? 0) / (total.get(of) ?? NaN);
+  // Grams on the wrong spool count twice.
+  expect(share('grams that are wrong, and unknowable', 'grams')).toBeLessThanOrEqual(0.3);
+  expect(share('grams that are wrong, and flagged', 'grams')).toBeLessThanOrEqual(0.08);
+  expect(share('unknowable: part on the plate', 'prints')).toBeLessThanOrEqual(0.02);
 }, 5_400_000);
 
 it("starts each model's own plate of a part, under faults", async () => {
