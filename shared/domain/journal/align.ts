@@ -168,14 +168,13 @@ function nearest(prints: readonly Print[], at: number): Print | undefined {
 /** A workstation that was cut off or asleep may be wrong about the time, but has counted the runs of each file. */
 function witnessed({ runs, candidates, open, sighting }: Evidence): Print | undefined {
   const { file, order, previous, endedAt } = sighting;
-  const same =
-    order && file !== null ? open.filter((one) => candidates.includes(one) && fileOf(one) === file) : [];
+  const same = order && file !== null ? open.filter((one) => fileOf(one) === file) : [];
   const told = same.slice(0, Math.max(order?.index ?? 0, 1 + same.findIndex(({ id }) => id === previous)));
   const found = nearest(
     candidates.filter((print) => !told.includes(print) && print.id !== previous && overlaps(print, sighting)),
     endedAt,
   );
-  const next = same[told.length];
+  const next = same.slice(told.length).find((one) => candidates.includes(one));
   if (found !== undefined || next === undefined) return found;
   // One of the clocks was wrong if the printer was busy with another print at that time.
   const isMisdated = runs.some(
@@ -206,7 +205,10 @@ function listed({ candidates, open, sighting }: Evidence): Print | undefined {
       ? open.includes(print) && Boolean(outcome) && (print.outcome === 'done') === (outcome === 'done')
       : // A printer with ids lists every run, so its first entry for an upload is that upload's.
         print.attempt?.reason?.code === 'endUnseen' && Boolean(runId ?? print.attempt.runId);
+  const fitting = candidates.filter(fits);
+  // An outside run that is under way comes after any that still lacks its entry.
+  const earlier = fitting.filter((one) => one.endedAt !== null || one.attempt !== null);
   return (
-    nearest(candidates.filter(fits), endedAt) ?? candidates.find((one) => fileOf(one) === file && isDue(one))
+    nearest(earlier, endedAt) ?? fitting[0] ?? candidates.find((one) => fileOf(one) === file && isDue(one))
   );
 }

@@ -116,6 +116,24 @@ describe('a weighing', () => {
     expect(left(shop.do(listed(1, shop.now - HOUR_MS)), 'S1')).toEqual([800]);
   });
 
+  it('does not include a run that had not begun when the printer was read, whatever its date', () => {
+    const shop = connected()
+      .advance(2 * HOUR_MS)
+      .do(weigh('S1', 900));
+    const generation = shop.printer('P1').connection?.generation ?? 0;
+    const readUpTo = shop.journals.get('P1')?.rows.at(-1)?.position;
+    shop.do({ type: 'printer.markHistory', printer: 'P1', generation, readUpTo });
+    shop.do(reportsOf(shop, 'P1').run(true, { startedAt: shop.now - HOUR_MS, reading: null }));
+    shop.do(
+      reportsOf(shop, 'P1').run(false, {
+        endedAt: shop.now - 60_000,
+        outcome: 'done',
+        reading: readingOf(100),
+      }),
+    );
+    expect(left(shop, 'S1')).toEqual([800]);
+  });
+
   it('gives an uncertain print only what a run that is found later leaves', () => {
     const shop = connected().advance(3 * HOUR_MS);
     const guess = { ...readingOf(0), usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }] };

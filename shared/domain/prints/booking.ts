@@ -108,11 +108,14 @@ function materialsFrom(planned: readonly PrintMaterial[], usage: readonly Figure
 /** Replaces an ended print's figures and duration where `reading` has better ones. */
 export function improve(draft: Draft, stored: Print, reading: Reading): void {
   const own = ownFigures(stored);
-  // A weighing would not have changed a figure that was only waiting for its file.
+  // A figure that was only waiting for its file gives way to it. A weighing would not have changed a certain one.
+  const offeredSource = worstSource(reading.usage);
   const isSuperseded = ({ source }: Figure) =>
-    source === 'weighed' && stored.reading?.provisional === true && !isUncertain(worstSource(reading.usage));
+    stored.reading?.provisional === true &&
+    !reading.provisional &&
+    (source === 'weighed' ? !isUncertain(offeredSource) : source === 'estimated' && offeredSource === source);
   const usage = (own ?? stored.usage).map((figure) =>
-    inToolOf(reading, isSuperseded(figure) ? { ...figure, source: 'estimated' } : figure),
+    inToolOf(reading, isSuperseded(figure) ? { ...figure, source: 'unknown' } : figure),
   );
   const print = { ...stored, usage };
   const tools = distinct([...print.usage, ...reading.usage].map(({ tool }) => tool)).sort((a, b) => a - b);

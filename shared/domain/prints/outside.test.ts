@@ -349,3 +349,40 @@ it("takes a witness's run with an id for the next listed one of its file, whatev
   const witnessed = { historyKey: null, runId: '8', order: { after: '', index: 0 } };
   expect(left(shop.do(entry('a', shop.now), entry('', shop.now - DAY_MS, witnessed)))).toBe(900);
 });
+
+it("counts a run with another id among a witness's runs of the same file", () => {
+  const shop = newShop().advance(DAY_MS);
+  shop.do(entry('a', shop.now - 5 * HOUR_MS, { runId: '7' }), entry('b', shop.now - 3 * HOUR_MS));
+  const witnessed = { historyKey: null, runId: '8', order: { after: '', index: 1 } };
+  expect(left(shop.do(entry('', shop.now, witnessed)))).toBe(800);
+});
+
+it('gives an entry to the run that has ended, and not to its reprint with a wrong start time', () => {
+  const shop = end(begin(newShop()).advance(HOUR_MS));
+  const endedAt = shop.now - 1_000;
+  begin(shop.advance(-60_000)).advance(120_000).do(entry('a', endedAt));
+  expect([...shop.prints.values()].map(({ outcome }) => outcome)).toEqual(['done', 'running']);
+});
+
+it('asks about a run that a witness slept through, if its spool was loaded since the run before', () => {
+  const late = {
+    historyKey: null,
+    order: { after: '', index: 0 },
+    next: { file: 'next.gcode', runId: null },
+  };
+  const shop = newShop().advance(DAY_MS);
+  expect(shop.do(entry('', shop.now, { ...late, startedAt: shop.now - 1 })).print(id).usage).toMatchObject([
+    { spool: 'S1', source: 'estimated' },
+  ]);
+});
+
+it('replaces an estimate that a person accepted before its file was read', () => {
+  const estimate = (grams: number) => ({
+    ...readingOf(0),
+    usage: [{ ...readingOf(grams).usage[0]!, source: 'estimated' as const }],
+  });
+  const shop = end(begin(newShop()), { reading: { ...estimate(340), provisional: true } });
+  const generation = shop.printer('P1').connection?.generation ?? 0;
+  shop.do({ type: 'print.correct', id, reviewed: true });
+  expect(left(shop.do({ type: 'print.meter', print: id, generation, reading: estimate(40) }))).toBe(960);
+});

@@ -2,10 +2,12 @@
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { groupBy } from '../../lib/maps.ts';
+import { SECOND_MS } from '../../lib/time.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
 import { align, identityOf, isShown } from '../journal/align.ts';
+import { journalOf } from '../journal/rows.ts';
 import type { Print } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import { reportedText } from '../machines/schema.ts';
@@ -111,13 +113,20 @@ function isSplit(runs: readonly Print[], print: Print, sighting: Sighting): bool
 function checkedReading(
   draft: Draft,
   known: Print,
-  { print, historyKey, reading }: Sighting,
+  { print, historyKey, reading, order, next, startedAt = 0, endedAt = 0 }: Sighting,
 ): Reading | null {
   if (print || historyKey || !reading) return reading ?? null;
   // Nor did it know that the printer's file has a snippet, so its positions in that file are wrong.
   if (known.attempt?.ejection?.addedBytes) return null;
   const loaded = draft.get('printers', known.printer)?.loaded ?? [];
-  const isStale = ({ spool, slot }: Figure) => spool !== null && slot !== null && loaded[slot - 1] !== spool;
+  const { rows } = journalOf(draft, known.printer);
+  // One that was asleep reads its reports all at once, and may name a spool that was loaded only afterwards.
+  const wasAsleep = Boolean(next) && endedAt - startedAt < SECOND_MS;
+  const since = wasAsleep ? rows.slice(rows.findIndex(({ id }) => id === order?.after) + 1) : [];
+  const isStale = ({ spool, slot }: Figure) =>
+    spool !== null &&
+    slot !== null &&
+    (loaded[slot - 1] !== spool || since.some((row) => row.kind === 'load' && row.spool === spool));
   if (!reading.usage.some(isStale)) return reading;
   // Another workstation has watched the run to its end.
   if (known.reading?.track?.end && !known.reading.track.hasGap) return null;
@@ -327,7 +336,9 @@ function recordReading(draft: Draft, print: Print, reading: Reading): void {
   const isWorse = last !== null && isBetter(worstSource(last.usage), worstSource(reading.usage));
   const isOutdated =
     reading.provisional && last && !last.provisional && !isUncertain(worstSource(last.usage));
-  if (isCheckpoint) return;
+  // Its witness lost sight of the run, which another one went on watching.
+  const isBehind = reading.track?.hasGap && reading.track.checkpoints < (last?.track?.checkpoints ?? 0);
+  if (isCheckpoint || isBehind) return;
   if (isOutdated || (isWorse && !isRevised)) {
     // The reading's sender lacked the file but saw the run without a gap, so the owner evaluates its track again.
     const { track } = reading;

@@ -56,7 +56,9 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   const latest = Math.min((isRedated ? old?.latest : undefined) ?? now, following?.latest ?? now);
   const dated = isRunning ? byAge : Math.min(latest, weighedAfter(draft, print) ?? byAge);
   const known = startedAt === before?.startedAt ? old?.start : undefined;
-  const earliestEnd = isRunning ? -Infinity : outlasted(journal, before, print, previous) + 0.5;
+  // The owner would have recorded an outside run that was under way when it last read the printer.
+  const earliestStart = before === undefined && print.outside ? journal.readUpTo : -Infinity;
+  const earliestEnd = (isRunning ? earliestStart : outlasted(journal, before, print, previous)) + 0.5;
   const begun = Math.max(earliestEnd, dated - (at - startedAt));
   const start =
     known ?? Math.min(Math.max(begun, (previous?.start ?? 0) + 0.5), (following?.start ?? Infinity) - 0.25);
