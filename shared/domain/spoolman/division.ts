@@ -107,7 +107,12 @@ function takeRest(ended: readonly Run[], entry: Entry, entries: readonly Entry[]
 }
 
 const amountOf = ({ spool, leftMg }: Entry) => ({ spool, usedMg: leftMg });
-const hasClaim = (run: Run, { claims }: Entry) => claims.some(({ print }) => print === run.print.id);
+export const claimedMg = (claims: Report['claims'], run: Run): number =>
+  sumBy(
+    claims.filter(({ print }) => print === run.print.id),
+    'mg',
+  );
+const hasClaim = (run: Run, { claims }: Entry) => claimedMg(claims, run) > 0;
 const owedMg = ({ print, own }: Run) => unreportedMg(print, own);
 
 /** Whether two amounts are close enough to be the same print's. */
@@ -141,11 +146,8 @@ function isLateFor(run: Run, { from }: Entry, entries: readonly Entry[]): boolea
   if (from < end || from > end + RECENT_MS) return false;
   if (from <= end + DELAY_MS) return true;
   // A print that was recorded after its reports has had them all.
-  if (
-    entries.some((one) => one.from < start && hasClaim(run, one) && one.mg > totalMg(own) / 2) &&
-    lastReport === null
-  )
-    return false;
+  const early = entries.flatMap((one) => (one.from < start ? one.claims : []));
+  if (lastReport === null && claimedMg(early, run) > totalMg(own) / 2) return false;
   // Moonraker sends its whole backlog at once.
   const next = entries.find((one) => one.isCount && one.from >= end);
   if (next && from > next.from + DELAY_MS) return false;

@@ -16,7 +16,7 @@ import { usageBySpool } from '../prints/usage.ts';
 import { setMaterials } from '../prints/weighing.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, type Id } from '../text.ts';
-import { divide, type Entry, type Run } from './division.ts';
+import { claimedMg, divide, type Entry, type Run } from './division.ts';
 
 /** Reports before this many rows stay as they are divided, since the rows that explain them are about to be dropped. */
 const OPEN_ROWS = MAX_ROWS - 20;
@@ -61,14 +61,11 @@ function matchOn(draft: Draft, printer: Id): void {
   }
   for (const entry of entries) if (entry.leftMg > 0) includeLate(draft, entry, runs);
   for (const run of runs) {
-    const early = entries.filter(({ from, claims }) => from < run.start && mgFor(claims, run) > 0);
+    const early = entries.filter(({ from, claims }) => from < run.start && claimedMg(claims, run) > 0);
     for (const spool of distinct(early.map((one) => one.spool))) includeEarly(draft, run, spool, early);
     store(draft, run);
   }
 }
-
-const mgFor = (claims: Report['claims'], run: Run) =>
-  claims.find(({ print }) => print === run.print.id)?.mg ?? 0;
 
 /** A weighing includes what had been reported of a print whose start a person recorded only after it. */
 function includeEarly(draft: Draft, run: Run, spool: Id, entries: readonly Entry[]): void {
@@ -77,7 +74,7 @@ function includeEarly(draft: Draft, run: Run, spool: Id, entries: readonly Entry
   for (const row of ledgerOf(draft, spool)?.rows ?? []) {
     if (row.kind !== 'weigh' || row.position > run.start) continue;
     const before = entries.filter((one) => one.spool === spool && one.from < row.position);
-    const mg = sum(before.map(({ claims }) => mgFor(claims, run)));
+    const mg = sum(before.map(({ claims }) => claimedMg(claims, run)));
     const { id } = run.print;
     if (mg > (row.includes.find(({ print }) => print === id)?.mg ?? 0))
       putRow(draft, withShare(row, id, { mg }));
@@ -86,7 +83,7 @@ function includeEarly(draft: Draft, run: Run, spool: Id, entries: readonly Entry
 
 /** What is left of a backlog may be as old as its first print, and so part of any weighing since then. */
 function includeLate(draft: Draft, entry: Entry, runs: readonly Run[]): void {
-  const since = runs.find((run) => mgFor(entry.claims, run) > 0)?.end ?? Infinity;
+  const since = runs.find((run) => claimedMg(entry.claims, run) > 0)?.end ?? Infinity;
   for (const row of ledgerOf(draft, entry.spool)?.rows ?? []) {
     if (row.kind !== 'weigh' || row.position < since || row.position > entry.from) continue;
     if (!row.includes.some(({ print }) => print === entry.row.id))

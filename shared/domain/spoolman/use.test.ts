@@ -363,6 +363,15 @@ describe('a connected printer', () => {
     expect(used()).toEqual([110, 0]);
   });
 
+  it('gives a late report to an unseen print, although the one before was rounded up', () => {
+    const { find, report, used } = connected();
+    find(figure(100)).advance(10_000);
+    report('S1', 100.004).advance(2 * MINUTE_MS);
+    find(figure(120)).advance(2 * MINUTE_MS);
+    report('S1', 120);
+    expect(used()[0]).toBeCloseTo(220, 1);
+  });
+
   it('counts what is left of a backlog once if the spool was weighed before it came', () => {
     const { find, report, used, shop } = connected();
     find(figure(100)).advance(HOUR_MS);
