@@ -1,5 +1,6 @@
 /** Decides which entries of a printer's history have yet to be recorded, and what they tell. Pure. */
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
+import { CLOCK_TOLERANCE_MS } from '#shared/domain/journal/align.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import type { Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
@@ -32,13 +33,15 @@ export function dated(entries: readonly HistoryEntry[], now: number): DatedEntry
 /** The entries since the last recorded one and any that were skipped, newest first. Times decide only if the list has no recorded entry. */
 export function newEntries(
   entries: readonly DatedEntry[],
-  { keys, since, skipped = [] }: Connection['history'],
+  { keys, since, skipped = [], endedAt: lastEndedAt = 0 }: Connection['history'],
   now: number,
 ): DatedEntry[] {
   const known = entries.findIndex(({ key }) => keys?.includes(key));
   // A history that was empty at first holds nothing older, unless it has been restored. So the clock hardly matters.
   const slackMs = keys === null ? -CONNECTING_MS : keys.length === 0 ? DAY_MS : CONNECTING_MS;
-  const earliest = (keys?.length === 0 ? Math.min(since, now) : since) - slackMs;
+  const connectedAt = (keys?.length === 0 ? Math.min(since, now) : since) - slackMs;
+  // An older copy of the history has runs that were recorded long ago, and whose prints may be archived.
+  const earliest = Math.max(connectedAt, lastEndedAt > now ? 0 : lastEndedAt - CLOCK_TOLERANCE_MS);
   const found = entries.filter(({ key, endedAt }, index) =>
     known >= 0 ? index < known || skipped.includes(key) : endedAt > earliest,
   );

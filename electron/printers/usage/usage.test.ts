@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { MAX_ROWS } from '#shared/domain/journal/schema.ts';
 import { clearPlate, connect, reportsOf } from '#shared/domain/testing/connected.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
@@ -887,4 +888,53 @@ it('records an entry that had to wait for a person, although a later one was rec
   await farm.outage(() => farm.shop.do({ type: 'job.finish', id: 'J' }));
   await farm.wait(30);
   expect(farm.prints).toHaveLength(3);
+});
+
+describe('a history of 3,000 entries', () => {
+  const entryOf = (n: number, endedAt: number) => ({
+    file: `${n}.gcode`,
+    runId: String(n),
+    key: String(n),
+    outcome: 'done' as const,
+    durationSeconds: 60,
+    filamentUsedMm: FILE_MM / 100,
+    endedAt,
+  });
+
+  /** A printer with 3,000 runs from before it was connected, and `count` runs of 1 g since. */
+  async function withHistory(count: number) {
+    const farm = new UsageFixture('moonraker');
+    const older = Array.from({ length: 3_000 }, (_, n) => entryOf(-n, farm.shop.now - (n + 30) * HOUR_MS));
+    const list = (entries: typeof older) => {
+      const listed = () => entries.map((one) => ({ ...one, endedAgoMs: farm.shop.now - one.endedAt }));
+      farm.driver = { listRuns: (limit) => Promise.resolve(listed().slice(0, limit)) };
+      return farm.outage(() => undefined).then(() => farm.wait(count));
+    };
+    await list(older);
+    farm.shop.advance((count + 1) * HOUR_MS);
+    const newer = Array.from({ length: count }, (_, n) => entryOf(count - n, farm.shop.now - n * HOUR_MS));
+    const entries = [...newer, ...older];
+    await list(entries);
+    return { farm, entries, list };
+  }
+
+  it('charges only the runs since the connection, and keeps the journal bounded', async () => {
+    const { farm } = await withHistory(300);
+    expect([farm.grams[0], farm.shop.journals.get('P')?.rows.length]).toEqual([300, MAX_ROWS]);
+  });
+
+  it('charges nothing again if an older copy is restored, and goes on from there', async () => {
+    const { farm, entries, list } = await withHistory(300);
+    await list(entries.slice(150));
+    expect(farm.grams[0]).toBe(300);
+    farm.shop.advance(HOUR_MS);
+    await list([{ ...entryOf(151, farm.shop.now), file: 'new.gcode', key: 'new' }, ...entries.slice(150)]);
+    expect(farm.grams[0]).toBe(301);
+  });
+
+  it('charges nothing again if it is reordered', async () => {
+    const { farm, entries, list } = await withHistory(30);
+    await list([...entries.slice(0, 30).reverse(), ...entries.slice(30)]);
+    expect(farm.grams[0]).toBe(30);
+  });
 });

@@ -11,7 +11,7 @@ import type { Journal } from './schema.ts';
 /** The error in a history's times, since a printer dates it in whole seconds and is polled. */
 const HISTORY_TOLERANCE_MS = 5_000;
 /** The workstation that read the history and the one that dated the print may disagree about the time. */
-const CLOCK_TOLERANCE_MS = 300_000;
+export const CLOCK_TOLERANCE_MS = 300_000;
 
 type Identity = Readonly<{ file: string | null; runId?: string | null | undefined }>;
 

@@ -146,6 +146,7 @@ const History = z.strictObject({
     .readonly()
     .nullable()
     .meta({ description: 'The newest entries. Null until it is read.' }),
+  endedAt: z.number().optional().meta({ description: 'When the last recorded entry ended.' }),
   skipped: z
     .array(z.string())
     .readonly()

@@ -27,18 +27,18 @@ const MAX_SKIPPED = 20;
 
 /**
  * New entries are recorded from the oldest on, and imported ones from the newest on.
- * @param skipped the keys of earlier entries that have to wait, because they may be a live attempt's
+ * `skipped` are the keys of earlier entries that have to wait, because they may be a live attempt's
  */
 export function advanceHistory(
   draft: Draft,
   printer: Id,
-  key: string,
+  { key, endedAt, skipped }: Readonly<{ key: string; endedAt: number; skipped: readonly string[] }>,
   isImported: boolean,
-  skipped: readonly string[],
 ): void {
   const old = draft.get('printers', printer)?.connection?.history;
   if (isImported) return editHistory(draft, printer, { importedKey: key });
   editHistory(draft, printer, {
+    endedAt,
     keys: distinct([key, ...(old?.keys ?? [])]).slice(0, HISTORY_KEYS),
     skipped: distinct([...(old?.skipped ?? []), ...skipped])
       .filter((one) => one !== key)

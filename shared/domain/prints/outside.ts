@@ -73,7 +73,8 @@ export const recordPastRun = command(
     if (printer === undefined) return accept(id);
     const runs = runsOf(draft, id);
     const { print: known, next } = align(runs, told, at);
-    if (told.historyKey) advanceHistory(draft, id, told.historyKey, imported, skipped);
+    const { historyKey: key, endedAt = at } = told;
+    if (key) advanceHistory(draft, id, { key, endedAt, skipped }, imported);
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
     const sighting = known || imported ? told : checkedTimes(runBefore(runs, next), told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);

@@ -39,7 +39,8 @@ export async function listRuns(
     }
     if (jobs.length < size || entries.size === before) break;
   }
-  return [...entries.values()].slice(0, limit);
+  const numberOf = ({ runId }: HistoryEntry) => Number.parseInt(runId ?? '', 16) || 0;
+  return [...entries.values()].sort((a, b) => numberOf(b) - numberOf(a)).slice(0, limit);
 }
 
 function entryOf(job: Job, endedAgoMs: number | null, stored: StoredConsole): HistoryEntry | null {
