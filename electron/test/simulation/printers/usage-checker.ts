@@ -85,10 +85,11 @@ export function checkUsage(books: Books) {
       ),
     );
     const lateMg = books.fedSinceWeighed.get(id) ?? 0;
-    if (weighedMg > otherMg + lateMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
+    const earlyMg = books.fedBeforeWeighed.get(id) ?? 0;
+    if (weighedMg > otherMg + lateMg + earlyMg + ROUNDING_MG + (books.repeatedMg.get(id) ?? 0))
       violations.push(`wrong usage: weighing ${id} put a print out by ${grams(weighedMg)}`);
     // A weighing may have put any of them right.
-    const overMg = sum(errors.filter((mg) => mg > 0)) + (books.fedBeforeWeighed.get(id) ?? 0);
+    const overMg = sum(errors.filter((mg) => mg > 0)) + earlyMg;
     const underMg = sum(errors.filter((mg) => mg < 0)) - lateMg;
     if (errorMg < underMg - ROUNDING_MG)
       violations.push(`not deducted: ${grams(underMg - errorMg)} from ${id}`);
