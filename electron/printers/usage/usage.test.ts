@@ -938,3 +938,17 @@ describe('a history of 3,000 entries', () => {
     expect(farm.grams[0]).toBe(30);
   });
 });
+
+it('occupies the plate if a stopped print was repeated to its end in an outage, on a printer without ids or a history', async () => {
+  const farm = new UsageFixture('flashforge');
+  const name = await farm.start();
+  await farm.wait(20);
+  farm.machine.cancel();
+  await farm.wait(10);
+  farm.shop.do(clearPlate(farm.shop, 'P'));
+  await farm.outage(() => {
+    farm.startAtPanel(name);
+    farm.machine.finish();
+  });
+  expect(farm.summary.printer).toBe('plate');
+});

@@ -26,9 +26,20 @@ export const identityOf = ({ file, runId }: Identity): RunIdentity => ({
   runId: runId?.toWellFormed() ?? null,
 });
 
-/** Whether the records have a run as the one that its printer shows. A file name that they lack is news. */
-export function isShown({ shown }: Connection, run: Identity): boolean {
+type Result = Identity & Readonly<{ outcome?: Sighting['outcome'] }>;
+
+export const toShown = (run: Result): Connection['shown'] => ({
+  ...identityOf(run),
+  ...((run.outcome ?? 'done') !== 'done' && { wasStopped: true }),
+});
+
+/**
+ * Whether the records have a run as the one that its printer shows. A file name that they lack is news, and so is the
+ * success of a run without an id that was stopped.
+ */
+export function isShown({ shown }: Connection, run: Result): boolean {
   if (shown === null || shown === 'nothing') return false;
+  if (shown.wasStopped && run.outcome === 'done' && !run.runId) return false;
   return mayBeSameRun(shown, identityOf(run)) && (shown.file !== null || run.file === null);
 }
 

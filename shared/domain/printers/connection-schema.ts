@@ -240,7 +240,7 @@ export const Connection = z.strictObject({
   generation: Count.meta({ description: 'Increases with each owner and each revision.' }),
   owedFiles: z.array(z.string()).readonly().meta({ description: 'Uploads that have yet to be deleted.' }),
   shown: z
-    .union([RunIdentity, z.literal('nothing')])
+    .union([RunIdentity.extend({ wasStopped: z.literal(true).optional() }), z.literal('nothing')])
     .nullable()
     .meta({ description: 'The run that the printer was last known to show. Null until its first report.' }),
   history: History,

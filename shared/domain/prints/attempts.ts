@@ -27,7 +27,7 @@ import { factsIn } from '../preflight/facts.ts';
 import { newBlockers } from '../preflight/preflight.ts';
 import { Count } from '../quantities.ts';
 import type { CommandResult, Meta } from '../results.ts';
-import { isLastRun } from '../journal/align.ts';
+import { isLastRun, toShown } from '../journal/align.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import {
@@ -271,7 +271,7 @@ export const endAttempt = command(
     // The ending may come from an outbox after the printer's next run has been recorded.
     const shown = isLastRun(runsOf(draft, printer.id), print) ? ending.shown : null;
     editConnection(draft, printer.id, {
-      shown: shown ?? printer.connection.shown,
+      shown: shown ? toShown({ ...shown, outcome: ending.outcome }) : printer.connection.shown,
       failure: outcome === 'failed' ? { job: job.id, code: 'printFailed', detail: ending.fault ?? '' } : null,
     });
     renewConsent(draft, printer.id, 'print');

@@ -6,7 +6,7 @@ import { SECOND_MS } from '../../lib/time.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
 import { accept, command, edit } from '../handler.ts';
-import { align, identityOf, isShown } from '../journal/align.ts';
+import { align, isShown, toShown } from '../journal/align.ts';
 import { journalOf } from '../journal/rows.ts';
 import type { Print } from '../model.ts';
 import { editConnection, occupyPlate, printerAt, STALE_REPORT } from '../machines/connected.ts';
@@ -41,7 +41,7 @@ export const recordRun = command(
   (draft, { printer: id, generation, shows, ...sighting }, { at, index }) => {
     const connection = printerAt(draft, id, generation)?.connection;
     if (connection === undefined) return STALE_REPORT;
-    editConnection(draft, id, { shown: shows === 'nothing' ? shows : identityOf(sighting) });
+    editConnection(draft, id, { shown: shows === 'nothing' ? shows : toShown(sighting) });
     // The first report only says what the printer did before it was connected.
     if (shows === 'result' && connection.shown === null) return accept(id);
     if (shows !== 'nothing' || connection.external) occupyPlate(draft, id, `run-${index}`);
@@ -81,7 +81,7 @@ export const recordPastRun = command(
     if (imported) draft.event = 'unlogged';
     const isLast = known ? known.run?.seen === 'result' && !printer.connection?.external : !next && !imported;
     // The printer may still show this result, which a later owner must not take for another run.
-    if (isLast && !told.historyKey) editConnection(draft, id, { shown: identityOf(told) });
+    if (isLast && !told.historyKey) editConnection(draft, id, { shown: toShown(told) });
     if (isLast && known === undefined) occupyPlate(draft, id, `run-${index}`);
     return accept(id);
   },
