@@ -165,8 +165,9 @@ function lastResult({ runs, candidates, sighting }: Evidence, connection?: Conne
   return (print.endedAt === null || isNewest || isLastRun(runs, print)) && !isDismissed ? print : undefined;
 }
 
-const hasBegun = (print: Print, { endedAt }: Evidence['sighting']) =>
-  print.run?.seen === 'result' || endedAt > print.startedAt;
+/** A start that is dated after the run's end was recorded is from a clock that was ahead. */
+const hasBegun = ({ run, startedAt }: Print, { endedAt }: Evidence['sighting']) =>
+  run?.seen === 'result' || endedAt > Math.min(startedAt, run?.recordedAt ?? Infinity);
 
 const overlaps = (print: Print, sighting: Evidence['sighting']) =>
   hasBegun(print, sighting) && sighting.startedAt < (print.endedAt ?? Infinity);

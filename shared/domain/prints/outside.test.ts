@@ -386,3 +386,9 @@ it('replaces an estimate that a person accepted before its file was read', () =>
   shop.do({ type: 'print.correct', id, reviewed: true });
   expect(left(shop.do({ type: 'print.meter', print: id, generation, reading: estimate(40) }))).toBe(960);
 });
+
+it("takes a witness's run for one whose start a fast clock has dated", () => {
+  const shop = end(begin(newShop().advance(2 * DAY_MS)).advance(-DAY_MS));
+  const witnessed = { historyKey: null, order: { after: '', index: 0 } };
+  expect(left(shop.do(entry('', shop.now, witnessed)))).toBe(900);
+});
