@@ -1,4 +1,4 @@
-/** Follows docs/guide/getting-started.md with the simulated printer. */
+/** Follows docs/guide/getting-started.md, then docs/guide/workstations.md, with the simulated printer. */
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
