@@ -137,6 +137,20 @@ describe('a weighing', () => {
     expect(left(shop, 'S1')).toEqual([800]);
   });
 
+  it('includes a print that was still on record as running, and is moved to the spool afterwards', () => {
+    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' }).advance(HOUR_MS);
+    shop.do(weigh('B', 900)).advance(HOUR_MS).do({ type: 'job.finish', id: 'J' });
+    shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ spool: 'B' }] });
+    expect(left(shop, 'A', 'B')).toEqual([1_000, 900]);
+  });
+
+  it('includes nothing of a print that its spool joins only afterwards, however wrong the record was', () => {
+    const shop = byHand().do(job('J'), { type: 'job.start', id: 'J', printer: 'P1' }).advance(HOUR_MS);
+    shop.do(weigh('B', 700), load('B', 2)).advance(HOUR_MS).do({ type: 'job.finish', id: 'J' });
+    shop.do({ type: 'print.correct', id: 'P-0001', usage: [{ spool: 'B' }] });
+    expect(left(shop, 'B')).toEqual([600]);
+  });
+
   it('gives an uncertain print only what a run that is found later leaves', () => {
     const shop = connected().advance(3 * HOUR_MS);
     const guess = { ...readingOf(0), usage: [{ ...readingOf(10).usage[0]!, source: 'unknown' as const }] };

@@ -1,7 +1,7 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
 import { distinct } from '../../lib/arrays.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
-import type { Journal, Row, RunRow, Share } from '../journal/schema.ts';
+import type { Journal, Ledger, Row, RunRow, Share } from '../journal/schema.ts';
 import { isSameMoment, mgAfter, SCALE_STEP_MG, statementOf, withShare } from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
@@ -183,11 +183,35 @@ function post(draft: Draft, spool: Id, before: Print | undefined, print: Print, 
     const openingMg = ledger.openingMg + mgAfter(ledger.openingWeighing, rowOf(before, beforeMg));
     draft.put('ledgers', { ...ledger, openingMg });
   }
-  // A finish has been undone, but a weighing since then still includes what the spool had lost.
-  const since =
-    old?.isRunning === false && print.endedAt === null ? ledger.rows.slice(ledger.rows.indexOf(old)) : [];
-  for (const row of since)
-    if (row.kind === 'weigh') putRow(draft, withShare(row, print.id, { byScale: true }));
-  putRow(draft, rowOf(print, mg));
+  const row = rowOf(print, mg);
+  const isAdded = old === undefined && beforeMg === 0;
+  for (const weighing of weighingsUnaware(draft, ledger, print, row, isAdded ? undefined : (old ?? row)))
+    putRow(draft, withShare(weighing, print.id, { byScale: true }));
+  putRow(draft, row);
   if (mg > beforeMg) markUsed(draft, spool);
+}
+
+/**
+ * The weighings that may include some of a print without having known of it: those since its finish, if that is now
+ * undone, or those during it, if it is given a spool that nobody recorded as loaded.
+ * @param old the print's row until now, if it had the spool
+ */
+function weighingsUnaware(
+  draft: Draft,
+  { rows }: Ledger,
+  { id, printer }: Print,
+  row: RunRow,
+  old: RunRow | undefined,
+) {
+  const weighings = rows.filter((one) => one.kind === 'weigh');
+  if (old)
+    return row.isRunning && !old.isRunning ? weighings.filter(({ position }) => position > old.position) : [];
+  const start = runIn(journalOf(draft, printer).rows, id)?.start ?? Infinity;
+  const load = rows.findLast((one) => one.kind === 'load' && one.position < row.position);
+  return weighings.filter(
+    ({ position, includes }) =>
+      position > Math.max(start, load?.position ?? 0) &&
+      position < row.position &&
+      !includes.some(({ print }) => print === id),
+  );
 }

@@ -101,7 +101,7 @@ function takeRest(ended: readonly Run[], entry: Entry, entries: readonly Entry[]
   // The rest of a backlog belongs to prints too, even if their reports seemed to be lost for good.
   const isBacklog = (run: Run) =>
     entry.claims.length > 0 ||
-    (run.lastReport !== null && Math.abs(owedMg(run) - entry.mg) <= 0.01 * entry.mg);
+    (run.print.reports.spools.length > 0 && Math.abs(owedMg(run) - entry.mg) <= 0.01 * entry.mg);
   for (const run of before) if (isBacklog(run) && isOwn(run, entry)) takeDue(run, entry);
   if (isRepeat(entry, entries)) entry.leftMg = 0;
 }

@@ -372,6 +372,17 @@ describe('a connected printer', () => {
     expect(used()[0]).toBeCloseTo(220, 1);
   });
 
+  it('counts the last report of a print whose first one included the print before', () => {
+    const { find, startJob, endJob, report, used, shop } = connected();
+    find(figure(40)).advance(HOUR_MS);
+    startJob();
+    report('S1', 118).advance(HOUR_MS);
+    endJob(figure(100));
+    shop.advance(5_000);
+    report('S1', 22);
+    expect(used()).toEqual([140, 0]);
+  });
+
   it('counts what is left of a backlog once if the spool was weighed before it came', () => {
     const { find, report, used, shop } = connected();
     find(figure(100)).advance(HOUR_MS);
