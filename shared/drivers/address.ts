@@ -1,5 +1,6 @@
 /** Printer and camera addresses. `URL` is not used, because browsers and Node.js would disagree about some. */
-import { HIDDEN_QUERY, MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
+import { MAX_ADDRESS } from '../domain/printers/connection-schema.ts';
+import { HIDDEN_QUERY } from '../lib/hidden-query.ts';
 
 export type AddressSyntax = Readonly<{
   /** The default port of each scheme, which a normalised address omits. The first scheme is the default. */

@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CameraProblem, CameraSize, CameraView } from '#shared/contract/camera.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
-import { withQuery } from '#shared/domain/printers/connection-schema.ts';
+import { withQuery } from '#shared/lib/hidden-query.ts';
 import { networkError } from '../drivers/address.ts';
 import { type CameraSource, DriverError } from '../drivers/driver.ts';
 import { Decoder } from './decoder.ts';

@@ -11,12 +11,6 @@ import { Machine, Marks, reportedText } from '../machines/schema.ts';
 export const MAX_ADDRESS = 500;
 export const MAX_LOOKALIKES = 10;
 
-/** Ends a camera's address in place of its query, which is a secret. */
-export const HIDDEN_QUERY = '***';
-
-export const withQuery = (url: string, query: string): string =>
-  url.endsWith(HIDDEN_QUERY) ? url.slice(0, -HIDDEN_QUERY.length) + query : url;
-
 /** How a printer names a run. It may leave out either part at any time. */
 export const RunIdentity = z.object({ file: reportedText().nullable(), runId: reportedText().nullable() });
 export type RunIdentity = Readonly<z.output<typeof RunIdentity>>;

@@ -91,7 +91,7 @@ function shareAtEnd(
   const byScale = isInDoubt && run.isUnread ? ({ byScale: true } as const) : null;
   // The run was under way, but not on record, when the spool was weighed.
   if (share !== undefined || print.outside === null || weighing.position <= run.start) return byScale;
-  if (print.run?.seen === 'result') return { byScale: true };
+  if (print.run?.seen === 'result' || isSameMoment(run.start, weighing.position)) return { byScale: true };
   return { fraction: (weighing.position - run.start) / (run.position - run.start), ...byScale };
 }
 
