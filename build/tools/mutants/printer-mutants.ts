@@ -192,7 +192,7 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^run without a print/,
     ...SHORT_RUN,
     file: 'printers/usage/history-reader.ts',
-    find: 'this.#unrecorded = found.reverse();',
+    find: 'this.#unrecorded = found.flatMap((entry) => withRepeats(entry, known, since)).reverse();',
     replace: 'this.#unrecorded = [];',
   },
   {

@@ -127,6 +127,8 @@ export type HistoryEntry = Readonly<{
   /** As in `PrinterReport`. */
   filamentUsedMm: number | null;
   fault?: string;
+  /** For a printer that lists only the last run of each file: how often the file has been finished, up to this run. */
+  successes?: number;
 }>;
 
 /** What a printer's host has read from one of its files. Null means that it does not say. */

@@ -7,6 +7,7 @@ import { align, runsIn } from '#shared/domain/journal/align.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
+  countsOf,
   dated,
   type DatedEntry,
   entriesToImport,
@@ -15,6 +16,7 @@ import {
   newEntries,
   sightingOf,
   withEntry,
+  withRepeats,
 } from './history.ts';
 import { detailsOf, NO_PLAN, planOfDescription } from './plan.ts';
 import { ignoreProblem, type Plans } from './plans.ts';
@@ -190,7 +192,9 @@ export class HistoryReader {
     if (!connection) return;
     const { history, generation, lookalikes } = connection;
     const now = this.#ports.shopTime();
-    if (newEntries(entries, history, now).length === USUAL_LIMIT)
+    const counts = history.keys === null ? null : (this.#ports.shop().journals.get(id)?.counts ?? null);
+    const lacksCounts = counts === null && countsOf(entries).length > 0;
+    if ((lacksCounts ? entries : newEntries(entries, history, now)).length === USUAL_LIMIT)
       entries = await this.#list(driver, MAX_ENTRIES);
     const fresh = newEntries(entries, history, now);
     const others = lookalikes.map(
@@ -200,11 +204,25 @@ export class HistoryReader {
       lookalikes.length > 0 && isForeign(entries, fresh, history.keys ?? [], others.flat()) ? [] : fresh;
     // A run that has only just ended must reach the loop first, or both would record it.
     if (found.some((entry) => this.#printOf(entry, id) === undefined)) await this.#ports.refresh();
-    if (history.keys === null) {
+    if (history.keys === null || lacksCounts) {
       const baseline = entries.slice(found.length, found.length + HISTORY_KEYS).map(({ key }) => key);
-      await this.#task.commit({ type: 'printer.markHistory', printer: id, generation, baseline });
+      await this.#task.commit({
+        type: 'printer.markHistory',
+        printer: id,
+        generation,
+        baseline,
+        counts: countsOf(entries),
+      });
     }
-    this.#unrecorded = found.reverse();
+    const since = history.endedAt ?? history.since;
+    // An upload's own run is not among the counts.
+    const uploads = (found.length > 0 ? runsIn(this.#ports.shop(), id) : []).flatMap(({ attempt, run }) =>
+      attempt && run?.historyKey && found.some(({ file }) => file === attempt.fileName)
+        ? { file: attempt.fileName, successes: 1 }
+        : [],
+    );
+    const known = counts && [...counts, ...uploads];
+    this.#unrecorded = found.flatMap((entry) => withRepeats(entry, known, since)).reverse();
   }
 
   async #record(entry: DatedEntry, { printer, driver, report }: HistoryContext): Promise<void> {
@@ -248,6 +266,7 @@ export class HistoryReader {
       ...sighting,
       ...figures,
       newest,
+      successes: entry.successes,
       skipped: this.#unrecorded.slice(0, this.#unrecorded.indexOf(entry)).map(({ key }) => key),
     });
     this.#unrecorded = this.#unrecorded.filter((other) => other !== entry);

@@ -1,10 +1,11 @@
 /** Decides which entries of a printer's history have yet to be recorded, and what they tell. Pure. */
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import { CLOCK_TOLERANCE_MS } from '#shared/domain/journal/align.ts';
+import { type FileCount, type Journal, MAX_COUNTED_FILES } from '#shared/domain/journal/schema.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Sighting } from '#shared/domain/prints/sighting-schema.ts';
 import type { Stretch, Track } from '#shared/domain/prints/usage-schema.ts';
-import { DAY_MS } from '#shared/lib/time.ts';
+import { DAY_MS, SECOND_MS } from '#shared/lib/time.ts';
 import type { HistoryEntry } from '../drivers/driver.ts';
 import { endingOf } from './meter.ts';
 import { follow } from './track.ts';
@@ -47,6 +48,41 @@ export function newEntries(
   );
   // A clock that has been set back to before the connection still puts runs and spool changes in order.
   return since > now ? found : found.map((entry) => ({ ...entry, endedAt: Math.max(entry.endedAt, since) }));
+}
+
+export const countsOf = (entries: readonly HistoryEntry[]): FileCount[] =>
+  entries
+    .flatMap(({ file, successes }) => (successes === undefined ? [] : { file, successes }))
+    .slice(0, MAX_COUNTED_FILES);
+
+/**
+ * Returns an entry and the earlier runs of its file that only the file's count shows, newest first. Their times are not
+ * known, so each is taken to have ended as the next began.
+ * @param since when the last recorded entry ended, in epoch ms
+ */
+export function withRepeats(entry: DatedEntry, counts: Journal['counts'], since: number): DatedEntry[] {
+  const { file, key, successes, outcome, endedAt } = entry;
+  const isComplete = counts !== null && counts.length < MAX_COUNTED_FILES;
+  const recorded = counts?.find((one) => one.file === file)?.successes ?? (isComplete ? 0 : undefined);
+  if (successes === undefined || recorded === undefined) return [entry];
+  const isDone = outcome === 'done';
+  const durationSeconds = isDone ? entry.durationSeconds : null;
+  const stepMs = Math.max(SECOND_MS, (durationSeconds ?? 0) * SECOND_MS);
+  const before = successes - Number(isDone);
+  // A file that is renamed or copied brings its count along, so there must have been time for the runs.
+  const length = Math.min(before - recorded, Math.round((endedAt - since) / stepMs) - 1);
+  const repeats = Array.from({ length }, (_, n): DatedEntry => ({
+    file,
+    runId: null,
+    key: `${key}#${before - n}`,
+    outcome: 'done',
+    endedAgoMs: null,
+    endedAt: endedAt - (n + 1) * stepMs,
+    durationSeconds,
+    filamentUsedMm: null,
+    successes: before - n,
+  }));
+  return [entry, ...repeats];
 }
 
 /**

@@ -8,7 +8,7 @@ import { HOUR_MS } from '#shared/lib/time.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { DriverError } from '../drivers/driver.ts';
 import { newSpool } from '../simulator/printer.ts';
-import { FILE_MM, IMITATED_KINDS, reportOf, SERVING_KINDS } from '../testing/memory-driver.ts';
+import { FILE_MM, IMITATED_KINDS, memoryDriver, reportOf, SERVING_KINDS } from '../testing/memory-driver.ts';
 import { UsageFixture } from '../testing/usage-fixture.ts';
 
 const WHOLE = [100, 0, 0, 0];
@@ -951,4 +951,85 @@ it('occupies the plate if a stopped print was repeated to its end in an outage, 
     farm.machine.finish();
   });
   expect(farm.summary.printer).toBe('plate');
+});
+
+describe("OctoPrint's count of a file's prints", () => {
+  async function counting(earlierRuns: number) {
+    const farm = new UsageFixture('octoprint');
+    const { history } = farm.machine;
+    const listRuns = async (limit: number) => {
+      const entries =
+        (await memoryDriver(farm.machine, 'octoprint', async (_, perform) => perform()).listRuns?.(limit)) ??
+        [];
+      const successesOf = (name: string) =>
+        history.filter(({ file, state }) => file.name === name && state === 'done').length;
+      return entries.map((entry) => ({ ...entry, successes: successesOf(entry.file) }));
+    };
+    const print = async (times: number) => {
+      for (let n = 0; n < times; n++) {
+        farm.startAtPanel();
+        await farm.wait(200);
+      }
+    };
+    farm.driver = { listRuns };
+    await farm.outage(async () => {
+      await print(earlierRuns);
+      farm.shop.do({ type: 'printer.disconnect', id: 'P' }, connect('P', { kind: 'octoprint' }));
+      farm.assign('a');
+    });
+    return { farm, print };
+  }
+
+  it.each([0, 2])(
+    'adds the reprints of an outage, after %i from before the connection',
+    async (earlierRuns) => {
+      const { farm, print } = await counting(earlierRuns);
+      await farm.outage(() => print(3));
+      expect([farm.prints.length, farm.grams[0], farm.questions]).toEqual([3, 300, []]);
+      await print(1);
+      await farm.outage(() => print(2));
+      expect([farm.prints.length, farm.grams[0], farm.questions]).toEqual([6, 600, []]);
+    },
+  );
+
+  it('adds none for a run that was seen to begin', async () => {
+    const { farm, print } = await counting(0);
+    farm.startAtPanel();
+    await farm.wait(50);
+    await farm.outage(() => farm.wait(150).then(() => print(2)));
+    expect([farm.prints.length, farm.grams[0]]).toEqual([3, 300]);
+  });
+
+  it('adds none for runs that were seen without a majority', async () => {
+    const { farm, print } = await counting(0);
+    farm.hasMajority = false;
+    await print(3);
+    farm.hasMajority = true;
+    await farm.wait(60);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([3, 300]);
+  });
+
+  it('adds only the reprint of an upload that could not be deleted', async () => {
+    const { farm } = await counting(0);
+    farm.driver.remove = () => Promise.reject(new DriverError('busy'));
+    await farm.outage(() => undefined);
+    const name = await farm.start({ cleared: true });
+    await farm.wait(400);
+    farm.startAtPanel(name);
+    await farm.wait(200);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([2, 200]);
+  });
+
+  it('adds a reprint of an upload that ended unseen', async () => {
+    const { farm } = await counting(0);
+    const name = await farm.start({ cleared: true });
+    await farm.wait(50);
+    await farm.outage(async () => {
+      await farm.wait(150);
+      farm.startAtPanel(name);
+      await farm.wait(200);
+    });
+    await farm.wait(30);
+    expect([farm.prints.length, farm.grams[0]]).toEqual([2, 200]);
+  });
 });

@@ -35,7 +35,7 @@ export function newRow(draft: Draft, printer: Id | null, spool: Id | null) {
 }
 
 export const journalOf = (draft: Draft, id: Id): Journal =>
-  draft.get('journals', id) ?? { id, rows: [], readUpTo: 0 };
+  draft.get('journals', id) ?? { id, rows: [], readUpTo: 0, counts: null };
 
 /** Undefined if there is no such spool. */
 export function ledgerOf(draft: Draft, id: Id): Ledger | undefined {

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
+import { reportedText } from '../machines/schema.ts';
 import { Count } from '../quantities.ts';
 
 /** The most rows that a journal or a ledger keeps. */
@@ -89,12 +90,21 @@ export type MoveRow = Readonly<z.output<typeof Move>>;
 export type WeighingRow = Readonly<z.output<typeof Weighing>>;
 export type UseRow = Readonly<z.output<typeof Use>>;
 
+/** The most files whose count a journal keeps. */
+export const MAX_COUNTED_FILES = 200;
+
+/** How often a printer has finished a file, by its own count. */
+export const FileCount = z.strictObject({ file: reportedText(), successes: Count });
+export type FileCount = Readonly<z.output<typeof FileCount>>;
+
 /** `id` is the printer's. */
 export const journalFields = {
   id: managed(z.string()),
   rows: managed(z.array(Row).readonly()),
   /** The owner has recorded every run that ended before this position. */
   readUpTo: managed(z.number()),
+  /** As of the recorded entries, newest first. Unless the list is full, any other file has a count of 0. */
+  counts: managed(z.array(FileCount).readonly().nullable()),
 };
 export type Journal = RecordOf<typeof journalFields>;
 

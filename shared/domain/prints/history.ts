@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, notFound } from '../handler.ts';
 import { journalOf } from '../journal/rows.ts';
+import { FileCount, MAX_COUNTED_FILES } from '../journal/schema.ts';
 import { editConnection, printerAt, STALE_REPORT } from '../machines/connected.ts';
 import type { Connection } from '../printers/connection-schema.ts';
 import { reportedText } from '../machines/schema.ts';
@@ -46,8 +47,15 @@ export function advanceHistory(
   });
 }
 
+/** Notes the count of a file whose run has been recorded. */
+export function countFile(draft: Draft, printer: Id, count: FileCount): void {
+  const journal = journalOf(draft, printer);
+  const others = journal.counts?.filter(({ file }) => file !== count.file);
+  if (others) draft.put('journals', { ...journal, counts: [count, ...others].slice(0, MAX_COUNTED_FILES) });
+}
+
 /**
- * The owner has seen what the history held before the printer was connected (`baseline`), has finished an import
+ * The owner has seen what the history held before the printer was connected (`baseline` and `counts`), has finished an import
  * (`importedSince`), or has recorded every run that ended before a position of the journal (`readUpTo`).
  */
 export const markHistory = command(
@@ -56,15 +64,17 @@ export const markHistory = command(
     printer: Id,
     generation: Count,
     baseline: z.array(reportedText(2_000)).max(HISTORY_KEYS).optional(),
+    counts: z.array(FileCount).max(MAX_COUNTED_FILES).optional(),
     importedSince: z.number().optional(),
     readUpTo: z.number().optional(),
   }),
-  (draft, { printer, generation, baseline, importedSince, readUpTo }) => {
+  (draft, { printer, generation, baseline, counts, importedSince, readUpTo }) => {
     const connection = printerAt(draft, printer, generation)?.connection;
     if (connection === undefined) return STALE_REPORT;
     const { history } = connection;
     draft.event = 'unlogged';
     if (readUpTo !== undefined) draft.put('journals', { ...journalOf(draft, printer), readUpTo });
+    if (counts) draft.put('journals', { ...journalOf(draft, printer), counts });
     if (baseline && history.keys === null) editHistory(draft, printer, { keys: baseline });
     if (history.importSince === importedSince) editHistory(draft, printer, { importSince: null });
     return accept(printer);

@@ -18,7 +18,7 @@ import { byId, Id } from '../text.ts';
 import { book, bookWithReports, improve } from './booking.ts';
 import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
-import { advanceHistory } from './history.ts';
+import { advanceHistory, countFile } from './history.ts';
 import { runsOf } from './lookup.ts';
 import { placeRun } from './posting.ts';
 import { ownFigures } from './reports.ts';
@@ -66,8 +66,9 @@ export const recordPastRun = command(
     printer: Id,
     imported: z.boolean().optional(),
     skipped: z.array(reportedText(2_000)).optional(),
+    successes: Count.optional(),
   }),
-  (draft, { printer: id, imported = false, skipped = [], ...told }, { at, index }) => {
+  (draft, { printer: id, imported = false, skipped = [], successes, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
@@ -75,6 +76,9 @@ export const recordPastRun = command(
     const { print: known, next } = align(runs, told, at);
     const { historyKey: key, endedAt = at } = told;
     if (key) advanceHistory(draft, id, { key, endedAt, skipped }, imported);
+    // An upload is deleted after its print.
+    if (successes !== undefined && !known?.attempt)
+      countFile(draft, id, { file: told.file ?? '', successes });
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
     const sighting = known || imported ? told : checkedTimes(runBefore(runs, next), told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);

@@ -51,7 +51,7 @@ export type Job = z.output<typeof Job>;
 
 /** A file's last print that has ended. `date` is its end in epoch seconds, and only a success has a `printTime`. */
 const Last = z.object({ success: z.boolean(), date: Seconds, printTime: Seconds });
-const Prints = orNull(z.object({ last: Last }));
+const Prints = orNull(z.object({ last: Last, success: orNull(z.int().nonnegative()) }));
 export const LastPrint = z.object({ prints: Prints }).transform((file) => file.prints?.last ?? null);
 export type LastPrint = z.output<typeof Last>;
 

@@ -113,7 +113,7 @@ describe.each(['octoprint/1.11', 'octoprint/2.0rc'])('the driver and the recordi
     const runs = await (await connect('11-history')).listRuns!(10);
     expect(runs).toMatchObject([
       { file: 'long.gcode', outcome: 'failed', durationSeconds: null },
-      { file: 'short.gcode', outcome: 'done', durationSeconds: 3 },
+      { file: 'short.gcode', outcome: 'done', durationSeconds: 3, successes: expect.any(Number) as number },
     ]);
   });
 

@@ -45,16 +45,17 @@ export async function listRuns(
 ): Promise<HistoryEntry[]> {
   const response = await http.request('GET', '/api/files/local?recursive=true', LISTING);
   const { files: entries } = parseJson(http.check(response).body, FileList);
-  const runs: (LastPrint & { file: string })[] = [];
+  const runs: (LastPrint & { file: string; successes: number | null })[] = [];
   for (const entry of entries) {
     const { path, type, prints, children = [] } = Entry.safeParse(entry).data ?? {};
     for (const child of children) entries.push(child);
     // A folder repeats the latest print of its files.
-    if (path && prints && type !== 'folder') runs.push({ ...prints.last, file: path });
+    if (path && prints && type !== 'folder')
+      runs.push({ ...prints.last, file: path, successes: prints.success });
   }
   runs.sort((a, b) => (b.date ?? 0) - (a.date ?? 0));
   return runs.slice(0, limit).map((run, index) => {
-    const { file, success, date, printTime } = run;
+    const { file, success, successes, date, printTime } = run;
     const cancel = findCancel(markings, run);
     const seen =
       index === 0 && !success && report.file === file && report.outcome !== 'done' && report.outcome;
@@ -67,6 +68,7 @@ export async function listRuns(
       endedAgoMs: ageOf(date, response),
       durationSeconds: seconds && Math.round(seconds),
       filamentUsedMm: null,
+      ...(successes !== null && { successes }),
     };
   });
 }
