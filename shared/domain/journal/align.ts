@@ -215,8 +215,9 @@ function listed({ candidates, open, sighting }: Evidence): Print | undefined {
   const isDue = (print: Print) =>
     hasResult(print)
       ? open.includes(print) && Boolean(outcome) && (print.outcome === 'done') === (outcome === 'done')
-      : // A printer with ids lists every run, so its first entry for an upload is that upload's.
-        print.attempt?.reason?.code === 'endUnseen' && Boolean(runId ?? print.attempt.runId);
+      : // A printer that has ids or lists interruptions lists every run, so its first entry for an upload is that upload's.
+        print.attempt?.reason?.code === 'endUnseen' &&
+        Boolean(runId ?? print.attempt.runId ?? outcome === null);
   const fitting = candidates.filter(fits);
   // An outside run that is under way comes after any that still lacks its entry.
   const earlier = fitting.filter((one) => one.endedAt !== null || one.attempt !== null);

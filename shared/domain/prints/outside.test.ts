@@ -236,6 +236,15 @@ describe('with a clock that is set in between', () => {
     expect(shop.advance(DAY_MS).do(entry('b', shop.now, { file })).prints.size).toBe(2);
   });
 
+  it('a settled upload is one print with the entry of its interruption', () => {
+    const shop = newShop().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').advance('unknown', { reason: { code: 'endUnseen', detail: '' } }));
+    shop.do({ type: 'job.fail', id: 'J' }).advance(DAY_MS);
+    const file = shop.print(id).attempt?.fileName;
+    expect(shop.do(entry('a', shop.now, { file, outcome: null })).prints.size).toBe(1);
+  });
+
   it('a weighing still covers a print that was dated too late', () => {
     const shop = end(begin(newShop()).advance(DAY_MS)).advance(-DAY_MS + HOUR_MS);
     expect(left(shop.do(weigh(880), correct(120)))).toBe(880);
