@@ -9,7 +9,7 @@ import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 const SOURCES = [
   'shared/{domain,transfer}/**/*.test.ts',
   'electron/printers/*.test.ts',
-  'electron/printers/{connection,controls,dispatch,journal,ownership,photos,power,print-loop,uploads,usage}/*.test.ts',
+  'electron/printers/{connection,controls,dispatch,outbox,ownership,photos,power,print-loop,uploads,usage}/*.test.ts',
   'electron/files/{folder,library}/*.test.ts',
   'electron/http/integrations/spoolman/*.test.ts',
   'electron/{cluster/secrets,node/clock,notifications}/*.test.ts',

@@ -141,8 +141,9 @@ function resumed(evidence: Evidence, { owedFiles, history, shown }: Connection):
   return evidence.candidates.findLast((print) => {
     const { attempt, run, outcome, endedAt } = print;
     if (attempt === null && run === null) return outcome === 'running';
-    if (attempt === null)
-      return print === known && (outcome === 'unknown' || startedAt < (endedAt ?? 0) - 1_000);
+    // The report of a start may arrive after that of the end.
+    const isKnown = print === known || print.startedAt === startedAt;
+    if (attempt === null) return isKnown && (outcome === 'unknown' || startedAt < (endedAt ?? 0) - 1_000);
     // No owner has looked for the file of an earlier connection's attempt, but its run must have been under way when
     // this connection began.
     const isEarlier = print.startedAt <= history.since && (shown === null || startedAt < history.since);

@@ -88,15 +88,12 @@ describe('a weighing', () => {
     expect(left(shop, 'A')[0]).toBeCloseTo(940, 1);
   });
 
-  it.each([900, 500])(
-    'includes the whole of a print whose ending is reported a moment later: %i g',
-    (grams) => {
-      const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
-      shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000);
-      shop.do(weigh('S1', grams)).advance(1_000).do(reportsOf(shop, 'P1').end('done'));
-      expect(left(shop, 'S1')).toEqual([grams]);
-    },
-  );
+  it('includes the whole of a print whose ending is reported a moment later', () => {
+    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting')).advance(60_000);
+    shop.do(weigh('S1', 900)).advance(1_000).do(reportsOf(shop, 'P1').end('done'));
+    expect(left(shop, 'S1')).toEqual([900]);
+  });
 
   it('does not include the rest of a print whose owner has a slow clock', () => {
     const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });

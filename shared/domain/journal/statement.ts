@@ -56,9 +56,8 @@ function sharesOf(
     };
   });
   let leftMg = lostMg - sumBy(bounds, 'newMg');
-  // A greater loss shows that the spool's record was wrong. A meter's figure is then the better guide, if there is one.
-  if (sumBy(bounds, 'leastMg') > SCALE_TOLERANCE_MG && leftMg > sumBy(bounds, 'roomMg') + SCALE_TOLERANCE_MG)
-    leftMg = 0;
+  // A greater loss shows that the spool's record was wrong, and then tells nothing about the order.
+  if (leftMg > sumBy(bounds, 'roomMg') + SCALE_TOLERANCE_MG) leftMg = 0;
   return bounds.map(({ share, leastMg, roomMg }) => {
     const moreMg = clamp(leftMg, 0, roomMg);
     leftMg -= moreMg;

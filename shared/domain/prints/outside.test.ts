@@ -401,3 +401,10 @@ it("takes a witness's run for one whose start a fast clock has dated", () => {
   const witnessed = { historyKey: null, order: { after: '', index: 0 } };
   expect(left(shop.do(entry('', shop.now, witnessed)))).toBe(900);
 });
+
+it('records a run without an id once if the report of its start arrives after that of its end', () => {
+  const shop = newShop().advance(DAY_MS);
+  const startedAt = shop.now - HOUR_MS;
+  shop.do(entry('', shop.now, { historyKey: null }), reportsOf(shop, 'P1').run(true, { startedAt }));
+  expect(left(end(shop))).toBe(900);
+});
