@@ -92,8 +92,8 @@ export const PRINTER_MUTANTS: readonly Omit<Mutant, 'level'>[] = [
     caughtBy: /^double deduction/,
     ...SHORT_RUN,
     file: '../shared/domain/prints/posting.ts',
-    find: 'putRow(draft, rowOf(print, mg));',
-    replace: 'putRow(draft, rowOf(print, mg + (old?.mg ?? 0)));',
+    find: 'const row = rowOf(print, mg);',
+    replace: 'const row = rowOf(print, mg + (old?.mg ?? 0));',
   },
   {
     name: 'any-material-fits',

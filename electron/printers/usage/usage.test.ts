@@ -959,8 +959,9 @@ describe("OctoPrint's count of a file's prints", () => {
     const { history } = farm.machine;
     const listRuns = async (limit: number) => {
       const entries =
-        (await memoryDriver(farm.machine, 'octoprint', async (_, perform) => perform()).listRuns?.(limit)) ??
-        [];
+        (await memoryDriver(farm.machine, 'octoprint', (_, perform) => Promise.resolve(perform())).listRuns?.(
+          limit,
+        )) ?? [];
       const successesOf = (name: string) =>
         history.filter(({ file, state }) => file.name === name && state === 'done').length;
       return entries.map((entry) => ({ ...entry, successes: successesOf(entry.file) }));
@@ -1011,7 +1012,7 @@ describe("OctoPrint's count of a file's prints", () => {
 
   it('adds only the reprint of an upload that could not be deleted', async () => {
     const { farm } = await counting(0);
-    farm.driver.remove = () => Promise.reject(new DriverError('busy'));
+    farm.driver = { ...farm.driver, remove: () => Promise.reject(new DriverError('busy')) };
     await farm.outage(() => undefined);
     const name = await farm.start({ cleared: true });
     await farm.wait(400);
