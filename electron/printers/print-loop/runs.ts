@@ -1,6 +1,6 @@
 /** Turns a printer's reports into runs. A run is one print as the printer reports it, whoever started it. */
 import { faultDetail, type PrinterReport } from '#shared/contract/printer-status.ts';
-import { mayBeSameRun } from '#shared/domain/journal/align.ts';
+import { isReprintOf, mayBeSameRun, toShown } from '#shared/domain/journal/align.ts';
 import type { RunIdentity } from '#shared/domain/printers/connection-schema.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
 
@@ -15,6 +15,8 @@ export type Run = Readonly<
       seen: 'result' | 'preparing' | 'running';
       /** The printer has since been idle without a result. */
       dismissed?: boolean;
+      /** The printer has been offline since it reported the outcome. */
+      hasGap?: boolean;
     }
 >;
 
@@ -56,6 +58,7 @@ function isNewResult(
   manifest: Abilities,
 ): boolean {
   if (last === null || runId !== null || outcome === null) return false;
+  if (last.hasGap && isReprintOf(toShown(last), { file, outcome })) return true;
   if (file !== null) return resultsLookAlike(manifest) && last.dismissed === true && last.outcome !== null;
   return (
     last.dismissed === true || (last.outcome !== null && (last.outcome === 'done') !== (outcome === 'done'))
@@ -77,6 +80,7 @@ const isInDoubt = (last: Run, { file, runId, outcome }: PrinterReport, manifest:
 export function trackRun(last: Run | null, report: PrinterReport, manifest?: Abilities): Run | null {
   const running = isInProgress(report);
   if (isBlank(report)) return last && { ...last, dismissed: true };
+  if (report.state === 'offline' && last?.outcome && !last.hasGap) return { ...last, hasGap: true };
   if (!running && report.outcome === null) return last;
   const isNew = isNewResult(last, report, manifest);
   const isSame = last !== null && !isNew && !isInDoubt(last, report, manifest) && mayBeSameRun(last, report);

@@ -939,18 +939,37 @@ describe('a history of 3,000 entries', () => {
   });
 });
 
-it('occupies the plate if a stopped print was repeated to its end in an outage, on a printer without ids or a history', async () => {
-  const farm = new UsageFixture('flashforge');
-  const name = await farm.start();
-  await farm.wait(20);
-  farm.machine.cancel();
-  await farm.wait(10);
-  farm.shop.do(clearPlate(farm.shop, 'P'));
-  await farm.outage(() => {
-    farm.startAtPanel(name);
-    farm.machine.finish();
-  });
-  expect(farm.summary.printer).toBe('plate');
+describe.each(['flashforge', 'octoprint', 'prusalink'] as const)('a stopped print on %s', (kind) => {
+  async function unreachable(farm: UsageFixture, events: () => unknown) {
+    farm.isReachable = false;
+    await farm.wait(5);
+    await events();
+    farm.isReachable = true;
+    await farm.wait(45);
+  }
+
+  it.each([
+    ['PrintRaft is off', (farm: UsageFixture, events: () => unknown) => farm.outage(events)],
+    ['the printer is unreachable', unreachable],
+  ])(
+    'that is repeated to its end while %s occupies the plate, and is a print of its own',
+    async (_, unwatched) => {
+      const farm = new UsageFixture(kind);
+      const name = await farm.start();
+      await farm.wait(20);
+      farm.machine.cancel();
+      await farm.wait(10);
+      farm.shop.do(clearPlate(farm.shop, 'P'));
+      await unwatched(farm, () => {
+        farm.startAtPanel(name);
+        return farm.wait(110);
+      });
+      const summary = () => [farm.summary.printer, ...farm.prints.map(({ outcome }) => outcome)];
+      expect(summary()).toEqual(['plate', 'cancelled', 'done']);
+      await farm.outage(() => undefined);
+      expect(summary()).toEqual(['plate', 'cancelled', 'done']);
+    },
+  );
 });
 
 describe("OctoPrint's count of a file's prints", () => {

@@ -33,13 +33,13 @@ export const toShown = (run: Result): Connection['shown'] => ({
   ...((run.outcome ?? 'done') !== 'done' && { wasStopped: true }),
 });
 
-/**
- * Whether the records have a run as the one that its printer shows. A file name that they lack is news, and so is the
- * success of a run without an id that was stopped.
- */
+/** A run that was stopped does not succeed later, so without an id such a result is that of a reprint. */
+export const isReprintOf = (shown: Connection['shown'], run: Result): boolean =>
+  shown !== 'nothing' && shown?.wasStopped === true && run.outcome === 'done' && !run.runId;
+
+/** Whether the records have a run as the one that its printer shows. A file name that they lack is news. */
 export function isShown({ shown }: Connection, run: Result): boolean {
-  if (shown === null || shown === 'nothing') return false;
-  if (shown.wasStopped && run.outcome === 'done' && !run.runId) return false;
+  if (shown === null || shown === 'nothing' || isReprintOf(shown, run)) return false;
   return mayBeSameRun(shown, identityOf(run)) && (shown.file !== null || run.file === null);
 }
 
@@ -160,10 +160,12 @@ function lastResult({ runs, candidates, sighting }: Evidence, connection?: Conne
   if (print === undefined) return undefined;
   // Another workstation may tell late of an upload's result, and no other run has that name.
   if (connection === undefined && print.attempt !== null) return print;
-  const isDismissed = connection?.shown === 'nothing' && !sighting.runId && hasResult(print);
+  const shown = connection?.shown ?? null;
+  const isReplaced = (shown === 'nothing' && !sighting.runId) || isReprintOf(shown, sighting);
+  if (isReplaced && hasResult(print)) return undefined;
   // A witness with a slow clock may have dated the newest run before another.
   const isNewest = runs.every(({ id }) => byId(id, print.id) <= 0);
-  return (print.endedAt === null || isNewest || isLastRun(runs, print)) && !isDismissed ? print : undefined;
+  return print.endedAt === null || isNewest || isLastRun(runs, print) ? print : undefined;
 }
 
 /** A start that is dated after the run's end was recorded is from a clock that was ahead. */
