@@ -122,7 +122,7 @@ describe.runIf(existsSync('/usr/bin/dpkg-deb'))('Debian package', () => {
       const { app } = await start(home);
       const browser = await chromium.connectOverCDP(await app.devTools());
       const page = await until('the window', () => browser.contexts()[0]?.pages()[0] ?? null);
-      await page.evaluate("location.hash = '#/settings/updates'");
+      await page.evaluate("location.hash = '#/settings/about'");
       await page.getByRole('button', { name: 'Check now' }).press('Enter');
       const restart = page.getByRole('button', { name: 'Restart to update' });
       await restart.waitFor();

@@ -150,7 +150,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     settings,
     translator: translatorStore.translator,
     window: () => appWindow.window,
-    showSettings: () => goTo('#/settings/updates'),
+    showSettings: () => goTo('#/settings/about'),
     node: {
       prepareRestart: async (restart) =>
         (await running?.then(
@@ -160,7 +160,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       stop: () => stopNode(),
       start: () => {
         if (quitState.quitting) return;
-        pendingRoute = '#/settings/updates';
+        pendingRoute = '#/settings/about';
         start();
       },
     },

@@ -13,7 +13,6 @@ import { PrintsScreen } from '../features/history/prints-screen.tsx';
 import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
-import { ShopScreen } from '../features/shop/shop-screen.tsx';
 import { closeDialog, showMessage } from '../store/ui-store.ts';
 import { useShownPart } from '../features/files/parts.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
@@ -51,7 +50,6 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
   prints: PrintsScreen,
   reports: ReportsScreen,
   activity: ActivityScreen,
-  shop: ShopScreen,
   settings: SettingsScreen,
 };
 
@@ -150,12 +148,9 @@ function AppFrame() {
 }
 
 function ActiveScreen({ screen }: Readonly<{ screen: Screen }>) {
-  // Shop stays open to a new workstation whose records never arrive, so that it can see why, or leave.
-  const loaded = useReplica((replica) =>
-    screen === 'shop' ? replica.index !== null : selectHasRecords(replica),
-  );
+  const loaded = useReplica(selectHasRecords);
   const Content = SCREENS[screen];
-  // Settings are local and do not need the records to load.
+  // Settings stays open to a workstation whose records never arrive, so that it can see why, or leave.
   return loaded || screen === 'settings' ? <Content /> : <LoadingScreen />;
 }
 

@@ -70,17 +70,17 @@ function DataAge() {
 /** The alerts' recovery actions, deduplicated. */
 function BannerActions({ alerts }: Readonly<{ alerts: readonly BannerAlert[] }>) {
   const { t } = useTranslator();
-  const { screen, item } = useRoute();
+  const { item } = useRoute();
   const allows = useAllows();
   const mayRecover = allows('workstations.manage') && !isOverLan();
   const hasAction = (action: BannerAlert['action']) => alerts.some((alert) => alert.action === action);
   return (
     <>
       {hasAction('reload') && <ReloadButton />}
-      {(hasAction('shop') || hasAction('recover')) && screen !== 'shop' && (
-        <a href="#/shop" className="button small">
+      {(hasAction('shop') || hasAction('recover')) && item !== 'computers' && (
+        <a href={settingsHref('computers')} className="button small">
           <MonitorCheck size={13} />
-          {t('shell.banner.shop')}
+          {t('settings.sections.computers')}
         </a>
       )}
       {hasAction('backups') && allows('backups.manage') && item !== 'backups' && (

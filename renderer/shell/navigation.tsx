@@ -5,7 +5,6 @@ import {
   Inbox,
   Layers,
   ListChecks,
-  MonitorCheck,
   Package,
   Printer,
   SlidersHorizontal,
@@ -27,7 +26,6 @@ const ICONS = {
   orders: Package,
   files: FileBox,
   reports: ChartColumn,
-  shop: MonitorCheck,
   settings: SlidersHorizontal,
 } as const;
 

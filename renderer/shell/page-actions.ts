@@ -53,7 +53,7 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     goPrints: go('#/prints'),
     goReports: go('#/reports'),
     goActivity: go('#/activity'),
-    goShop: go('#/shop'),
+    goShop: go('#/settings/computers'),
     wall: go('#/wall'),
     settings: go('#/settings'),
     about: go('#/settings/about'),

@@ -6,6 +6,7 @@ it.each([
   ['', 'today', null],
   ['#/schedule', 'today', null],
   ['#/schedule/timeline', 'jobs', 'timeline'],
+  ['#/shop', 'settings', 'computers'],
   ['#/prints/estimated', 'prints', 'estimated'],
   ['#/jobs', 'jobs', null],
   ['#jobs', 'jobs', null],

@@ -11,7 +11,6 @@ export const SECTIONS = [
   'filament',
   'files',
   'reports',
-  'shop',
   'settings',
 ] as const;
 export type Section = (typeof SECTIONS)[number];
@@ -22,15 +21,11 @@ export const ORDER_TABS = ['orders', 'products'] as const;
 
 export const SETTINGS_SECTIONS = [
   'general',
-  'shop',
-  'notifications',
   'people',
-  'tablets',
+  'notifications',
   'integrations',
-  'api',
+  'computers',
   'backups',
-  'data',
-  'updates',
   'about',
 ] as const;
 export type SettingsSection = (typeof SETTINGS_SECTIONS)[number];
@@ -45,7 +40,12 @@ export const sectionOf = (screen: Screen): Section =>
 const MOVED: ReadonlyMap<string, string> = new Map([
   ['#/schedule', '#/today'],
   ['#/schedule/timeline', '#/jobs/timeline'],
+  ['#/shop', '#/settings/computers'],
   ['#/shop/backups', '#/settings/backups'],
+  ['#/settings/tablets', '#/settings/integrations'],
+  ['#/settings/api', '#/settings/integrations'],
+  ['#/settings/data', '#/settings/backups'],
+  ['#/settings/updates', '#/settings/about'],
 ]);
 
 /** The present address of a page that has moved. */

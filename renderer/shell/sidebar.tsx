@@ -8,7 +8,7 @@ import { useSlowTasks } from '../store/slow-tasks-store.ts';
 import { openOverlay } from './overlay-store.ts';
 import { useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Navigation } from './navigation.tsx';
-import type { Screen } from './route.ts';
+import { type Screen, settingsHref } from './route.ts';
 import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
 import { UserMenu } from '../features/access/user-menu.tsx';
@@ -18,8 +18,9 @@ import { useHasPeople } from '../store/access/auth-store.ts';
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const shop = useShopName();
-  const workstationName = useReplica(
-    ({ health }) => health?.members.find((member) => member.self)?.name ?? '',
+  // The name only tells several workstations apart.
+  const workstationName = useReplica(({ health }) =>
+    health && health.members.length > 1 ? health.members.find(({ self }) => self)?.name : undefined,
   );
   const hasPeople = useHasPeople();
   return (
@@ -27,8 +28,8 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <div className="side-shop">
         <img src="./icon.svg" alt="" width={28} height={28} />
         <p>
-          <strong className="truncate">{shop === '' ? 'PrintRaft' : shop}</strong>
-          {workstationName !== '' && <span className="truncate muted">{workstationName}</span>}
+          <strong>{shop === '' ? 'PrintRaft' : shop}</strong>
+          {workstationName && <span className="muted">{workstationName}</span>}
         </p>
         <button
           type="button"
@@ -43,21 +44,21 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <Navigation screen={screen} />
       <PendingIndicator />
       <div className="side-foot">
-        {hasPeople ? <UserMenu /> : <OperatorMenu />}
         <HealthLink />
+        {hasPeople ? <UserMenu /> : <OperatorMenu />}
         <ThemeMenu />
       </div>
     </header>
   );
 }
 
-/** A short health status that links to the Shop screen. */
+/** A short health status that links to the Computers page. */
 function HealthLink() {
   const { t } = useTranslator();
   const { tone, short, message } = useHealthSummary();
   return (
     <a
-      href="#/shop"
+      href={settingsHref('computers')}
       className="health-link"
       data-tone={tone}
       aria-label={t('shell.health', { short })}

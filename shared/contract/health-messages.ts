@@ -56,7 +56,7 @@ export function formatShopHealth(translator: Translator, health: Health): Health
     case 'standalone':
       return {
         tone: 'good',
-        short: t('health.standalone'),
+        short: t('health.healthy'),
         message: t('health.standaloneMessage'),
         urgent: false,
       };

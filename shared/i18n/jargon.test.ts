@@ -1,4 +1,4 @@
-/** The UI must not use Raft jargon, except in the Shop screen's Details section. */
+/** The UI must not use Raft jargon, except in the Computers page's Details section. */
 import { expect, it } from 'vitest';
 import { CATALOGUE } from './catalogue.ts';
 import { LANGUAGES } from './language.ts';

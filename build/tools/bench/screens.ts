@@ -55,7 +55,7 @@ async function measureRound(browser: Browser, url: string, measure: Measure): Pr
     await sleep(OPENING_MS);
   };
 
-  await page.goto(`${url}/#/settings/api`);
+  await page.goto(`${url}/#/settings/integrations`);
   // The sidebar counts the tasks once the plan has been computed.
   await page.locator('.nav-badges [data-severity=task]').waitFor({ timeout: FARM_MS });
   await sleep(OPENING_MS);

@@ -63,7 +63,9 @@ const SCREENSHOTS: readonly Screenshot[] = [
   { scene: { name: 'phone', stage: 'day', screen: 'printers' }, size: PHONE },
 ];
 /** With two of three workstations off. */
-const READ_ONLY: Screenshot = { scene: { name: 'read-only', stage: 'readOnly', screen: 'shop' } };
+const READ_ONLY: Screenshot = {
+  scene: { name: 'read-only', stage: 'readOnly', screen: 'settings/computers' },
+};
 const FAILOVER: Screenshot = {
   scene: { name: 'failover', stage: 'day', screen: 'printers' },
   size: { ...WIDE, height: 700 },

@@ -119,7 +119,7 @@ export function formatStatus({ leader, peers }: NodeStatusResponse, details: Det
   const leaderName = details === null ? leader?.node_id : rows.find((row) => row.leader)?.name;
   // A shop with a leader can still be read-only, for example while a disk is stalled.
   const mode =
-    details?.mode === 'readOnly' ? 'Read-only: see the Shop page for details.' : 'Accepting changes.';
+    details?.mode === 'readOnly' ? 'Read-only: see the Computers page for details.' : 'Accepting changes.';
   const state = leaderName === undefined ? explainNoLeader(details) : `The leader is ${leaderName}. ${mode}`;
   return `${count} ${escapeText(state)}\n\n${formatRows(rows)}`;
 }

@@ -17,8 +17,8 @@ export type IntegrationOptions = Readonly<{
 }>;
 
 const INVALID: Readonly<Record<Integration, string>> = {
-  slicer: 'This API key is not valid. Get one in PrintRaft under Settings > Slicers and Spoolman.',
-  spoolman: 'This address is not valid. Get one in PrintRaft under Settings > Slicers and Spoolman.',
+  slicer: 'This API key is not valid. Get one in PrintRaft under Settings > Connections.',
+  spoolman: 'This address is not valid. Get one in PrintRaft under Settings > Connections.',
 };
 
 /**

@@ -1,5 +1,5 @@
 /**
- * Workstation metrics for Prometheus and the Shop screen. Latencies are recorded as they occur; gauges are
+ * Workstation metrics for Prometheus and the Computers page. Latencies are recorded as they occur; gauges are
  * read at scrape time.
  */
 import { Counter, Histogram, Registry } from 'prom-client';

@@ -24,7 +24,7 @@ describe('default ports taken by another user', () => {
     const second = await startApp(['--data', data, '--create', 'B']);
     expect(first.isRunning).toBe(true);
     const page = await waitForShopUi(second);
-    await goTo(page, 'Shop');
+    await goTo(page, 'Computers');
     await expectText(page.getByRole('main'), /The REST API and browser access are unavailable\..*5100/);
     const { bootstrap } = JSON.parse(await readFile(join(data, 'shop.json'), 'utf8')) as {
       bootstrap: { members: { peerAddress: { port: number } }[] };

@@ -15,7 +15,7 @@ it('New job restores the window from the tray and opens the form', async () => {
   const { app } = await startSolo(await createTempDir());
   const page = await waitForShopUi(app);
   await evalInMain(app, clickItem('goShop'));
-  await page.getByRole('heading', { level: 1, name: 'Shop' }).waitFor();
+  await page.getByRole('heading', { level: 2, name: 'Computers' }).waitFor();
   await closeWindow(app);
   await until('no window', async () => !(await isWindowVisible(app)));
   await evalInMain(app, clickItem('newJob'));

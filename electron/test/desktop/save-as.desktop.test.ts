@@ -111,7 +111,7 @@ describe('import and export', () => {
     expect(await waitForFile('history.csv')).toMatch(/^\uFEFFnumber,time,[^]*added printer P1/);
 
     await stubSaveDialog('all.json');
-    await openSettings(page, 'data');
+    await openSettings(page, 'backups');
     await page.getByRole('button', { name: 'Export everything (JSON)' }).click();
     expect(JSON.parse(await waitForFile('all.json'))).toMatchObject({ printers: [{ id: 'P1' }] });
     expect((await readdir(folder)).filter((name) => name.endsWith('.part'))).toEqual([]);

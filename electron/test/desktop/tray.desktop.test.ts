@@ -108,7 +108,7 @@ describe('tray menu', () => {
     const item = await panel.item();
     recordIcon(
       'standalone',
-      await item.waitFor('standalone', ({ tooltip }) => tooltip.includes('the only workstation')),
+      await item.waitFor('standalone', ({ tooltip }) => tooltip.includes('runs on one computer')),
     );
 
     await waitForVisibility(app, true);

@@ -28,7 +28,7 @@ it.runIf(process.platform === 'linux')('survives bad downloads, then installs a 
   const page = await waitForShopUi(app);
   await evalInMain(app, `void (require('electron').dialog.showMessageBox = async () => ({ response: 1 }))`);
   await page.evaluate(() => {
-    location.hash = '#/settings/updates';
+    location.hash = '#/settings/about';
   });
   const section = page.getByRole('region', { name: 'Updates' });
   const press = (name: string) => section.getByRole('button', { name }).press('Enter');

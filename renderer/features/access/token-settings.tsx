@@ -1,4 +1,4 @@
-import { KeyRound, Plus } from 'lucide-react';
+import { ChevronRight, KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { Token } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
@@ -49,7 +49,17 @@ export function TokenSettings() {
           </li>
         ))}
       </ul>
-      <ShopToggle setting="v1Enabled" name={t('account.v1.name')} description={t('account.v1.description')} />
+      <details className="more-fields">
+        <summary>
+          <ChevronRight size={15} />
+          {t('forms.more')}
+        </summary>
+        <ShopToggle
+          setting="v1Enabled"
+          name={t('account.v1.name')}
+          description={t('account.v1.description')}
+        />
+      </details>
       {creating && <CreateToken onClose={() => setCreating(false)} />}
       {revoking !== null && (
         <RevokeAccess type="revokeToken" record={revoking} onClose={() => setRevoking(null)} />

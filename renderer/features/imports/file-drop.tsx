@@ -1,6 +1,5 @@
 import { FileUp } from 'lucide-react';
 import { useRef } from 'react';
-import { Trans } from 'react-i18next';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { SelectedFile } from './import-steps.ts';
 import { useWindowDrop } from '../../components/use-window-drop.ts';
@@ -23,9 +22,7 @@ export function FileDrop({ chosen, enabled, onFile }: FileDropProps) {
     <div className="file-drop" data-over={over !== undefined} data-chosen={chosen !== null}>
       <FileUp size={chosen === null ? 26 : 18} />
       {chosen === null ? (
-        <p>
-          <Trans t={t} i18nKey="imports.drop" components={{ name: <span className="nowrap" /> }} />
-        </p>
+        <p>{t('imports.drop')}</p>
       ) : (
         <div className="file-drop-name">
           <p>{chosen.name}</p>

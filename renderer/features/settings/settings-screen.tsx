@@ -29,6 +29,8 @@ import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
 import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
+import { SampleRecords } from '../samples/sample-records.tsx';
+import { ComputerSettings } from '../shop/computer-settings.tsx';
 import { About, BrowserAbout } from './about.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
 import { OperatorSettings } from './operator-settings.tsx';
@@ -56,7 +58,7 @@ export function SettingsScreen() {
         <ArrowLeft size={15} />
         {t('settings.all')}
       </a>
-      <ScreenHeader title={t('settings.title')} summary={t('settings.summary')} />
+      <ScreenHeader title={t('settings.title')} summary="" />
       <ErrorAlert message={problem} />
       <div className="settings-columns">
         <nav className="side-list" aria-label={t('settings.title')}>
@@ -88,35 +90,45 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
   const hasPeople = useHasPeople();
   const managesApp = desktop !== null && allows('settings.manage');
   const managesAccess = loaded && allows('access.manage');
-  const managesChannels = loaded && allows('settings.manage');
+  const managesShop = loaded && allows('settings.manage');
   return {
     general: (
       <>
         <Appearance inApp={inApp} request={request} />
         {!hasPeople && <OperatorSettings />}
+        {managesShop && <ShopSettings />}
         {managesApp && <StartAtLoginSetting start={desktop.startAtLogin} request={request} />}
       </>
     ),
-    shop: loaded && allows('settings.edit') && <ShopSettings />,
-    notifications: (managesChannels || desktop !== null) && (
+    people: managesAccess && <PeopleSettings />,
+    notifications: (managesShop || desktop !== null) && (
       <>
-        {managesChannels && <ChannelsSection />}
+        {managesShop && <ChannelsSection />}
         {desktop !== null && <NotificationSettings notices={desktop.settings.notices} request={request} />}
       </>
     ),
-    people: managesAccess && <PeopleSettings />,
-    tablets: managesAccess && <TabletSettings />,
     integrations: managesAccess && (
       <>
+        <TabletSettings />
         <IntegrationSettings />
         <FolderSettings />
+        <TokenSettings />
       </>
     ),
-    api: managesAccess && <TokenSettings />,
-    backups: loaded && allows('backups.manage') && <BackupsSection />,
-    data: loaded && allows('data.export') && <DataSettings />,
-    updates: managesApp && <UpdateSettings status={desktop} />,
-    about: desktop === null ? !inApp && <BrowserAbout /> : <About about={desktop.about} request={request} />,
+    computers: loaded && <ComputerSettings />,
+    backups: loaded && allows('data.export') && (
+      <>
+        {allows('backups.manage') && <BackupsSection />}
+        <DataSettings />
+        <SampleRecords />
+      </>
+    ),
+    about: (
+      <>
+        {desktop === null ? !inApp && <BrowserAbout /> : <About about={desktop.about} request={request} />}
+        {managesApp && <UpdateSettings status={desktop} />}
+      </>
+    ),
   };
 }
 
@@ -127,7 +139,7 @@ function Appearance({ inApp, request }: Readonly<{ inApp: boolean; request: Desk
   const theme = useTheme((state) => state.theme);
   const choice = useLanguage((state) => state.choice);
   return (
-    <SettingsGroup title={t('settings.appearance.title')}>
+    <SettingsGroup title={t('settings.appearance.title')} description={t('settings.appearance.description')}>
       <RadioSetting
         name={t('settings.appearance.theme')}
         description={t('settings.appearance.themeDescription')}
@@ -153,7 +165,7 @@ function DataSettings() {
   const { t } = useTranslator();
   const save = useExport();
   return (
-    <SettingsGroup title={t('settings.sections.data')} description={t('settings.data.description')}>
+    <SettingsGroup title={t('settings.data.title')} description={t('settings.data.description')}>
       <div className="settings-row">
         <button type="button" className="button" onClick={() => save('everything')}>
           <Download size={16} />

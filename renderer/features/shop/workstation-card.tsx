@@ -44,7 +44,7 @@ export function WorkstationCard({
       <Icon size={22} />
       <div className="card-title">
         <h3>
-          <span className="truncate">{name}</span>
+          <span>{name}</span>
           {self && <span className="tag">{t('shop.workstation.self')}</span>}
           {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
         </h3>

@@ -6,7 +6,7 @@ import { nearestOf } from '#shared/dispatch/waits.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
-import { routeHref } from '../../shell/route.ts';
+import { routeHref, settingsHref } from '../../shell/route.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useSender } from '../printers/controls/use-sender.ts';
@@ -82,7 +82,7 @@ export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
     case 'reorder':
       return <Open href={routeHref('filament')} />;
     case 'openShop':
-      return <Open href={routeHref('shop')} />;
+      return <Open href={settingsHref('computers')} />;
   }
 }
 

@@ -216,7 +216,7 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'readOnly':
     case 'workstationDown':
     case 'joinRequest':
-      return <Open href={routeHref('shop')} />;
+      return <Open href={settingsHref('computers')} />;
   }
 }
 
@@ -274,7 +274,7 @@ function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'wa
   const isOwn = useReplica(({ health }) => health?.members.find(({ self }) => self)?.id === subject.id);
   if (warning.code === 'channelFailing') return <Open href={settingsHref('notifications')} />;
   const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
-  return <Open href={isBackup ? settingsHref('backups') : routeHref('shop')} />;
+  return <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
 }
 
 /** Many printers pause for a run-out without saying so, so the spool can be changed too. */

@@ -14,15 +14,17 @@ import type { Row } from './steady-rows.ts';
 
 const ICONS = { trouble: TriangleAlert, task: CircleAlert, notice: Info };
 
+const isAboutComputers = ({ action }: AttentionItem) => action === 'openShop' || action === 'admit';
+
 /** The screen on which an item belongs, if it is not about one printer. */
 function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
   if (item.subject.type === 'order' || 'orders' in item) return 'orders';
-  if (action === 'openSettings') return 'settings';
+  if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
   if (item.subject.type === 'part' || 'source' in item) return 'files';
   if (kind === 'stock') return 'filament';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
-  return action === 'openShop' || action === 'admit' ? 'shop' : 'jobs';
+  return 'jobs';
 }
 
 /** One line: who, what, and the button that fixes it. */
@@ -48,7 +50,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
         id={`${id}-name`}
         className="today-name truncate"
         title={name}
-        href={routeHref(screen, hasPage ? subject.id : null)}
+        href={routeHref(screen, isAboutComputers(item) ? 'computers' : hasPage ? subject.id : null)}
       >
         {name}
       </a>

@@ -65,7 +65,7 @@ describe('Activity screen', () => {
 
   it('lists membership changes', async () => {
     const page = await fixture().ui.open(2);
-    await goTo(page, 'Shop');
+    await goTo(page, 'Computers');
     const name = 'Workstation 3';
     const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });
     const rename = await openByMenu(card, name, 'Rename…', `Rename ${name}`);

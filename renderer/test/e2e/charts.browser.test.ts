@@ -1,4 +1,4 @@
-/** The metrics charts on the Shop screen. */
+/** The metrics charts on the Computers page. */
 import { expect, it } from 'vitest';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import { goTo } from '../support/pages.ts';
@@ -9,7 +9,7 @@ const fixture = setupBrowserE2e([]);
 /** Opens a workstation's details and returns a function that locates a metric by name. */
 async function metricsOf(workstation: number) {
   const page = await fixture().ui.open(workstation);
-  await goTo(page, 'Shop');
+  await goTo(page, 'Computers');
   await page.getByText('Details', { exact: true }).click();
   const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
   return (name: string | RegExp) => charts.locator('dl > div').filter({ hasText: name });

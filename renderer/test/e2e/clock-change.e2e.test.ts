@@ -94,7 +94,7 @@ it('keeps working when the clock is set back an hour', async () => {
   await goTo(page, 'Activity');
   await expectText(page.getByRole('listitem', { name: /^Entry / }).first(), 'undid');
   expect(await page.locator('main h2').allInnerTexts()).toHaveLength(1);
-  for (const screen of ['Filament', 'Jobs', 'Shop', 'Settings', 'Printers'] as const) {
+  for (const screen of ['Filament', 'Jobs', 'Computers', 'Settings', 'Printers'] as const) {
     await goTo(page, screen);
     expect(await page.locator('body').innerText()).not.toMatch(BROKEN_TIME);
   }

@@ -160,7 +160,7 @@ describe('form input', () => {
 
   it("takes due dates in the shop's time zone, with or without a time", async () => {
     const page = await fixture().ui.open(1);
-    await openSettings(page, 'shop');
+    await openSettings(page, 'general');
     await page.getByLabel('Time zone').selectOption('Pacific/Tahiti');
     await button(page, 'Save').click();
     await button(page, 'Saved').waitFor();

@@ -177,7 +177,7 @@ const job = async (page: Page, id: string) => jobOf(await screen(page, 'Jobs'), 
 const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'Filament'), id);
 
 const workstation = async (page: Page, name: string) =>
-  (await screen(page, 'Shop')).getByRole('article', { name: `Workstation ${name}`, exact: true });
+  (await screen(page, 'Computers')).getByRole('article', { name: `Workstation ${name}`, exact: true });
 
 async function maintenance(page: Page): Promise<Locator> {
   await page.getByRole('link', { name: 'XL-1', exact: true }).click();
@@ -355,7 +355,7 @@ const FORMS: {
   },
   'dispatch.settings': {
     open: async (page) => {
-      await openSettings(page, 'shop');
+      await openSettings(page, 'general');
       return openByButton(page, 'Dispatch settings', 'Dispatch settings');
     },
     title: 'Dispatch settings',
@@ -536,7 +536,8 @@ const FORMS: {
   },
   'shop.invite': {
     title: 'Add a workstation',
-    open: async (page) => openByButton(await screen(page, 'Shop'), 'Add a workstation', 'Add a workstation'),
+    open: async (page) =>
+      openByButton(await screen(page, 'Computers'), 'Add a workstation', 'Add a workstation'),
     refused: {},
     expectedError: null,
   },

@@ -38,8 +38,8 @@ describe('error boundaries', () => {
     const page = await fixture().ui.open(1);
     const repair = await corruptPrinters(page);
     await expectText(page.getByRole('main').getByRole('alert'), BROKEN);
-    await goTo(page, 'Shop');
-    await heading(page, 'Shop').waitFor();
+    await goTo(page, 'Computers');
+    await heading(page, 'Settings').waitFor();
     await goTo(page, 'Printers');
     await heading(page, BROKEN).waitFor();
     repair();
@@ -54,7 +54,7 @@ describe('error boundaries', () => {
     await corruptPrinters(page);
     await heading(page, BROKEN).waitFor();
     await page.evaluate(() => (location.hash = '#/shop'));
-    await heading(page, 'Shop').waitFor();
+    await heading(page, 'Settings').waitFor();
     expectLogged();
   });
 

@@ -11,7 +11,7 @@ import {
   joinWith,
 } from '../support/joining.ts';
 import { setupOnboarding } from '../support/onboarding-fixture.ts';
-import { button, dialogOf, goTo, printerOf, expectText } from '../support/pages.ts';
+import { button, dialogOf, goTo, openSettings, printerOf, expectText } from '../support/pages.ts';
 
 const { ui, joiner: openJoiner, member, closeAndReopen } = setupOnboarding();
 
@@ -96,7 +96,7 @@ it('adds and removes sample data', async () => {
   await expectText(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
   await goTo(page, 'Today');
   await expectText(page.getByRole('main'), '0 of 3 steps done');
-  await goTo(page, 'Shop');
+  await openSettings(page, 'backups');
   await button(page, 'Remove sample data').click();
   await button(dialogOf(page, 'Remove sample data'), 'Remove sample data').click();
   await page.getByRole('region', { name: 'Sample data' }).waitFor({ state: 'detached' });

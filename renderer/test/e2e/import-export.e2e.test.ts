@@ -291,7 +291,7 @@ it.runIf(inject('host') === 'browser')('exports records that re-import without c
   await goTo(page, 'Printers');
   const printers = await download(() => fromMenu(page, 'Export as CSV'));
   expect(printers.text).toContain('V-24,Voron,2.4');
-  await openSettings(page, 'data');
+  await openSettings(page, 'backups');
   const all = await download(() => button(page, 'Export everything (JSON)').click());
   expect(all.name).toBe('printraft.json');
   expect((JSON.parse(all.text) as { format: string }).format).toBe('printraft-export');

@@ -47,7 +47,7 @@ describe('joining', () => {
       { clicks: 1, fields: 0 },
     ]);
     await waitForDetached(joinRequest(office));
-    await goTo(office, 'Shop');
+    await goTo(office, 'Computers');
     await expectText(workstation(office, 'CNC-PC'), /Up to date/i);
   });
 
@@ -102,7 +102,7 @@ describe('membership changes', () => {
     const approvedToast = toastOf(office, 'You approved workstation CNC-PC');
     await expectText(approvedToast, 'Undo asks whether to remove it.');
 
-    await goTo(office, 'Shop');
+    await goTo(office, 'Computers');
     await choose(office, 'CNC-PC', 'Rename…');
     await office.getByLabel('Name', { exact: true }).fill('Laser-PC');
     await button(office, 'Rename').click();

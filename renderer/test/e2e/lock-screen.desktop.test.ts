@@ -53,7 +53,7 @@ async function bypassUi(page: Page): Promise<unknown> {
 it('opens without signing in, then locks and switches users once there are people', async () => {
   let page = await fixture().ui.open(1);
   await setUpPeople(page);
-  await page.locator('nav a[href="#/settings/api"]').click();
+  await page.locator('nav a[href="#/settings/integrations"]').click();
   const token = await openByButton(page, 'New token', 'New token');
   await fill(token, { Name: 'Script' });
   await button(token, 'Create token').click();

@@ -114,7 +114,8 @@ it("changes one's own password, and signs out only the other browsers", async ()
 it('closes and reopens the original API on another workstation', async () => {
   const { shop, ui } = fixture();
   const page = await ui.open(1);
-  await openSettings(page, 'api');
+  await openSettings(page, 'integrations');
+  await page.locator('main summary').click();
   const toggle = page.getByRole('switch', { name: 'Original API' });
   const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
   await toggle.uncheck();

@@ -288,7 +288,7 @@ describe('a shop of three or more', { timeout: 2 * FAILOVER_TIMEOUT_MS }, () => 
   it('keeps working without one computer, and replaces it', async () => {
     const { office, workshop } = await startThree();
     await kill(office);
-    await goTo(workshop, 'Shop');
+    await goTo(workshop, 'Computers');
     await expectText(workshop.getByRole('main'), 'until Office can be reached again');
     await replaceWorkstation(workshop, 'Office');
   });

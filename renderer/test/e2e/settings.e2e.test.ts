@@ -80,11 +80,10 @@ describe('settings', () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Settings');
     await page.getByRole('region', { name: 'Appearance' }).waitFor();
-    const sections = page.getByRole('navigation', { name: 'Settings' });
-    await expect.poll(() => sections.getByRole('link', { name: 'Updates' }).count()).toBe(Number(isApp));
     expect(await page.getByRole('region', { name: 'Startup' }).count()).toBe(Number(isApp));
     await openSettings(page, 'about');
     await expectText(page.getByRole('region', { name: 'About PrintRaft' }), /\d+\.\d+\.\d+.* \(build /);
+    expect(await page.getByRole('region', { name: 'Updates' }).count()).toBe(Number(isApp));
     expect(await page.getByRole('button', { name: /diagnostics|logs/ }).count()).toBe(isApp ? 2 : 0);
     if (!isApp) return;
     await openSettings(page, 'notifications');

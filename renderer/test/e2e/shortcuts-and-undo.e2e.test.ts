@@ -212,8 +212,8 @@ describe('outage banner', () => {
       /^Read-only: waiting for Workstation 2 or Workstation 3\./,
       'Turn on Workstation 2 or Workstation 3 or check the network.',
     );
-    await notice.getByRole('link', { name: 'Open Shop' }).click();
-    await page.getByRole('heading', { level: 1, name: 'Shop' }).waitFor();
+    await notice.getByRole('link', { name: 'Computers' }).click();
+    await page.getByRole('heading', { level: 2, name: 'Computers' }).waitFor();
     // The link is hidden on the screen it points to.
     expect(await notice.getByRole('link').count()).toBe(0);
     await shop.startAll();

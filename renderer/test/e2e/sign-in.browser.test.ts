@@ -46,7 +46,7 @@ it('signs in once with a link, and removes it from the address', async () => {
 
 it('pairs a tablet, and clears its page when the token is revoked', async () => {
   const owner = await fixture().ui.open(1);
-  await openSettings(owner, 'tablets');
+  await openSettings(owner, 'integrations');
   const port = await openByButton(owner, 'Change port', 'Change port');
   await fill(port, { Port: String(await freePorts(1)) });
   await submit(port, 'Save');
@@ -65,7 +65,6 @@ it('pairs a tablet, and clears its page when the token is revoked', async () => 
   expect(tablet.url()).not.toContain('token');
   expect(await printerOf(tablet, 'MK4S-1').getByRole('button').count()).toBe(0);
 
-  await openSettings(owner, 'api');
   await submit(await openByButton(owner, 'Revoke Wall', 'Revoke Wall?'), 'Revoke');
   await signInHeading(tablet).waitFor();
   expect(await tablet.content()).not.toMatch(/MK4S|Test shop/);

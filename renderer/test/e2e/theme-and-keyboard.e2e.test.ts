@@ -61,7 +61,7 @@ describe('theme', () => {
   it('renders every screen without errors in both themes', async () => {
     for (const colorScheme of ['light', 'dark'] as const) {
       const page = await fixture().ui.open(1, { colorScheme });
-      for (const screen of ['Filament', 'Jobs', 'Library', 'Activity', 'Shop', 'Printers'] as const) {
+      for (const screen of ['Filament', 'Jobs', 'Library', 'Activity', 'Computers', 'Printers'] as const) {
         await goTo(page, screen);
         expect(await isLight(page)).toBe(colorScheme === 'light');
       }

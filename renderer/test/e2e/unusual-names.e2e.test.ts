@@ -120,7 +120,15 @@ function records(name: NameGenerator): readonly CommandInput[] {
 
 type StorageValues = Readonly<Record<string, string>>;
 /** Routes to visit after Printers. */
-const SCREENS = ['#/today', '#/wall', '#/filament', '#/jobs', '#/activity', '#/shop', '#/settings/general'];
+const SCREENS = [
+  '#/today',
+  '#/wall',
+  '#/filament',
+  '#/jobs',
+  '#/activity',
+  '#/settings/computers',
+  '#/settings/general',
+];
 /** Screens with an alternative view, and the storage values that select it. */
 const VIEWS = ['#/filament', '#/jobs/timeline'] as const;
 const VIEW_STORAGE: StorageValues = { 'printraft.filament.view': 'spools' };
@@ -255,7 +263,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
     await noticeOf(page).waitFor({ timeout: 2 * UI_TIMEOUT_MS });
     const notice = await layoutIssues(page);
     await switchLanguage(page, 'de');
-    await visit(page, '#/shop', {});
+    await visit(page, '#/settings/computers', {});
     expect({ done, notice, shop: await layoutIssues(page) }).toEqual({ done: [], notice: [], shop: [] });
   });
 });

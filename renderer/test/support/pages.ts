@@ -14,10 +14,11 @@ export type ScreenName =
   | 'Library'
   | 'Reports'
   | 'Activity'
-  | 'Shop'
+  | 'Computers'
   | 'Settings';
 
 export async function goTo(page: Page, screen: ScreenName): Promise<void> {
+  if (screen === 'Computers') return openSettings(page, 'computers');
   if (screen === 'Activity') {
     await goTo(page, 'Reports');
     await page.getByRole('navigation', { name: 'Reports' }).getByRole('link', { name: screen }).click();

@@ -158,7 +158,7 @@ export const account: Translation<typeof english> = {
       'Jedes Programm an einem Arbeitsplatz darf über /api/v1 ohne Token Einträge lesen und führen. Drucker steuern kann es nicht.',
   },
   tablets: {
-    title: 'Tablets',
+    title: 'Handys und Tablets',
     description: 'Gilt nur für diesen Arbeitsplatz.',
     lan: 'LAN-Zugriff',
     lanDescription: 'Tablets, Telefone und andere Computer im Netzwerk können sich im Browser anmelden.',

@@ -29,7 +29,7 @@ export const actions: Translation<typeof english> = {
     goPrints: 'Drucke',
     goReports: 'Berichte',
     goActivity: 'Verlauf',
-    goShop: 'Werkstatt',
+    goShop: 'Computer',
     wall: 'Wandanzeige',
     about: 'Über PrintRaft',
     settings: 'Einstellungen',

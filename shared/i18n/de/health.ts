@@ -15,9 +15,7 @@ export const health: Translation<typeof english> = {
   onlyCopyMessage: 'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   allVotersNeeded: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
   votersUnreachable: 'Änderungen brauchen {{running}} bis zur Rückkehr von {{names}}.',
-  standalone: 'Ein Arbeitsplatz',
-  standaloneMessage:
-    'Dies ist der einzige Arbeitsplatz. Solange er aus ist, ist die Werkstatt nicht verfügbar.',
+  standaloneMessage: 'Die Werkstatt läuft auf einem Computer.',
   readOnly: 'Nur Lesen',
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
   someOf: '{{number}} von {{names}}',

@@ -5,7 +5,7 @@ export const imports: Translation<typeof english> = {
   title: 'Importieren',
   intro: 'Vor dem Import wird eine Vorschau der Änderungen angezeigt.',
   complete: 'Import abgeschlossen.',
-  drop: 'Datei hier ablegen: eine Tabelle (CSV) mit Druckern, Filament, Spulen, Aufträgen, Produkten oder Bestellungen, ein Export aus PrintRaft, Shopify, Etsy, Spoolman, SpoolManager oder FilamentManager oder <name>state_node_….json</name> des alten Systems.',
+  drop: 'Datei hier ablegen: eine Tabelle (CSV) mit Druckern, Filament, Spulen, Aufträgen, Produkten oder Bestellungen oder ein Export aus PrintRaft, Shopify, Etsy, Spoolman, SpoolManager oder FilamentManager.',
   choose: 'Datei wählen …',
   chooseAgain:
     'Bitte {{file}} noch einmal wählen: Dieses Fenster wurde neu geladen, und von der Datei ist nichts importiert.',

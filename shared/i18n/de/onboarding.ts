@@ -45,7 +45,7 @@ export const onboarding: Translation<typeof english> = {
   },
   address: {
     label: 'Adresse eines Arbeitsplatzes',
-    hint: 'Werkstatt nicht aufgeführt? Die IP-Adresse von ihrer Seite „Werkstatt“ eingeben.',
+    hint: 'Werkstatt nicht aufgeführt? Die IP-Adresse von ihrer Seite „Computer“ eingeben.',
     submit: 'Verbinden',
     invalid: 'Die Adresse muss aussehen wie 192.168.1.7 oder cnc-pc:7100.',
   },

@@ -3,24 +3,20 @@ import type { settings as english } from '../en/settings.ts';
 
 export const settings: Translation<typeof english> = {
   title: 'Einstellungen',
-  summary: 'Sofern nicht anders angegeben, gilt alles nur für diesen Computer.',
   all: 'Alle Einstellungen',
   sections: {
     general: 'Allgemein',
-    shop: 'Werkstatt-Einstellungen',
+    people: 'Personen',
     notifications: 'Benachrichtigungen',
-    people: 'Personen und Rollen',
-    tablets: 'Tablets',
-    integrations: 'Slicer und Spoolman',
-    api: 'API-Zugriff',
-    backups: 'Sicherungen',
-    data: 'Import und Export',
-    updates: 'Updates',
+    integrations: 'Verbindungen',
+    computers: 'Computer',
+    backups: 'Sicherung und Daten',
     about: 'Über PrintRaft',
   },
   data: {
+    title: 'Import und Export',
     description:
-      'Alles, was die Werkstatt aufbewahrt, auch ihr Verlauf, als eine eigene Datei für andere Programme. Ein Export ist keine Sicherung. Einzelne Tabellen werden auf ihren Seiten exportiert. Der Import nimmt Tabellen, Exporte aus Spoolman, die Dateien des alten Systems und diese ohne ihren Verlauf.',
+      'Alles als eine Datei für andere Programme exportieren; ein Export ist keine Sicherung. Importieren lassen sich CSV-Dateien, Exporte aus Spoolman und vollständige Exporte (ohne Verlauf).',
     everything: 'Alles exportieren (JSON)',
   },
   shop: {
@@ -39,6 +35,7 @@ export const settings: Translation<typeof english> = {
   },
   appearance: {
     title: 'Darstellung',
+    description: 'Gilt nur für dieses Gerät.',
     theme: 'Farben',
     themeDescription: 'Hell oder dunkel, oder wie im System.',
     system: 'Systemstandard',

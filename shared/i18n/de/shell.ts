@@ -20,7 +20,6 @@ export const shell: Translation<typeof english> = {
     reports: 'Berichte',
     files: 'Bibliothek',
     activity: 'Verlauf',
-    shop: 'Werkstatt',
     settings: 'Einstellungen',
     wall: 'Wandanzeige',
   },
@@ -35,7 +34,6 @@ export const shell: Translation<typeof english> = {
     label: 'Hinweis',
     shown: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
     reload: 'Neu laden',
-    shop: 'Zur Werkstatt',
   },
   join: {
     label: '{{name}} möchte beitreten',

@@ -2,8 +2,6 @@ import type { Translation } from '../language.ts';
 import type { shop as english } from '../en/shop.ts';
 
 export const shop: Translation<typeof english> = {
-  title: 'Werkstatt',
-  one: '1 Arbeitsplatz',
   reachable: '{{reachable}} von {{number}} Arbeitsplätzen online',
   lastKnown: 'Letzter bekannter Stand',
   health: 'Zustand',
@@ -21,7 +19,6 @@ export const shop: Translation<typeof english> = {
     description: 'Vorher prüfen, ob Änderungen fehlen. Die Datei bleibt auf {{name}}.',
   },
   warnings: 'Zu beachten',
-  workstations: 'Arbeitsplätze',
   explained:
     'Jeder Arbeitsplatz hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Arbeitsplätze sie haben.',
   failoverHistory: 'Verlauf des Ausfallschutzes',

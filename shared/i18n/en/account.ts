@@ -147,7 +147,7 @@ export const account = {
       'Lets any program on a workstation read and keep records through /api/v1 without a token. It cannot control printers.',
   },
   tablets: {
-    title: 'Tablets',
+    title: 'Phones and tablets',
     description: 'Applies to this workstation only.',
     lan: 'LAN access',
     lanDescription: 'Lets tablets, phones and other computers on your network sign in with a browser.',

@@ -28,7 +28,7 @@ export const actions = {
     goPrints: 'Prints',
     goReports: 'Reports',
     goActivity: 'Activity',
-    goShop: 'Shop',
+    goShop: 'Computers',
     wall: 'Wall display',
     about: 'About PrintRaft',
     settings: 'Settings',

@@ -41,7 +41,7 @@ export const desktop = {
     notWritableHelp: 'Give this user write access to the folder, or reconnect the disk, then try again.',
     folderLockedHelp: 'PrintRaft seems to be running already. Quit the other instance and try again.',
     startOverHelp:
-      '“Start over” moves the local data to a separate folder; nothing is deleted. Then rejoin the shop to sync its data, and replace the old workstation on the Shop page.',
+      '“Start over” moves the local data to a separate folder; nothing is deleted. Then rejoin the shop to sync its data, and replace the old workstation on the Computers page.',
     newerHelp:
       'Quit PrintRaft, install the same version as the other workstations, and start it again. You can find their version in Settings.',
   },

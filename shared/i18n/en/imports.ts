@@ -3,7 +3,7 @@ export const imports = {
   title: 'Import',
   intro: 'You can preview the changes before anything is imported.',
   complete: 'Import complete.',
-  drop: 'Drop a file here: a CSV of printers, filament, spools, jobs, products or orders, an export from PrintRaft, Shopify, Etsy, Spoolman, SpoolManager or FilamentManager, or a legacy <name>state_node_….json</name> file.',
+  drop: 'Drop a file here: a CSV of printers, filament, spools, jobs, products or orders, or an export from PrintRaft, Shopify, Etsy, Spoolman, SpoolManager or FilamentManager.',
   choose: 'Choose a file…',
   another: 'Another file…',
   chooseAgain: 'Choose {{file}} again. The window was reloaded before anything was imported.',

@@ -6,7 +6,7 @@ export const membership = {
   cannotRemoveSelf: 'A workstation cannot remove itself. Leave the shop instead.',
   noPeerOnline: 'No other workstation is online. Turn one on first so that the shop keeps its data.',
   notResponding:
-    '{{name}} is not responding at {{address}}. Check the address on its Shop page, and that its firewall allows PrintRaft.',
+    '{{name}} is not responding at {{address}}. Check the address on its Computers page, and that its firewall allows PrintRaft.',
   hasPreviousData: 'This workstation still has data from its previous shop. Start over first.',
   majorityReachable: 'Enough workstations are running, so the shop does not need to be recovered.',
   stillLooking: 'This workstation is still looking for the others. Try again in a few seconds.',

@@ -43,7 +43,7 @@ export const onboarding = {
   },
   address: {
     label: 'Workstation address',
-    hint: 'Shop not listed? Enter the IP address from its Shop page.',
+    hint: 'Shop not listed? Enter the IP address from its Computers page.',
     submit: 'Connect',
     invalid: 'Enter an address like 192.168.1.7 or cnc-pc:7100.',
   },

@@ -1,24 +1,20 @@
 /** The Settings screen. */
 export const settings = {
   title: 'Settings',
-  summary: 'These apply to this computer only, unless they are marked as shared.',
   all: 'All settings',
   sections: {
     general: 'General',
-    shop: 'Shop settings',
-    notifications: 'Notifications',
     people: 'People',
-    tablets: 'Tablets',
-    integrations: 'Slicers and Spoolman',
-    api: 'API access',
-    backups: 'Backups',
-    data: 'Import and export',
-    updates: 'Updates',
+    notifications: 'Notifications',
+    integrations: 'Connections',
+    computers: 'Computers',
+    backups: 'Backups and data',
     about: 'About',
   },
   data: {
+    title: 'Import and export',
     description:
-      'Export all shop data and history as one file, to use in another tool. An export is not a backup. To export a single list, use its page. You can import CSV files, Spoolman exports, legacy state files and full exports (without history).',
+      'Export everything as one file for another tool; an export is not a backup. Import CSV files, Spoolman exports and full exports (without history).',
     everything: 'Export everything (JSON)',
   },
   shop: {
@@ -37,6 +33,7 @@ export const settings = {
   },
   appearance: {
     title: 'Appearance',
+    description: 'Applies to this device only.',
     theme: 'Theme',
     themeDescription: 'Choose light or dark, or follow the system setting.',
     system: 'System default',

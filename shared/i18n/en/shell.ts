@@ -19,7 +19,6 @@ export const shell = {
     reports: 'Reports',
     files: 'Library',
     activity: 'Activity',
-    shop: 'Shop',
     settings: 'Settings',
     wall: 'Wall display',
   },
@@ -35,7 +34,6 @@ export const shell = {
     label: 'Notice',
     shown: 'Last synced <moment/>, <since/> ago.',
     reload: 'Reload',
-    shop: 'Open Shop',
   },
   join: {
     label: '{{name}} wants to join',

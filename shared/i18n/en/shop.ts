@@ -1,7 +1,5 @@
-/** The Shop screen and its workstations. */
+/** The Computers page. */
 export const shop = {
-  title: 'Shop',
-  one: '1 workstation',
   reachable: '{{reachable}} of {{number}} workstations online',
   lastKnown: 'Last known status',
   health: 'Health',
@@ -19,7 +17,6 @@ export const shop = {
     description: 'Do this once you have checked for missing changes. The file stays on {{name}}.',
   },
   warnings: 'Needs attention',
-  workstations: 'Workstations',
   explained:
     'Every workstation keeps a full copy of the data, and catches up after being off. A change is saved once most of the workstations that confirm changes have stored it.',
   failoverHistory: 'Failover history',
@@ -83,7 +80,7 @@ export const shop = {
   find: {
     title: 'Find {{name}}',
     description:
-      'Use this if a workstation is on but shows as offline, for example after a router change. Enter the address from its Shop page.',
+      'Use this if a workstation is on but shows as offline, for example after a router change. Enter the address from its Computers page.',
     submit: 'Find',
     address: 'Address',
   },
@@ -128,7 +125,7 @@ export const shop = {
     text: 'Invitation',
     link: 'Link',
     linkHint: 'Opens PrintRaft, if installed, with the invitation filled in.',
-    once: 'This invitation is shown only once. Anyone who has it can join until it expires or is used up. You can revoke it on the Shop page.',
+    once: 'This invitation is shown only once. Anyone who has it can join until it expires or is used up. You can revoke it under Settings > Computers.',
     copied: 'Copied.',
     notCopied: 'Could not copy. Select the text and copy it manually.',
     copy: 'Copy invitation',

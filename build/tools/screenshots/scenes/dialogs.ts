@@ -56,7 +56,7 @@ export const DIALOGS: readonly Scene[] = [
   {
     name: 'dialog-invitation',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     // Stubbed, because a real invitation would appear in every other scene.
     before: stubRequest('manage', { ok: true, invitation: INVITATION }),
     async act({ press, see }) {

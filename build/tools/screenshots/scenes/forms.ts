@@ -45,7 +45,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   'dispatch.settings': {
     name: 'schedule-settings',
     stage: 'automatic',
-    screen: 'settings/shop',
+    screen: 'settings/general',
     act: press('Dispatch settings'),
   },
   'job.decline': DECLINE_JOB,
@@ -204,11 +204,16 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
       await item('Add a name…').click();
     },
   },
-  'shop.invite': { name: 'dialog-invite', stage: 'busy', screen: 'shop', act: press('Add a workstation') },
+  'shop.invite': {
+    name: 'dialog-invite',
+    stage: 'busy',
+    screen: 'settings/computers',
+    act: press('Add a workstation'),
+  },
   'shop.leave': {
     name: 'dialog-leave-shop',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: menu('Office', 'Leave the shop…'),
   },
   'shop.enter': {
@@ -225,25 +230,25 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   'member.rename': {
     name: 'dialog-rename-member',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: menu('Workshop', 'Rename…'),
   },
   'member.find': {
     name: 'dialog-find-member',
     stage: 'readOnly',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: menu('Workshop', 'Find by address…'),
   },
   'member.replace': {
     name: 'dialog-replace-member',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: menu('Workshop', 'Replace…'),
   },
   'member.remove': {
     name: 'dialog-remove-member',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: menu('Workshop', 'Remove from the shop…'),
   },
 };

@@ -43,7 +43,7 @@ export const MEMBERSHIP: readonly Scene[] = [
   {
     name: 'shop-requests',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: withMembership({
       requests: [{ id: 'r-1', name: 'CNC-PC', host: '192.168.1.23', digits: '418302' }],
       invitations: [
@@ -57,14 +57,14 @@ export const MEMBERSHIP: readonly Scene[] = [
   {
     name: 'shop-always-on',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: pinned,
     act: ({ see }) => see('.workstation .tag'),
   },
   {
     name: 'dialog-withdraw-invitation',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: withMembership({
       invitations: [{ id: 'i-1', label: 'Ben', kind: 'invitation', usesLeft: 1, leftMs: 23 * HOUR_MS }],
     }),

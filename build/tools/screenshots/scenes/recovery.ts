@@ -41,7 +41,7 @@ const FAILING: BackupStatus = {
 
 const withBackup = stubRequest('backup', { ok: true, status: FAILING, backup: BACKUP });
 
-const SHOP = { stage: 'busy', screen: 'shop' } as const;
+const SHOP = { stage: 'busy', screen: 'settings/computers' } as const;
 const BACKUPS = { stage: 'busy', screen: 'settings/backups' } as const;
 const FIRST_RUN = { stage: 'shopless', screen: 'printers' } as const;
 const LOST = {
@@ -59,7 +59,7 @@ const RETURNED = {
 } as const;
 const CONTROL_OFF = {
   stage: 'connected',
-  screen: 'settings/shop',
+  screen: 'settings/general',
   before: intercept((route, server) =>
     server.onMessage((message) =>
       route.send(String(message).replace('"printerControl":true', '"printerControl":false')),

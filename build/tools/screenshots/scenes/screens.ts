@@ -9,8 +9,8 @@ export const SCREENS: readonly Scene[] = [
   { name: 'printer-page', stage: 'busy', screen: 'printers/MK4S-1', fullPage: true },
   { name: 'wall', stage: 'busy', screen: 'wall' },
   { name: 'settings', stage: 'busy', screen: 'settings', fullPage: true },
-  { name: 'settings-data', stage: 'busy', screen: 'settings/data' },
-  ...['general', 'notifications', 'updates'].map((section): Scene => ({
+  { name: 'settings-data', stage: 'busy', screen: 'settings/backups' },
+  ...['general', 'notifications'].map((section): Scene => ({
     name: `settings-app-${section}`,
     stage: 'busy',
     screen: `settings/${section}`,
@@ -54,11 +54,11 @@ export const SCREENS: readonly Scene[] = [
   { name: 'reports-empty', stage: 'empty', screen: 'reports', act: ({ see }) => see('.report .empty') },
   { name: 'jobs-timeline', stage: 'busy', screen: 'jobs/timeline', act: ({ see }) => see('.timeline') },
   { name: 'activity', stage: 'busy', screen: 'activity', act: ({ see }) => see('.activity') },
-  { name: 'shop', stage: 'busy', screen: 'shop' },
+  { name: 'shop', stage: 'busy', screen: 'settings/computers' },
   {
     name: 'shop-details',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     act: ({ page, translate }) => page.getByText(translate('Details'), { exact: true }).click(),
     fullPage: true,
   },
@@ -85,7 +85,7 @@ export const EMPTY: readonly Scene[] = [
   { name: 'empty-filament', stage: 'empty', screen: 'filament' },
   { name: 'empty-jobs', stage: 'empty', screen: 'jobs' },
   { name: 'empty-activity', stage: 'empty', screen: 'activity' },
-  { name: 'empty-shop', stage: 'empty', screen: 'shop' },
+  { name: 'empty-shop', stage: 'empty', screen: 'settings/computers' },
   { name: 'no-shop', stage: 'shopless', screen: 'printers' },
 ];
 
@@ -93,7 +93,7 @@ export const EMPTY: readonly Scene[] = [
 export const CROWDED: readonly Scene[] = [
   { name: 'crowded-printers', stage: 'crowded', screen: 'printers' },
   { name: 'crowded-printer-page', stage: 'crowded', screen: 'printers/P-01' },
-  { name: 'crowded-shop', stage: 'crowded', screen: 'shop' },
+  { name: 'crowded-shop', stage: 'crowded', screen: 'settings/computers' },
   { name: 'crowded-wall', stage: 'crowded', screen: 'wall' },
   { name: 'crowded-filament-list', stage: 'crowded', screen: 'filament', act: press('All spools') },
   { name: 'crowded-filament', stage: 'crowded', screen: 'filament' },

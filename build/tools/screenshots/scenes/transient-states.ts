@@ -47,7 +47,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
   {
     name: 'peer-disk-stalled',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: overrideHealth((health) => ({
       ...health,
       mode: 'readOnly',
@@ -58,7 +58,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
   {
     name: 'diverged',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: overrideHealth((health) => ({
       ...health,
       warnings: [
@@ -78,7 +78,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
   {
     name: 'far-behind',
     stage: 'busy',
-    screen: 'shop',
+    screen: 'settings/computers',
     before: overrideHealth((health) => ({
       ...health,
       mode: 'readOnly',
@@ -101,7 +101,7 @@ export const TRANSIENT_STATES: readonly Scene[] = [
     },
   },
   { name: 'read-only', stage: 'readOnly', screen: 'printers' },
-  { name: 'read-only-shop', stage: 'readOnly', screen: 'shop' },
+  { name: 'read-only-shop', stage: 'readOnly', screen: 'settings/computers' },
   {
     name: 'read-only-form',
     stage: 'readOnly',

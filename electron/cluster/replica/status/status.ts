@@ -89,7 +89,7 @@ export const SPLIT_MESSAGE =
 
 /** Shown on a workstation whose log has forked. */
 export const FORKED_MESSAGE =
-  'this workstation cannot sync because it has changes that the others have lost; see its Shop screen for next steps';
+  'this workstation cannot sync because it has changes that the others have lost; see its Computers page for next steps';
 
 /** Shown on a workstation whose disk is stalled. */
 export const STALLED_MESSAGE =
@@ -99,7 +99,7 @@ export const FULL_MESSAGE = 'the disk on this workstation is full; free up space
 
 /** Shown if the quorum depends on a peer whose disk is stalled or full. */
 export const PEER_STALLED_MESSAGE =
-  'no majority: the disk on another workstation is full or not responding; see the Shop screen for details';
+  'no majority: the disk on another workstation is full or not responding; see the Computers page for details';
 
 /**
  * Explains to the user, as a sentence fragment, why reads and writes are unavailable.

@@ -4,14 +4,12 @@ import { formatMembershipMessage } from '#shared/contract/membership-messages.ts
 import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { DialogButton } from '../../components/dialog-button.tsx';
-import { ScreenHeader } from '../../components/screen-header.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';
 import { ToneIcon } from '../../components/tone-icon.tsx';
 import { useHealthSummary } from '../../components/use-health-summary.ts';
 import { useFreshness } from '../../store/replica/freshness-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
-import { SampleRecords } from '../samples/sample-records.tsx';
 import { formatHealthDetail } from '../../store/replica/format-health.ts';
 import { Details } from './details.tsx';
 import { ActionDialog } from './members/action-dialog.tsx';
@@ -19,13 +17,12 @@ import { Invitations } from './members/invitations.tsx';
 import { useLagHistory } from './metrics/use-lag-history.ts';
 import { WorkstationCard } from './workstation-card.tsx';
 import { Allowed } from '../../components/allowed.tsx';
-import { settingsHref } from '../../shell/route.ts';
 
 /** Number of recent membership changes shown. */
 const MAX_REASONS = 5;
 
 /** Shop health, workstations and replication status. */
-export function ShopScreen() {
+export function ComputerSettings() {
   const health = useReplica((replica) => replica.health);
   const connected = useIsConnected();
   const translator = useTranslator();
@@ -35,30 +32,21 @@ export function ShopScreen() {
   const { members, warnings, membership } = health;
   const reachable = members.filter((member) => member.reachable).length;
   const summary =
-    members.length === 1
-      ? t('shop.one')
-      : t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
+    members.length > 1 &&
+    t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
   return (
     <>
-      <ScreenHeader title={t('shop.title')} summary={connected ? summary : t('shop.lastKnown')}>
-        <Allowed needs="backups.manage">
-          <a className="button" href={settingsHref('backups')}>
-            {t('backups.title')}
-          </a>
-        </Allowed>
+      <header className="computers-head">
+        <h2 className="section-title">{t('settings.sections.computers')}</h2>
+        <p className="muted">{connected ? summary : t('shop.lastKnown')}</p>
         {membership !== null && (
-          <DialogButton
-            needs="workstations.manage"
-            className="button primary"
-            dialog={{ form: 'shop.invite' }}
-          >
+          <DialogButton needs="workstations.manage" className="button" dialog={{ form: 'shop.invite' }}>
             <MonitorUp size={15} />
             {t('shop.add.open')}
           </DialogButton>
         )}
-      </ScreenHeader>
+      </header>
       <HealthPanel />
-      <SampleRecords />
       {warnings.length > 0 && (
         <section className="warnings" aria-label={t('shop.warnings')}>
           <h2 className="section-title">{t('shop.warnings')}</h2>
@@ -76,8 +64,7 @@ export function ShopScreen() {
           </ul>
         </section>
       )}
-      <section aria-label={t('shop.workstations')}>
-        <h2 className="section-title">{t('shop.workstations')}</h2>
+      <section aria-label={t('settings.sections.computers')}>
         <div className="workstations">
           {members.map((member) => (
             <WorkstationCard
@@ -100,7 +87,7 @@ export function ShopScreen() {
         {membership !== null && members.length > 1 && !members.some(({ pinned }) => pinned) && (
           <p className="shop-explained">{t('shop.more.alwaysOn')}</p>
         )}
-        <p className="muted shop-explained">{t('shop.explained')}</p>
+        {members.length > 1 && <p className="muted shop-explained">{t('shop.explained')}</p>}
       </section>
       {membership !== null && <Invitations invitations={membership.invitations} />}
       {membership !== null && membership.reasons.length > 0 && (
