@@ -29,15 +29,15 @@ function populateStores() {
 }
 const snapshot = () => {
   const { dialog, notices, waiting } = useUiStore.getState();
-  const { toasts, undoable } = useUndoStore.getState();
-  return [dialog?.form ?? null, Object.keys(notices), Object.keys(waiting), toasts.length, undoable.length];
+  const { toast, undoable } = useUndoStore.getState();
+  return [dialog?.form ?? null, Object.keys(notices), Object.keys(waiting), toast ? 1 : 0, undoable.length];
 };
 const EMPTY = [null, [], [], 0, 0];
 const POPULATED = ['spool.edit', ['page'], ['page'], 1, 1];
 
 beforeEach(() => {
   useUiStore.setState({ dialog: null, draft: null, draftId: null, shop: null, notices: {}, waiting: {} });
-  useUndoStore.setState({ toasts: [], undoable: [] });
+  useUndoStore.setState({ toast: null, undoable: [] });
 });
 
 describe('trackCurrentShop', () => {

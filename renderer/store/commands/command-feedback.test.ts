@@ -285,23 +285,20 @@ describe('feedback for a batch', () => {
 });
 
 describe('undo store', () => {
-  beforeEach(() => useUndoStore.setState({ toasts: [], undoable: [] }));
+  beforeEach(() => useUndoStore.setState({ toast: null, undoable: [] }));
   const one = (id: number, undoable = true): CompletedAction => ({
     id: String(id),
     subject: anActivity(id),
     undo: undoable ? [String(id)] : [],
   });
   const ids = () => {
-    const { toasts: reported, undoable } = useUndoStore.getState();
-    return [reported.map(({ id }) => id), undoable.map((group) => group.join(' '))];
+    const { toast, undoable } = useUndoStore.getState();
+    return [toast?.id, undoable.map((group) => group.join(' '))];
   };
 
-  it('shows at most three toasts but keeps more actions undoable', () => {
+  it('shows only the latest toast but keeps more actions undoable', () => {
     for (const id of [1, 2, 3, 4]) reportCompleted(one(id, id !== 2));
-    expect(ids()).toEqual([
-      ['2', '3', '4'],
-      ['1', '3', '4'],
-    ]);
+    expect(ids()).toEqual(['4', ['1', '3', '4']]);
   });
 
   it('orders the stack by activity, not by reporting order', () => {
@@ -312,20 +309,20 @@ describe('undo store', () => {
 
   it('keeps a dismissed action undoable until it is undone', () => {
     reportCompleted(one(1));
-    dismissToast('1');
-    expect(ids()).toEqual([[], ['1']]);
+    dismissToast();
+    expect(ids()).toEqual([undefined, ['1']]);
     removeUndoable('1');
-    expect(ids()).toEqual([[], []]);
+    expect(ids()).toEqual([undefined, []]);
   });
 
   it('keeps the rest of a partly undone group', () => {
     reportCompleted({ id: '1–3', subject: { action: 'spool.move', count: 3 }, undo: ['3', '2', '1'] });
     removeUndoable('3');
-    expect(ids()).toEqual([['1–3'], ['2 1']]);
-    expect(useUndoStore.getState().toasts[0]?.undo).toEqual(['2', '1']);
+    expect(ids()).toEqual(['1–3', ['2 1']]);
+    expect(useUndoStore.getState().toast?.undo).toEqual(['2', '1']);
     removeUndoable('1');
     removeUndoable('2');
-    expect(ids()).toEqual([[], []]);
+    expect(ids()).toEqual([undefined, []]);
   });
 });
 

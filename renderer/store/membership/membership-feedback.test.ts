@@ -70,9 +70,9 @@ function workstation() {
   };
 }
 
-const toasts = () => useUndoStore.getState().toasts;
+const toast = () => useUndoStore.getState().toast;
 /** Returns the membership change behind the latest toast. */
-const lastChange = () => useUndoStore.getState().members.get(toasts().at(-1)?.id ?? '');
+const lastChange = () => useUndoStore.getState().members.get(toast()?.id ?? '');
 
 beforeEach(() => {
   shop = 'ours';
@@ -94,10 +94,10 @@ describe('withMembershipFeedback', () => {
     const { membershipClient, requests, settled } = workstation();
     await membershipClient.manage(action);
     expect(await settled()).toBe(true);
-    expect(toasts()).toMatchObject([{ id: '1', undo: ['1'] }]);
+    expect(toast()).toMatchObject({ id: '1', undo: ['1'] });
     expect(await membershipClient.undo(lastChange()!)).toMatchObject(DONE);
     expect(requests).toEqual([action, inverse]);
-    expect(toasts()).toMatchObject([{ undo: [], subject: { original: { id: '1' } } }]);
+    expect(toast()).toMatchObject({ undo: [], subject: { original: { id: '1' } } });
     expect(useUndoStore.getState().undoable).toEqual([]);
   });
 
@@ -118,9 +118,10 @@ describe('withMembershipFeedback', () => {
     const { membershipClient, requests, settled } = workstation();
     await membershipClient.manage(action);
     await settled();
-    expect(toasts()).toMatchObject([
-      { subject: { action: `member.${action.action}` }, member: { inverse: null } },
-    ]);
+    expect(toast()).toMatchObject({
+      subject: { action: `member.${action.action}` },
+      member: { inverse: null },
+    });
     expect(useUndoStore.getState().undoable).toEqual([['1']]);
     expect(await membershipClient.undo(lastChange()!)).toMatchObject({ ok: false, code: 'notUndoable' });
     expect([requests.length, useUndoStore.getState().undoable]).toEqual([1, []]);
@@ -156,7 +157,7 @@ describe('withMembershipFeedback', () => {
     answers({ ok: false, code: 'nameTaken', message: 'Taken.' });
     await membershipClient.manage({ action: 'rename', id: 'n-2', name: 'Office' });
     expect(await settled()).toBe(false);
-    expect(toasts()).toEqual([]);
+    expect(toast()).toBeNull();
   });
 
   it('does not undo a rename that has been superseded', async () => {
@@ -183,14 +184,14 @@ describe('withMembershipFeedback', () => {
     await membershipClient.manage({ action: 'approve', id: 'r-1' });
     record('member.join', 'Office');
     setMembers(laser, { id: 'n-3', name: 'Office', pinned: false });
-    expect(toasts()).toEqual([]);
+    expect(toast()).toBeNull();
     record('member.admit', 'CNC-PC');
     setMembers(
       laser,
       { id: 'n-3', name: 'Office', pinned: false },
       { id: 'n-4', name: 'CNC-PC', pinned: false },
     );
-    await vi.waitFor(() => expect(toasts()).toMatchObject([{ id: '2' }]));
+    await vi.waitFor(() => expect(toast()).toMatchObject({ id: '2' }));
     expect(lastChange()?.inverse).toEqual({ action: 'remove', id: 'n-4' });
   });
 
@@ -200,7 +201,7 @@ describe('withMembershipFeedback', () => {
     record('member.admit', 'CNC-PC', 'Bo');
     setMembers(laser, { id: 'n-4', name: 'CNC-PC', pinned: false });
     await new Promise((resolve) => setTimeout(resolve, 5));
-    expect(toasts()).toEqual([]);
+    expect(toast()).toBeNull();
   });
 
   it('does not report a joiner in another shop', async () => {
@@ -210,6 +211,6 @@ describe('withMembershipFeedback', () => {
     record('member.admit', 'CNC-PC');
     setMembers({ id: 'n-4', name: 'CNC-PC', pinned: false });
     await new Promise((resolve) => setTimeout(resolve, 5));
-    expect(toasts()).toEqual([]);
+    expect(toast()).toBeNull();
   });
 });

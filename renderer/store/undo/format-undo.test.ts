@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
-import { formatUndoFailure, formatUndoHint } from './format-undo.ts';
+import { formatUndoFailure } from './format-undo.ts';
 
 const all = { undone: ['3', '2', '1'], refused: [], unknown: [], stopped: null };
 const lost = (...unknown: string[]) => ({ ...all, undone: ['3'], unknown });
@@ -30,12 +30,4 @@ describe('formatUndoFailure', () => {
       'Ob 1 von 2 Änderungen rückgängig gemacht wurde, ist nicht bekannt.',
     );
   });
-});
-
-it('explains that undoing a create retires or cancels the record', () => {
-  expect(formatUndoHint(ENGLISH, 'spool.create')).toBe('Undo retires it; you can restore it later.');
-  expect(formatUndoHint(ENGLISH, 'job.repeat')).toBe('Undo cancels it.');
-  expect(formatUndoHint(ENGLISH, 'order.create')).toBe('Undo cancels the order.');
-  expect(formatUndoHint(ENGLISH, 'part.create')).toBeNull();
-  expect(formatUndoHint(ENGLISH, 'spool.weigh')).toBeNull();
 });

@@ -1,4 +1,4 @@
-/** Formats undo hints and failures. */
+/** Formats the failures of an undo. */
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { UndoSummary } from './undo-activities.ts';
@@ -35,17 +35,4 @@ export function formatUndoFailure(
       : []),
   ];
   return messages.length === 0 ? null : messages.join(' ');
-}
-
-/**
- * Explains what undo does to a new record, since records are never deleted. Returns null if the action
- * created nothing.
- */
-export function formatUndoHint({ t }: Translator, action: string): string | null {
-  if (action === 'member.admit') return t('shell.toasts.removes');
-  if (action === 'job.create' || action === 'job.repeat') return t('shell.toasts.cancels');
-  if (action === 'order.create') return t('shell.toasts.cancelsOrder');
-  // Undoing a split only moves the plates back.
-  if (action === 'part.create') return null;
-  return action.endsWith('.create') ? t('shell.toasts.retires') : null;
 }

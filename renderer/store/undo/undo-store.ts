@@ -1,4 +1,4 @@
-/** This window's completed actions: the visible toasts and the undo stack. */
+/** This window's completed actions: the latest one's toast and the undo stack. */
 import { create } from 'zustand';
 import type { MembershipAction } from '#shared/contract/membership.ts';
 import type { Activity } from '#shared/domain/model.ts';
@@ -32,15 +32,13 @@ export type CompletedAction = Readonly<{
 }>;
 
 export type UndoState = Readonly<{
-  /** Visible toasts, newest last. */
-  toasts: readonly CompletedAction[];
+  toast: CompletedAction | null;
   /** The undo stack, newest last. Each group of activities is undone together. */
   undoable: readonly (readonly string[])[];
   /** The membership changes on the stack, by activity id. */
   members: ReadonlyMap<string, MemberChange>;
 }>;
 
-const MAX_TOASTS = 3;
 /** Older actions can still be undone from the activity screen. */
 const MAX_UNDO_DEPTH = 50;
 
@@ -72,7 +70,7 @@ export function isUndoInFlight(
 }
 
 export const useUndoStore = create<UndoState>()(() => ({
-  toasts: [],
+  toast: null,
   undoable: [],
   members: new Map(),
 }));
@@ -81,7 +79,7 @@ export const useUndoStore = create<UndoState>()(() => ({
 const byActivityNumber = ([a = '']: readonly string[], [b = '']: readonly string[]) => Number(a) - Number(b);
 
 export function reportCompleted(done: CompletedAction): void {
-  useUndoStore.setState(({ toasts, undoable, members }) => {
+  useUndoStore.setState(({ undoable, members }) => {
     const stack =
       done.undo.length > 0
         ? [...undoable, done.undo].sort(byActivityNumber).slice(-MAX_UNDO_DEPTH)
@@ -89,7 +87,7 @@ export function reportCompleted(done: CompletedAction): void {
     const { member } = done;
     const changes = member === undefined ? members : new Map([...members, [member.activity.id, member]]);
     return {
-      toasts: [...toasts, done].slice(-MAX_TOASTS),
+      toast: done,
       undoable: stack,
       members: retainUndoable(changes, stack),
     };
@@ -107,30 +105,27 @@ function retainUndoable(
 /** Called when the shop changes. */
 export function resetUndoStore(): void {
   attempts.clear();
-  useUndoStore.setState({ toasts: [], undoable: [], members: new Map() });
+  useUndoStore.setState({ toast: null, undoable: [], members: new Map() });
 }
 
 export function reportNothingToUndo(): void {
-  for (const { id, subject } of useUndoStore.getState().toasts) if ('nothing' in subject) dismissToast(id);
   reportCompleted({ id: newKey(), subject: { nothing: true }, undo: [] });
 }
 
-export function dismissToast(id: string): void {
-  useUndoStore.setState(({ toasts }) => ({ toasts: toasts.filter((done) => done.id !== id) }));
+export function dismissToast(): void {
+  useUndoStore.setState({ toast: null });
 }
 
-/** Removes an activity that was undone, or never can be, from the toasts and the undo stack. */
+/** Removes an activity that was undone, or never can be, from the toast and the undo stack. */
 export function removeUndoable(activity: string): void {
   for (const [groupKey, { activities }] of attempts)
     if (activities.includes(activity)) attempts.delete(groupKey);
   const without = (ids: readonly string[]) => ids.filter((id) => id !== activity);
-  useUndoStore.setState(({ toasts, undoable, members }) => ({
+  const shorten = (done: CompletedAction) =>
+    done.undo.length > 1 ? { ...done, undo: without(done.undo) } : null;
+  useUndoStore.setState(({ toast, undoable, members }) => ({
     members: new Map([...members].filter(([id]) => id !== activity)),
-    toasts: toasts.flatMap((done) => {
-      if (!done.undo.includes(activity)) return [done];
-      const undo = without(done.undo);
-      return undo.length === 0 ? [] : [{ ...done, undo }];
-    }),
+    toast: toast?.undo.includes(activity) ? shorten(toast) : toast,
     undoable: undoable.map(without).filter((ids) => ids.length > 0),
   }));
 }

@@ -86,10 +86,11 @@ it('keeps working when the clock is set back an hour', async () => {
   // A new action still shows a toast, can be undone and sorts first in the activity list.
   await button(printerOf(page, 'XL-1'), 'More actions for XL-1').click();
   await page.getByRole('menuitem', { name: 'Start maintenance', exact: true }).click();
-  const done = toastsOf(page).getByRole('listitem');
+  const done = toastsOf(page).locator('.toast');
   await done.first().waitFor();
   await setClock(page, -HOUR_MS);
-  await button(toastsOf(page), 'Undo').click();
+  await page.keyboard.press('F8');
+  await page.keyboard.press('Enter');
   await expectText(printerOf(page, 'XL-1'), 'Idle');
   await goTo(page, 'Activity');
   await expectText(page.getByRole('listitem', { name: /^Entry / }).first(), 'undid');

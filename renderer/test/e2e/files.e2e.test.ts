@@ -114,14 +114,16 @@ it('queues every plate of the good files, explains the bad ones, and undoes the 
   );
   const jobs = jobsOf(page, 'parts-box').or(jobsOf(page, 'cable-clips'));
   await poll(() => jobs.count()).toBe(3);
-  await button(toastsOf(page), 'Undo').click();
-  await poll(() => jobs.filter({ hasNotText: 'Cancelled' }).count()).toBe(0);
   await expectText(
     uploadsOf(page),
     /cube\.stl\s+.*sliced/,
     /3mf\s+.*incomplete or damaged/,
     'If it is a folder',
   );
+  await page.keyboard.press('Control+z');
+  await poll(() => jobs.filter({ hasNotText: 'Cancelled' }).count()).toBe(0);
+  await goTo(page, 'Printers');
+  await uploadsOf(page).waitFor({ state: 'detached' });
   // A browser logs each refused upload.
   expect(ui.takeFaults().filter((fault) => !/\b(415|422)\b/.test(fault))).toEqual([]);
 });

@@ -99,8 +99,7 @@ describe('membership changes', () => {
     await button(joiner, 'Codes match').click();
     await button(joinRequest(office), 'Approve').click();
     await waitUntilJoined(joiner);
-    const approvedToast = toastOf(office, 'You approved workstation CNC-PC');
-    await expectText(approvedToast, 'Undo asks whether to remove it.');
+    await toastOf(office, 'You approved workstation CNC-PC').waitFor();
 
     await goTo(office, 'Computers');
     await choose(office, 'CNC-PC', 'Rename…');

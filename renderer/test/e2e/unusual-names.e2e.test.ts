@@ -253,11 +253,7 @@ describe.each(Object.entries(NAMINGS))('names: %s', (kind, name) => {
       .getByRole('button', { name: /^Plate is clear/ })
       .first()
       .click();
-    await page
-      .getByRole('region', { name: /^Recent changes/ })
-      .getByRole('listitem')
-      .first()
-      .waitFor();
+    await page.locator('.toast').waitFor();
     const done = await layoutIssues(page);
     await Promise.all([2, 3].map((number) => fixture().shop.kill(number)));
     await noticeOf(page).waitFor({ timeout: 2 * UI_TIMEOUT_MS });

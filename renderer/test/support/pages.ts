@@ -88,7 +88,7 @@ export const noticeOf = (page: Page) =>
 export const toastsOf = (page: Page) => page.getByRole('region', { name: /^Recent changes/ });
 /** The toast that contains `text`. */
 export const toastOf = (page: Page, text: string) =>
-  toastsOf(page).getByRole('listitem').filter({ hasText: text });
+  toastsOf(page).locator('.toast').filter({ hasText: text });
 
 export const button = (within: Page | Locator, name: string) =>
   within.getByRole('button', { name, exact: true });

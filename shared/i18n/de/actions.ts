@@ -68,7 +68,7 @@ export const actions: Translation<typeof english> = {
     description: 'Tastenkürzel sind während der Eingabe und in Dialogen deaktiviert.',
     single: 'Einzelne Tasten benutzen, etwa n und g p',
     singleHint: 'Ausschalten, falls sie etwa die Spracheingabe stören.',
-    toasts: 'Zu den letzten Änderungen',
+    toasts: 'Zur letzten Änderung',
     names: { Ctrl: 'Strg', Cmd: 'Cmd' },
   },
   menu: {

@@ -66,12 +66,6 @@ export const shell: Translation<typeof english> = {
   toasts: {
     label: 'Letzte Änderungen',
     undo: 'Rückgängig',
-    keep: 'So lassen',
-    close: 'Schließen',
-    retires: '„Rückgängig“ mustert aus; das lässt sich wieder zurückholen.',
-    cancels: '„Rückgängig“ bricht ihn ab.',
-    cancelsOrder: '„Rückgängig“ storniert die Bestellung.',
-    removes: '„Rückgängig“ fragt, ob er entfernt werden soll.',
     nothing: 'In diesem Fenster ist nichts rückgängig zu machen.',
     left: '{{left}} von {{all}} Änderungen wurden nicht rückgängig gemacht. {{reason}}',
     unsure_one: 'Ob {{unsure}} von {{all}} Änderungen rückgängig gemacht wurde, ist nicht bekannt.',

@@ -67,7 +67,7 @@ export const actions = {
     description: 'Shortcuts are disabled while you are typing or a dialog is open.',
     single: 'Enable single-key shortcuts, such as n and g p',
     singleHint: 'Turn these off if they interfere with speech input or other tools.',
-    toasts: 'Go to recent changes',
+    toasts: 'Go to the last change',
     names: { Ctrl: 'Ctrl', Cmd: 'Cmd' },
   },
   menu: {

@@ -66,13 +66,6 @@ export const shell = {
   toasts: {
     label: 'Recent changes',
     undo: 'Undo',
-    keep: 'Keep it',
-    close: 'Close',
-    /** Explains the effect of Undo, next to a message such as "You added spool S-0007". */
-    retires: 'Undo retires it; you can restore it later.',
-    cancels: 'Undo cancels it.',
-    cancelsOrder: 'Undo cancels the order.',
-    removes: 'Undo asks whether to remove it.',
     nothing: 'Nothing to undo in this window.',
     left: '{{left}} of {{all}} changes were not undone. {{reason}}',
     unsure_one: 'Undo could not be confirmed for {{unsure}} of {{all}} changes.',

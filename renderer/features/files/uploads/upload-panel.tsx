@@ -38,8 +38,13 @@ const RETRYABLE: ReadonlySet<TransferError> = new Set([
   'diskFull',
 ]);
 
-/** How long successful uploads stay listed. Problems stay until they are dismissed. */
-const SUCCESS_MS = 6_000;
+const canRetry = (status: UploadStatus) => status.state === 'failed' && RETRYABLE.has(status.error);
+/** Nothing can be done about it here, so it needs to be listed only until it has been seen. */
+const isRefused = ({ status }: Upload) =>
+  status.state === 'notQueued' || (status.state === 'failed' && !canRetry(status));
+
+/** How long an outcome stays listed. For a refusal this counts from the next thing that the person does. */
+const SHOWN_MS = 4_000;
 
 /** Whether the jobs that this page creates must wait for approval. */
 function useNeedsApproval(): boolean {
@@ -61,11 +66,22 @@ export function UploadPanel() {
 
   useEffect(() => {
     if (isBusy) return;
-    const timer = setTimeout(() => {
-      for (const { key } of uploads.filter(hasSucceeded)) remove(key);
-    }, SUCCESS_MS);
-    return () => clearTimeout(timer);
-  }, [isBusy, uploads, remove]);
+    const removeSoon = (which: readonly Upload[]) =>
+      setTimeout(() => {
+        for (const { key } of which) remove(key);
+      }, SHOWN_MS);
+    const timer = removeSoon(uploads.filter(hasSucceeded));
+    // A form keeps its own refusals while it is open.
+    const refused = uploads.filter((upload) => isRefused(upload) && draftOf(upload.target) !== draftId);
+    const moveOn = () => removeSoon(refused);
+    const listening = new AbortController();
+    for (const type of ['click', 'hashchange'])
+      addEventListener(type, moveOn, { once: true, signal: listening.signal });
+    return () => {
+      clearTimeout(timer);
+      listening.abort();
+    };
+  }, [isBusy, uploads, draftId, remove]);
 
   useEffect(() => {
     if (!isBusy) return;
@@ -74,8 +90,9 @@ export function UploadPanel() {
     return () => removeEventListener('beforeunload', confirmLeaving);
   }, [isBusy]);
 
-  const removeAll = () => {
-    for (const { key } of isBusy ? uploads.filter(isActive) : uploads) remove(key);
+  const active = uploads.filter(isActive);
+  const cancelAll = () => {
+    for (const { key } of active) remove(key);
   };
   return (
     <>
@@ -91,17 +108,16 @@ export function UploadPanel() {
       </div>
       {listed.length > 0 && (
         <section className="uploads" aria-label={t('files.uploads.title')}>
-          <header>
-            <h2>{t('files.uploads.title')}</h2>
-            <button type="button" className="button quiet small" onClick={removeAll}>
-              {t(isBusy ? 'files.uploads.cancelAll' : 'components.close')}
-            </button>
-          </header>
           <ul>
             {listed.map((upload) => (
               <UploadRow key={upload.key} upload={upload} />
             ))}
           </ul>
+          {active.length > 1 && (
+            <button type="button" className="button small" onClick={cancelAll}>
+              {t('files.uploads.cancelAll')}
+            </button>
+          )}
         </section>
       )}
     </>
@@ -126,9 +142,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
     <li className="upload">
       <ToneIcon tone={TONES[status.state]} />
       <div>
-        <p className="upload-name truncate" title={name}>
-          {name}
-        </p>
+        <p className="upload-name">{name}</p>
         {percent !== null && (
           <div role="progressbar" className="progress-bar" aria-label={name} aria-valuenow={percent}>
             <span style={{ inlineSize: `${percent}%` }} />
@@ -142,7 +156,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
             {t('files.uploads.addDetails')}
           </button>
         )}
-        {status.state === 'failed' && RETRYABLE.has(status.error) && (
+        {canRetry(status) && (
           <button type="button" className="button small" onClick={retry}>
             {t('jobs.history.tryAgain')}
           </button>
