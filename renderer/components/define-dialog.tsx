@@ -5,7 +5,7 @@ import type { Entities } from '#shared/domain/model.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { closeDialog } from '../store/ui-store.ts';
-import { Modal } from './modal.tsx';
+import { CloseButton, Modal } from './modal.tsx';
 
 export type DialogDefinition<S extends z.ZodRawShape = z.ZodRawShape> = Readonly<{
   /** The schemas of its parameters, which are stored with a draft and must therefore be JSON. */
@@ -64,9 +64,7 @@ export function NotFoundDialog({
       onClose={closeDialog}
     >
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.close')}
-        </button>
+        <CloseButton />
       </footer>
     </Modal>
   );

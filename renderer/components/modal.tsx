@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { Dialog } from 'radix-ui';
-import { type ReactNode, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useRef } from 'react';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { TextWithIds } from './text-with-ids.tsx';
 
@@ -16,6 +16,16 @@ type ModalProps = Readonly<{
 const UNCHOSEN_RADIO = '.choices:has(:checked) input:not(:checked)';
 /** The first field, or else the first footer button, which is the safe one. */
 const INITIAL_FOCUS = '[data-first], fieldset :is(input, select, [role=combobox]), footer button';
+
+/** The way out of every dialog. It never says Cancel, which is what a print, a job or an order can be told. */
+export function CloseButton(props: Pick<ComponentProps<'button'>, 'ref' | 'autoFocus'>) {
+  const { t } = useTranslator();
+  return (
+    <Dialog.Close className="button" {...props}>
+      {t('components.close')}
+    </Dialog.Close>
+  );
+}
 
 export const hasTouchScreen = () => matchMedia('(pointer: coarse)').matches;
 

@@ -1,6 +1,6 @@
 import { FormProvider } from 'react-hook-form';
 import { z } from 'zod';
-import { Modal } from '../components/modal.tsx';
+import { CloseButton, Modal } from '../components/modal.tsx';
 import { closeDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { OperatorName, pickOperator } from '../store/preferences/operator-store.ts';
@@ -39,9 +39,7 @@ export function OperatorForm() {
             />
           </fieldset>
           <footer className="modal-foot">
-            <button type="button" className="button" onClick={closeDialog}>
-              {t('shell.operator.cancel')}
-            </button>
+            <CloseButton />
             <button type="submit" className="button primary">
               {t('shell.operator.use')}
             </button>

@@ -6,7 +6,7 @@ import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { BusyButton } from '../busy-button.tsx';
 import { FormHealth } from './form-health.tsx';
 import { FormError } from './form-error.tsx';
-import { Modal } from '../modal.tsx';
+import { CloseButton, Modal } from '../modal.tsx';
 import { newKey, type Outcome } from '../../store/commands/command-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import {
@@ -188,9 +188,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
           <FormHealth fields={children !== undefined} />
           <FormError id={messageId} message={message} />
           <footer className="modal-foot">
-            <button type="button" className="button" onClick={close}>
-              {t(unconfirmed ? 'forms.close' : danger ? 'forms.keep' : 'forms.cancel')}
-            </button>
+            <CloseButton />
             <SubmitButton
               kind={danger ? 'danger' : 'primary'}
               busy={busy}

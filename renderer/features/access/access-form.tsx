@@ -6,6 +6,7 @@ import { FormError } from '../../components/forms/form-error.tsx';
 import { createResolver, type Values } from '../../components/forms/resolver.ts';
 import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { CloseButton } from '../../components/modal.tsx';
 
 type AccessFormProps<Body> = Readonly<{
   /** Label of the submit button. */
@@ -64,11 +65,7 @@ export function AccessForm<Body>(props: AccessFormProps<Body>) {
         {children !== undefined && <fieldset className="fields">{children}</fieldset>}
         <FormError message={message} />
         <footer className="modal-foot">
-          {onClose !== undefined && (
-            <button type="button" className="button" onClick={onClose}>
-              {t('forms.cancel')}
-            </button>
-          )}
+          {onClose !== undefined && <CloseButton />}
           <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
             {submit}
           </BusyButton>

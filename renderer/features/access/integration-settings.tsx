@@ -6,7 +6,7 @@ import { formatAddress } from '#shared/contract/address.ts';
 import { integrationAddress } from '#shared/contract/lan.ts';
 import { type Integration, INTEGRATIONS } from '#shared/domain/access/schema.ts';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
@@ -139,9 +139,7 @@ function ValuesToPaste({ scope, origin, token, onClose }: ConnectProps & Readonl
         <span role="status" className="muted invitation-copied">
           {status}
         </span>
-        <button type="button" className="button primary" onClick={onClose}>
-          {t('shop.add.done')}
-        </button>
+        <CloseButton />
       </footer>
     </div>
   );

@@ -5,7 +5,7 @@ import type { z } from 'zod';
 import { NewToken } from '#shared/contract/access.ts';
 import type { LanEndpoint } from '#shared/contract/lan.ts';
 import { TextField } from '../../components/forms/fields.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { copyText } from '../../lib/clipboard.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from './access-form.tsx';
@@ -101,9 +101,7 @@ function ShowToken({ token, endpoint, onClose }: CreateTokenProps & Readonly<{ t
           <Copy size={15} />
           {t('account.tokens.copy')}
         </button>
-        <button type="button" className="button primary" onClick={onClose}>
-          {t('shop.add.done')}
-        </button>
+        <CloseButton />
       </footer>
     </div>
   );

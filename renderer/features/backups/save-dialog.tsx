@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { z } from 'zod';
 import { type BackupFile, BackupOptions, MIN_PASSPHRASE_LENGTH } from '#shared/contract/backups.ts';
 import { CredentialField } from '../../components/forms/fields.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AccessForm } from '../access/access-form.tsx';
 import { BackupSummary } from './backup-summary.tsx';
@@ -31,9 +31,7 @@ export function SaveBackupDialog({ onClose }: Readonly<{ onClose: () => void }>)
       <Modal title={t('backups.save.done')} description={saved.path} onClose={onClose}>
         <BackupSummary backup={saved} />
         <footer className="modal-foot">
-          <button type="button" className="button primary" autoFocus onClick={onClose}>
-            {t('backups.save.close')}
-          </button>
+          <CloseButton autoFocus />
         </footer>
       </Modal>
     );

@@ -5,7 +5,7 @@ import { FolderPath, type WatchedFolder } from '#shared/domain/folder/schema.ts'
 import { BusyButton } from '../../components/busy-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { isOverLan } from '../../lib/browser.ts';
 import { useClients } from '../../store/clients.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -135,9 +135,7 @@ function IncludeExisting({ folder, onClose }: Readonly<{ folder: WatchedFolder; 
       onClose={onClose}
     >
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={onClose}>
-          {t('forms.cancel')}
-        </button>
+        <CloseButton />
         <button type="button" className="button primary" onClick={include}>
           {t('folder.include.submit')}
         </button>

@@ -2,7 +2,7 @@ import { CircleCheck, LoaderCircle } from 'lucide-react';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormHealth } from '../../components/forms/form-health.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useDroppedFile } from './dropped-file.ts';
 import { FileDrop } from './file-drop.tsx';
@@ -72,17 +72,12 @@ function ImportStatus({ importer: { step } }: Readonly<{ importer: ImportControl
 function ImportFooter({ importer: { step, send, close } }: Readonly<{ importer: ImportController }>) {
   const { t } = useTranslator();
   const isDone = step.step === 'done';
-  const hasNothingToImport = step.step === 'looked' && !isReady(step);
   const { left, leftOut } = ('planned' in step ? step.planned : null) ?? {};
   const finalKey = leftOut === undefined ? 'imports.importAll' : 'imports.importRest';
   const submitKey = left === undefined ? finalKey : 'imports.importPart';
   return (
     <footer className="modal-foot">
-      {!isDone && (
-        <button type="button" className="button" onClick={close}>
-          {t(hasNothingToImport || step.step === 'unconfirmed' ? 'imports.close' : 'imports.cancel')}
-        </button>
-      )}
+      {!isDone && <CloseButton />}
       {/* The same button serves every step, so it keeps the focus. */}
       {(isReady(step) || step.step === 'sending' || step.step === 'unconfirmed' || isDone) && (
         <BusyButton kind="primary" busy={step.step === 'sending'} onClick={isDone ? close : send}>

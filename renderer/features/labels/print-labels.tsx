@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import { encode } from 'uqr';
 import { create } from 'zustand';
 import { persist } from 'zustand/middleware';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -71,9 +71,7 @@ export function PrintLabels({ ids }: Readonly<{ ids: readonly string[] }>) {
         <LabelPage stock={stock} ids={Array.from({ length: perPage }, (_, n) => pages[0]?.[n] ?? null)} />
       </div>
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.close')}
-        </button>
+        <CloseButton />
         <button type="button" className="button primary" onClick={() => window.print()}>
           <Printer size={15} />
           {t('labels.print', { count: pages.length })}

@@ -1,6 +1,6 @@
 import { ArrowRightLeft, Scale } from 'lucide-react';
 import { Allowed } from '../../components/allowed.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog, openDialog } from '../../store/ui-store.ts';
@@ -11,11 +11,6 @@ import { findSpool } from './codes.ts';
 export function ScannedSpool({ code }: Readonly<{ code: string }>) {
   const { t, roundedWeight, printerName } = useTranslator();
   const spool = findSpool(useTable('spools'), code);
-  const close = (
-    <button type="button" className="button" onClick={closeDialog}>
-      {t('forms.close')}
-    </button>
-  );
   if (spool === undefined)
     return (
       <Modal
@@ -23,7 +18,9 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
         description={t('labels.scan.noMatch', { code })}
         onClose={closeDialog}
       >
-        <footer className="modal-foot">{close}</footer>
+        <footer className="modal-foot">
+          <CloseButton />
+        </footer>
       </Modal>
     );
   const { id, retired, printer, location } = spool;
@@ -47,7 +44,7 @@ export function ScannedSpool({ code }: Readonly<{ code: string }>) {
         {place !== '' && <p>{t('labels.scan.place', { place })}</p>}
       </div>
       <footer className="modal-foot">
-        {close}
+        <CloseButton />
         {!retired && (
           <Allowed needs="filament.manage">
             <button type="button" className="button" onClick={() => openDialog({ form: 'spool.weigh', id })}>

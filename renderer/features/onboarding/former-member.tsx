@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { UnjoinedState } from '#shared/contract/membership.ts';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
 
@@ -39,9 +39,7 @@ export function FormerMember({ former, membershipAction }: FormerMemberProps) {
           onClose={() => setConfirming(false)}
         >
           <footer className="modal-foot">
-            <BusyButton busy={false} onClick={() => setConfirming(false)}>
-              {t('onboarding.former.cancel')}
-            </BusyButton>
+            <CloseButton />
             <BusyButton
               kind="primary"
               busy={busy}

@@ -1,7 +1,7 @@
 import { Printer } from 'lucide-react';
 import { createPortal } from 'react-dom';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopName } from '../../store/replica/replica-store.ts';
@@ -26,9 +26,7 @@ export function PrintPackingSlip({ order }: OrderProps) {
         <PackingSlip order={order} />
       </div>
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.close')}
-        </button>
+        <CloseButton />
         <button type="button" className="button primary" onClick={() => window.print()}>
           <Printer size={15} />
           {t('orderScreens.slip.print')}

@@ -12,7 +12,7 @@ import { CommandForm } from '../../components/forms/command-form.tsx';
 import { SelectField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -69,9 +69,7 @@ function ReadOnly({ title, children }: Readonly<{ title: string; children: React
     <Modal title={title} onClose={closeDialog}>
       {children}
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.close')}
-        </button>
+        <CloseButton />
       </footer>
     </Modal>
   );

@@ -3,7 +3,7 @@ import type { MembershipResult, RecoveryPlan } from '#shared/contract/membership
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { poll } from '../../lib/poll.ts';
 import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -49,9 +49,7 @@ export function RecoverDialog() {
       </div>
       <FormError message={plan ? errorMessage : null} />
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t(plan && !busy ? 'recovery.wait' : 'forms.close')}
-        </button>
+        <CloseButton />
         {plan && (
           <BusyButton kind="danger" busy={busy} onClick={() => void recover()}>
             {t('recovery.submit')}
@@ -119,9 +117,7 @@ function Recovered({ plan }: PlanProps) {
         </ul>
       </div>
       <footer className="modal-foot">
-        <button type="button" className="button primary" onClick={closeDialog}>
-          {t('recovery.done.close')}
-        </button>
+        <CloseButton />
       </footer>
     </Modal>
   );

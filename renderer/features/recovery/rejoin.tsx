@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { createJSONStorage, persist } from 'zustand/middleware';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -41,9 +41,7 @@ export function RejoinDialog() {
       </div>
       <FormError message={errorMessage} />
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.cancel')}
-        </button>
+        <CloseButton />
         <BusyButton kind="primary" busy={busy} onClick={() => void rejoin()}>
           {t('recovery.rejoin.submit')}
         </BusyButton>

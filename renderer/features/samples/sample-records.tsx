@@ -3,7 +3,7 @@ import { useRef, useState } from 'react';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
-import { Modal } from '../../components/modal.tsx';
+import { CloseButton, Modal } from '../../components/modal.tsx';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { selectHasRecords, useReplica } from '../../store/replica/replica-store.ts';
@@ -74,9 +74,7 @@ function RemoveSamplesDialog({ onClose }: Readonly<{ onClose: () => void }>) {
     <Modal title={t('shop.samples.remove')} description={t('shop.samples.removeText')} onClose={onClose}>
       <FormError message={errorMessage} />
       <footer className="modal-foot">
-        <BusyButton busy={false} onClick={onClose}>
-          {t('shop.cancel')}
-        </BusyButton>
+        <CloseButton />
         <BusyButton kind="danger" busy={busy} onClick={() => void remove()}>
           {t('shop.samples.remove')}
         </BusyButton>

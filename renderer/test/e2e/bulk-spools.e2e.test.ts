@@ -152,7 +152,7 @@ describe('bulk actions', () => {
     const confirmation = dialogOf(page, 'Retire 5 spools?');
     await button(confirmation, 'Retire 5 spools').click();
     await expectText(confirmation.getByRole('alert'), /Spool S-10 still has jobs\./);
-    await button(confirmation, 'Keep').click();
+    await button(confirmation.locator('footer'), 'Close').click();
     await waitForDetached(confirmation);
     await expectText(bar(page), '5 selected');
     await checkboxOf(page, 'S-10').uncheck();

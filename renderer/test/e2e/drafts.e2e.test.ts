@@ -731,14 +731,14 @@ describe.skipIf(isApp)('two tabs', () => {
 
     const otherValues = await readFields(active);
     expect(otherValues.note).toBe('typed in the other');
-    await button(active, 'Cancel').click();
+    await button(active.locator('footer'), 'Close').click();
     const reopened = await FORMS['spool.edit'].open(other);
     await expectText(reopened.locator('.unfinished'), /You have an unsaved draft/);
     expect((await readFields(reopened)).note).toBe('');
     await button(reopened, 'Restore draft').click();
     const dialog = await expectRestored(other, 'Edit spool S-2', values);
 
-    await button(dialog, 'Cancel').click();
+    await button(dialog.locator('footer'), 'Close').click();
     await waitForDetached(dialog);
     const fresh = await FORMS['spool.edit'].open(other);
     await expect.poll(() => fresh.locator('.unfinished').innerText()).toBe('');

@@ -232,11 +232,11 @@ it('keeps the selected file across a crash and a new window until the dialog is 
   const next = await closeAndReopen(fixture(), 3, crashed);
   const again = dialogOf(next, 'Import');
   await expectText(again, /left\.csv/, /1 printer will be added\./);
-  await button(again, 'Cancel').click();
+  await button(again.locator('footer'), 'Close').click();
   await waitForDetached(again);
   const fresh = await openImport(next);
   expect(await fresh.getByText('left.csv').count()).toBe(0);
-  await button(fresh, 'Cancel').click();
+  await button(fresh.locator('footer'), 'Close').click();
 });
 
 it('applies an interrupted import exactly once when retried', async () => {

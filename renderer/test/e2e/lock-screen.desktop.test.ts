@@ -59,7 +59,7 @@ it('opens without signing in, then locks and switches users once there are peopl
   await button(token, 'Create token').click();
   await button(token, 'Copy').click();
   await expectText(token, 'Copied');
-  await submit(token, 'Done');
+  await submit(token.locator('footer'), 'Close');
   await page.locator('nav a[href="#/settings/people"]').click();
 
   await chooseFromUserMenu(page, 'Lock or switch user');

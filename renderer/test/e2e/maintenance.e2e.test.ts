@@ -111,7 +111,7 @@ it('leaves an open form as it is when a spool is scanned', async () => {
   await note.focus();
   await scan(page, 'S-0002');
   expect(await note.inputValue()).toBe('');
-  await submit(form, 'Cancel');
+  await submit(form.locator('footer'), 'Close');
 });
 
 // Electron has no PDF command in its debugging protocol.

@@ -86,7 +86,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await expectText(estimate, 'Now', '2 parts from stock');
   await fill(order, { Quantity: '9' });
   await expectText(estimate, '13 parts from stock', /Filament to buy\s+[\d.]+\sg PETG/);
-  await button(order, 'Cancel').click();
+  await button(order.locator('footer'), 'Close').click();
 
   await page.evaluate(() => (location.hash = '#/products'));
   await openByMenu(row, 'Shelf kit', 'Edit', 'Edit Shelf kit');

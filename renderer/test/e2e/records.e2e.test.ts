@@ -166,7 +166,7 @@ describe('jobs', () => {
     const cancel = () =>
       openByMenu(jobOf(page, 'J-VASE'), 'vase.gcode', 'Cancel job', 'Cancel job vase.gcode?');
     const confirmation = await cancel();
-    await button(confirmation, 'Keep').click();
+    await button(confirmation.locator('footer'), 'Close').click();
     await waitForDetached(confirmation);
     await cancel();
     await submit(confirmation, 'Cancel job');
@@ -222,7 +222,7 @@ describe('retiring', () => {
     const confirmation = await openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Retire', 'Retire printer XL-1?');
     await button(confirmation, 'Retire printer').click();
     await expectText(confirmation.getByRole('alert'), /Printer XL-1 still has jobs\./);
-    await button(confirmation, 'Keep').click();
+    await button(confirmation.locator('footer'), 'Close').click();
     await waitForDetached(confirmation);
     await printerOf(page, 'XL-1').waitFor();
   });

@@ -75,7 +75,7 @@ async function recover(page: Page, ...expected: readonly (string | RegExp)[]): P
   const dialog = await openByButton(page, 'Recover the shop…', 'Recover the shop');
   await expectText(dialog, /Changes made since .+ may be missing/, ...expected);
   await button(dialog, 'Recover now').click();
-  await submit(dialogOf(page, 'Shop recovered'), 'Done');
+  await submit(dialogOf(page, 'Shop recovered').locator('footer'), 'Close');
 }
 
 async function turnOnControl(page: Page): Promise<void> {

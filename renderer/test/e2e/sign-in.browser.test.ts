@@ -56,7 +56,7 @@ it('pairs a tablet, and clears its page when the token is revoked', async () => 
   await button(pairing, 'Show QR code').click();
   const link = await pairing.getByRole('code').innerText();
   expect(await storedText(owner)).not.toContain(link.split('=')[1]);
-  await submit(pairing, 'Done');
+  await submit(pairing.locator('footer'), 'Close');
 
   const tablet = await owner.context().browser()!.newPage({ ignoreHTTPSErrors: true });
   await tablet.goto(link);
@@ -121,7 +121,7 @@ it("approves a submitter's job, keeps drafts apart and signs in while read-only"
   await openByButton(page, 'New job', 'New job');
   expect(await fieldOf(form, 'File').inputValue()).toBe('');
   expect(await storedText(page)).not.toContain(PASSWORD);
-  await submit(form, 'Cancel');
+  await submit(form.locator('footer'), 'Close');
   await chooseFromUserMenu(page, 'Sign out');
   await signIn(page, { Name: 'Sam', Password: PASSWORD });
   expect(await fieldOf(form, 'File').inputValue()).toBe('private.gcode');

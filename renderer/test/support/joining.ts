@@ -29,7 +29,7 @@ export async function invite(member: Page, label = ''): Promise<string> {
   const link = await member.getByLabel('Link', { exact: true }).innerText();
   expect(link).toBe(`printraft://join/${text}`);
   await member.getByRole('img', { name: 'Invitation QR code' }).waitFor();
-  await button(member, 'Done').click();
+  await button(member.locator('footer'), 'Close').click();
   return text;
 }
 

@@ -47,7 +47,6 @@ export const backups: Translation<typeof english> = {
     repeat: 'Passphrase wiederholen',
     submit: 'Sicherung speichern',
     done: 'Sicherung erstellt',
-    close: 'Fertig',
   },
   oldData: {
     title: 'Daten einer früheren Version',

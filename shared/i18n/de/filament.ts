@@ -158,7 +158,6 @@ export const filament: Translation<typeof english> = {
     again: 'Erneut prüfen',
     skip: 'Überspringen',
     back: 'Zurück',
-    stop: 'Schließen',
     saved: '{{id}}: Rest {{left}}.',
     gone: '{{id}} ist ausgemustert oder nicht mehr da.',
     done_one: 'Eine Spule wurde gewogen.',

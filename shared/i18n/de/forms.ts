@@ -2,11 +2,8 @@ import type { Translation } from '../language.ts';
 import type { forms as english } from '../en/forms.ts';
 
 export const forms: Translation<typeof english> = {
-  cancel: 'Abbrechen',
-  keep: 'Behalten',
   changedByOther: 'Inzwischen hat das jemand geändert: {{value}}',
   clearedByOther: 'Inzwischen hat das jemand geleert.',
-  close: 'Schließen',
   save: 'Speichern',
   checkAgain: 'Erneut prüfen',
   more: 'Mehr',

@@ -22,8 +22,6 @@ export const imports: Translation<typeof english> = {
   skipped_other: '{{count}} Datensätze lassen sich nicht übernehmen.',
   partialHint: 'Die Datei noch einmal wählen, um zu sehen, was ausgelassen wurde und warum.',
   checkAgain: 'Erneut prüfen',
-  close: 'Schließen',
-  cancel: 'Abbrechen',
   done: 'Fertig',
   fileType: 'Dateityp',
   notRecognised: 'Nicht erkannt',

@@ -87,7 +87,6 @@ export const jobs: Translation<typeof english> = {
     selected_other: '{{count}} Aufträge ausgewählt',
     cancel: 'Aufträge abbrechen',
     confirm: 'Ausgewählte Aufträge abbrechen?',
-    keep: 'Aufträge behalten',
   },
   columns: {
     place: 'Nr.',

@@ -160,7 +160,6 @@ export const live: Translation<typeof english> = {
     endMaintenance: 'Wartung beenden',
   },
   confirm: {
-    back: 'Zurück',
     resume: {
       title_one: 'Diesen Druck fortsetzen?',
       title_other: '{{count}} Drucke fortsetzen?',

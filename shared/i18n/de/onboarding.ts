@@ -68,6 +68,5 @@ export const onboarding: Translation<typeof english> = {
     description:
       'Die Daten der früheren Werkstatt kommen in einen eigenen Ordner neben den neuen. Nichts wird gelöscht. Danach kann dieser Arbeitsplatz einer Werkstatt beitreten oder eine gründen.',
     submit: 'Archivieren und neu anfangen',
-    cancel: 'Abbrechen',
   },
 };

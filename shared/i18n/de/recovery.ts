@@ -22,14 +22,12 @@ export const recovery: Translation<typeof english> = {
     'Laufende Drucke gehen weiter. Die Druckersteuerung bleibt aus, bis sie wieder eingeschaltet wird.',
   final:
     'Nur an einem Arbeitsplatz ausführen. Das lässt sich nicht rückgängig machen, aber ein zurückkehrender Computer kann erneut beitreten.',
-  wait: 'Weiter warten',
   submit: 'Jetzt wiederherstellen',
   done: {
     title: 'Werkstatt wiederhergestellt',
     description: 'Änderungen lassen sich wieder speichern.',
     others: 'Die Verbindung zu {{names}} wird automatisch hergestellt.',
     next: 'Prüfen, ob die Aufträge zum Stand der Drucker passen. Dann für jeden ausgefallenen Arbeitsplatz einen neuen hinzufügen.',
-    close: 'Fertig',
   },
   rejoin: {
     open: 'Prüfen und erneut beitreten…',

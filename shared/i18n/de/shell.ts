@@ -53,7 +53,6 @@ export const shell: Translation<typeof english> = {
     another: 'Anderer Name …',
     description: 'Der Name bleibt auf diesem Computer und steht neben allem, was von hier aus getan wird.',
     name: 'Name',
-    cancel: 'Abbrechen',
     use: 'Namen verwenden',
   },
   theme: {

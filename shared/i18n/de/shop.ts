@@ -72,7 +72,6 @@ export const shop: Translation<typeof english> = {
     lost: '{{name}} ist offline.',
     back: '{{name}} ist online.',
   },
-  cancel: 'Abbrechen',
   rename: {
     title: '{{name}} umbenennen',
     description: 'Alle sehen den neuen Namen sofort.',
@@ -135,7 +134,6 @@ export const shop: Translation<typeof english> = {
     commandHint: 'Dort das Headless-Paket installieren, diesen Befehl ausführen und die Einladung einfügen.',
     copyCommand: 'Befehl kopieren',
     copyLink: 'Link kopieren',
-    done: 'Fertig',
   },
   invitations: {
     title: 'Offene Einladungen',

@@ -41,7 +41,6 @@ export const backups = {
     repeat: 'Repeat passphrase',
     submit: 'Save backup',
     done: 'Backup created',
-    close: 'Done',
   },
   oldData: {
     title: 'Data from an earlier version',

@@ -156,7 +156,6 @@ export const filament = {
     again: 'Check again',
     skip: 'Skip',
     back: 'Back',
-    stop: 'Close',
     saved: '{{id}}: {{left}} left.',
     gone: '{{id}} is retired or no longer exists.',
     done_one: '1 spool weighed.',

@@ -1,11 +1,8 @@
 /** Form dialogs and their validation messages. */
 export const forms = {
-  cancel: 'Cancel',
-  keep: 'Keep',
   /** Shown if another user changes a field that is being edited. */
   changedByOther: 'Someone else just changed this to: {{value}}',
   clearedByOther: 'Someone else just cleared this field.',
-  close: 'Close',
   save: 'Save',
   checkAgain: 'Check again',
   more: 'More',

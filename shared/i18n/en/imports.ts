@@ -20,8 +20,6 @@ export const imports = {
   skipped_other: '{{count}} records cannot be imported.',
   partialHint: 'Choose the file again to see what was skipped and why.',
   checkAgain: 'Check again',
-  close: 'Close',
-  cancel: 'Cancel',
   done: 'Done',
   fileType: 'File type',
   notRecognised: 'Not recognised',

@@ -79,7 +79,6 @@ export const jobs = {
     selected_other: '{{count}} jobs selected',
     cancel: 'Cancel jobs',
     confirm: 'Cancel the selected jobs?',
-    keep: 'Keep jobs',
   },
   columns: {
     place: 'No.',

@@ -154,7 +154,6 @@ export const live = {
     endMaintenance: 'End maintenance',
   },
   confirm: {
-    back: 'Go back',
     resume: {
       title_one: 'Resume this print?',
       title_other: 'Resume {{count}} prints?',

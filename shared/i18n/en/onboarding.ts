@@ -66,6 +66,5 @@ export const onboarding = {
     description:
       'The old shop’s data will be moved to a separate folder. Nothing is deleted. You can then join a shop or create a new one.',
     submit: 'Archive and start over',
-    cancel: 'Cancel',
   },
 } as const;

@@ -17,14 +17,12 @@ export const recovery = {
     '{{count}} files are on none of the remaining workstations. Add them again to print them.',
   controlOff: 'Running prints continue. Printer control stays off until you turn it on.',
   final: 'Do this on one workstation only. It cannot be undone, but a computer that comes back can rejoin.',
-  wait: 'Keep waiting',
   submit: 'Recover now',
   done: {
     title: 'Shop recovered',
     description: 'You can save changes again.',
     others: '{{names}} will reconnect automatically.',
     next: 'Check that the jobs match what is on the printers. Then add a workstation for each one you lost.',
-    close: 'Done',
   },
   rejoin: {
     open: 'Review and rejoin…',

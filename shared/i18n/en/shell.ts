@@ -53,7 +53,6 @@ export const shell = {
     another: 'Add a name…',
     description: 'Your name is saved on this computer and shown next to the changes you make.',
     name: 'Name',
-    cancel: 'Cancel',
     use: 'Use this name',
   },
   theme: {

@@ -70,7 +70,6 @@ export const shop = {
     lost: '{{name}} is offline.',
     back: '{{name}} is online.',
   },
-  cancel: 'Cancel',
   rename: {
     title: 'Rename {{name}}',
     description: 'The new name appears on all workstations.',
@@ -133,7 +132,6 @@ export const shop = {
     commandHint: 'Install the headless package there, run this command and paste the invitation.',
     copyCommand: 'Copy command',
     copyLink: 'Copy link',
-    done: 'Done',
   },
   invitations: {
     title: 'Open invitations',

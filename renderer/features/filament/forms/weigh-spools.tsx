@@ -3,7 +3,7 @@ import type { Spool } from '#shared/domain/model.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { FormHealth } from '../../../components/forms/form-health.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { SpoolLabel } from '../spool-label.tsx';
 import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -101,9 +101,7 @@ function WeighingSummary({ weighed }: Readonly<{ weighed: number }>) {
           : t('filament.weighing.done', { count: weighed, spools: number(weighed) })}
       </p>
       <footer className="modal-foot">
-        <button ref={close} type="button" className="button primary" onClick={closeDialog}>
-          {t('filament.weighing.stop')}
-        </button>
+        <CloseButton ref={close} />
       </footer>
     </>
   );

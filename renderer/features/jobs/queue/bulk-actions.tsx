@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
@@ -45,9 +45,7 @@ export function BulkActions({ jobs }: Readonly<{ jobs: readonly Job[] }>) {
       {confirming && (
         <Modal title={t('jobs.bulk.confirm')} description={selected} onClose={() => setConfirming(false)}>
           <footer className="modal-foot">
-            <BusyButton busy={false} onClick={() => setConfirming(false)}>
-              {t('jobs.bulk.keep')}
-            </BusyButton>
+            <CloseButton />
             <BusyButton kind="danger" busy={false} onClick={cancel}>
               {t('jobs.bulk.cancel')}
             </BusyButton>

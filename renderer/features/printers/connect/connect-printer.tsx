@@ -5,7 +5,7 @@ import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { closeDialog, openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { ConnectionFields } from './connection-fields.tsx';
@@ -64,9 +64,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
               {t('connect.disconnect')}
             </button>
           )}
-          <button type="button" className="button" onClick={closeDialog}>
-            {t('forms.cancel')}
-          </button>
+          <CloseButton />
           {hasChosen && (
             <BusyButton type="submit" kind="primary" busy={busy}>
               {t('forms.save')}

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { RecordingStatus } from '#shared/contract/recordings.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { ErrorAlert } from '../../../components/error-alert.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { poll } from '../../../lib/poll.ts';
 import { useClients } from '../../../store/clients.ts';
 import { formatExportError } from '../../../store/files/format-file-error.ts';
@@ -72,9 +72,7 @@ export function RecordPrinter({ id }: Readonly<{ id: string }>) {
         <ErrorAlert message={failure} />
       </div>
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={closeDialog}>
-          {t('forms.close')}
-        </button>
+        <CloseButton />
         {next === 'save' && (
           <button type="button" className="button" onClick={() => void run('start')}>
             {t('connect.record.again')}

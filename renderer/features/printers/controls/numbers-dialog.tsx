@@ -5,7 +5,7 @@ import { TextField } from '../../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../../components/forms/parse-input.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
 type NumberField = Readonly<{ name: string; label: string; min: number; max: number; initial: number }>;
@@ -63,9 +63,7 @@ export function NumbersDialog({
           </fieldset>
         </FormProvider>
         <footer className="modal-foot">
-          <button type="button" className="button" onClick={onClose}>
-            {t('live.confirm.back')}
-          </button>
+          <CloseButton />
           <button type="submit" className="button primary">
             {action}
           </button>

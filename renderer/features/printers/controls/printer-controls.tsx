@@ -13,7 +13,7 @@ import { type ReactNode, useId, useState } from 'react';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -183,9 +183,7 @@ function Confirm({ printer, action, sender, onClose }: ConfirmProps) {
       onClose={onClose}
     >
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={onClose}>
-          {t('live.confirm.back')}
-        </button>
+        <CloseButton />
         <button type="button" className={`button ${isStop ? 'danger' : 'primary'}`} onClick={confirm}>
           {t(`controls.${action}.action`)}
         </button>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import type { ObjectsResult, PrintObjects } from '#shared/contract/printer-control.ts';
 import { formatPrinterProblem } from '#shared/contract/printer-messages.ts';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useClients } from '../../../store/clients.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -101,9 +101,7 @@ function Picker({ printer, sender, print, onClose }: Props & Readonly<{ print: P
         {isAll && chosen.length > 0 && t('live.problems.lastObject')}
       </p>
       <footer className="modal-foot">
-        <button type="button" className="button" onClick={onClose}>
-          {t('live.confirm.back')}
-        </button>
+        <CloseButton />
         <button type="submit" className="button danger" disabled={chosen.length === 0 || isAll}>
           {chosen.length === 0
             ? t('controls.skip.action')

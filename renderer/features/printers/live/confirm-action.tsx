@@ -10,7 +10,7 @@ import { TextField } from '../../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../../components/forms/parse-input.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 
 export type ConfirmedAction = ConfirmedControl | 'clear';
@@ -69,9 +69,7 @@ export function ConfirmAction({ action, printers, onConfirm, onClose }: ConfirmA
           </fieldset>
         )}
         <footer className="modal-foot">
-          <button type="button" className="button" onClick={onClose}>
-            {t('live.confirm.back')}
-          </button>
+          <CloseButton />
           <button type="submit" className={`button ${action === 'cancel' ? 'danger' : 'primary'}`}>
             {t(`live.actions.${action}`)}
           </button>

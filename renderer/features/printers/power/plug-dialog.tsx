@@ -8,7 +8,7 @@ import { plugOf } from '#shared/domain/machines/power.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, SelectField, TextField } from '../../../components/forms/fields.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useClients } from '../../../store/clients.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -90,9 +90,7 @@ export function PlugDialog({ printer }: Readonly<{ printer: Printer }>) {
               </BusyButton>
             </div>
           )}
-          <button type="button" className="button" onClick={closeDialog}>
-            {t('forms.cancel')}
-          </button>
+          <CloseButton />
           <BusyButton type="submit" kind="primary" busy={busy === 'save'}>
             {t('forms.save')}
           </BusyButton>

@@ -3,7 +3,7 @@ import type { MembershipAction } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useMembershipAction } from '../../../store/membership/membership-context.ts';
@@ -44,9 +44,7 @@ export function ActionDialog(props: ActionDialogProps) {
         {children !== undefined && <fieldset className="fields">{children}</fieldset>}
         <FormError message={errorMessage} />
         <footer className="modal-foot">
-          <BusyButton busy={false} onClick={onClose}>
-            {t('shop.cancel')}
-          </BusyButton>
+          <CloseButton />
           <BusyButton type="submit" kind={danger ? 'danger' : 'primary'} busy={busy}>
             {submit}
           </BusyButton>

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { InvitationLabel, type NewInvitation } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
-import { Modal } from '../../../components/modal.tsx';
+import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
 import { closeDialog, useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -125,9 +125,7 @@ function InvitationForm({ onCreated }: Readonly<{ onCreated: (invitation: NewInv
       </fieldset>
       <FormError message={errorMessage} />
       <footer className="modal-foot">
-        <BusyButton busy={false} onClick={closeDialog}>
-          {t('shop.cancel')}
-        </BusyButton>
+        <CloseButton />
         <BusyButton type="submit" kind="primary" busy={busy}>
           {t('shop.add.submit')}
         </BusyButton>

@@ -6,6 +6,7 @@ import { BusyButton } from '../../../components/busy-button.tsx';
 import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { copyText } from '../../../lib/clipboard.ts';
+import { CloseButton } from '../../../components/modal.tsx';
 
 /** It asks for the invitation, because sudo logs its arguments and other users can read them. */
 const JOIN_COMMAND = 'sudo printraft join --always-on';
@@ -47,9 +48,7 @@ export function ShareInvitation({ invitation }: Readonly<{ invitation: NewInvita
         <span role="status" className="muted invitation-copied">
           {copied}
         </span>
-        <BusyButton kind="primary" busy={false} onClick={closeDialog}>
-          {t('shop.add.done')}
-        </BusyButton>
+        <CloseButton />
       </footer>
     </div>
   );
