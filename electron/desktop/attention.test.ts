@@ -82,7 +82,7 @@ it('reports an unknown outcome and a failure, but not in the tray of a locked wi
   report({ state: 'idle' });
   shop.do(reportsOf(shop, 'P1').end('failed'));
   report({ state: 'idle' });
-  expect(seen.notices.join()).toMatch(/Outcome unknown.*Print failed/);
+  expect(seen.notices.join()).toMatch(/Did it finish\?.*Print failed/);
   expect(seen.tray).not.toContain('P1');
 });
 

@@ -89,14 +89,25 @@ export const formatMissingPlates = (
     time,
   });
 
-/** `2 days late`, `≥ 3 h late` or `At risk`. Empty for a job that is on time. */
+/** Stands in for a finish that the forecast does not have: `Not before 18 Jan` or `Unknown`. */
+export const formatNoFinish = (
+  { t, upcoming }: Translator,
+  obstacle: Obstacle | OrderObstacle | null,
+  now: number,
+): string =>
+  obstacle?.code === 'beyond'
+    ? t('jobs.finishAt.beyond', { date: upcoming(obstacle.horizon, now) })
+    : t('jobs.finishAt.unknown');
+
+/** `2 days late`, `Late` or `At risk`. Empty for a job that is on time. */
 export function formatLateness(
   { t, duration }: Translator,
   { late, lateMs, finishAt }: Pick<Outlook, 'late' | 'lateMs' | 'finishAt'>,
 ): string {
   if (lateMs === null) return late ? t('dispatch.late.atRisk') : '';
+  if (finishAt === null) return t('dispatch.late.byUnknown');
   const hours = Math.floor(lateMs / HOUR_MS);
   const time =
     hours >= 1 && hours < 24 ? t('units.wholeHours', { hours }) : duration(Math.max(lateMs, 60_000));
-  return t(finishAt === null ? 'dispatch.late.atLeast' : 'dispatch.late.by', { time });
+  return t('dispatch.late.by', { time });
 }

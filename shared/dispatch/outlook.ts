@@ -19,7 +19,7 @@ export const AT_RISK_MS = 3 * DAY_MS;
 
 /** Why the forecast does not hold all of a job's copies. Only `beyond` resolves by itself. */
 export type Obstacle = Readonly<
-  | { code: 'beyond' }
+  | { code: 'beyond'; horizon: number }
   | { code: 'held' | 'unapproved' | 'paused' | 'controlOff' | 'clock' | 'superseded' }
   | { code: 'failedStarts'; count: number; reason: AttemptReason }
   /** `printer` is null if the blockers apply to the whole shop. */
@@ -97,7 +97,7 @@ export function outlookOf(model: Model, job: Job, bookings: readonly Booking[], 
   };
 }
 
-function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstacle {
+function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending): Obstacle {
   const { facts, settings } = model;
   if (awaitsApproval(job)) return { code: 'unapproved' };
   if (job.held) return failureHold(job, settings) ?? { code: 'held' };
@@ -133,7 +133,7 @@ function obstacleOf(model: Model, job: Job, { inService, idle }: Ending): Obstac
     return blocked(printer.id, lasting.slice(0, 1), { code: 'notReady' });
   }
   const free = suited.find((state) => idle.has(state) && canPrint(state));
-  if (free === undefined) return { code: 'beyond' };
+  if (free === undefined) return { code: 'beyond', horizon };
   const blockers = preflight(facts, job, free.printer, { shelf: true }).blockers.filter(
     (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
   );

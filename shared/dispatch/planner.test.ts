@@ -273,7 +273,7 @@ describe('forecast', () => {
       expect(outlook('A')).toMatchObject({ finishAt: null, late: false, obstacle: null });
       expect(outlook('B')).toMatchObject({ finishAt: expect.any(Number) as number, approximate: true });
       wait(DAY_MS + HOUR_MS);
-      expect(lateness('A')).toBe('≥ 1 day late');
+      expect(lateness('A')).toBe('Late');
     });
 
     it('marks the end of a paused print as approximate', () => {

@@ -19,12 +19,21 @@ const JARGON = {
   de: 'raft|leader|follower|quorum|mehrheit|mehrheiten|anführer|term|commit|committed|replik|replika|repliken|replikat|repliziert|cluster|knoten|wahl|stimmberechtigte?r?|schnappschuss',
 } as const;
 
-/** Flags such as `--node` are allowed, since the user typed them. */
-const withoutFlags = (text: string) => text.replaceAll(/--[a-z-]+/g, '');
+/** Words of the code and its documents, for which a maker has others. */
+const HOUSE_WORDS = {
+  en: 'dispatch(es|ed|er)?|(?<!many )attempts?|witness(es|ed)?|outcomes?|book(s|ed|ing)|settl(es?|ed|ing)|owners?|owed|leases?|unaccounted|unobserved|(un)?staffed|preflight|blockers?|reconcil(es?|ed)|superseded',
+  de: 'dispatch|disposition|zeugen?|buchung(en)?|(ge|ver)bucht|besitzer|inhaber|lease|unbesetzt(en)?|blocker',
+} as const;
 
-it.each(LANGUAGES)('the %s catalogue has no Raft jargon', (language) => {
+/** Flags such as `--node` are allowed, since the user typed them. Nobody sees the names of parameters. */
+const wordsOf = (text: string) => text.replaceAll(/--[a-z-]+|\{\{\w+\}\}/g, '');
+
+it.each(LANGUAGES)('the %s catalogue has no Raft jargon or house words', (language) => {
   // `\b` does not treat umlauts as letters.
-  const pattern = new RegExp(`(?<![\\p{L}_])(${JARGON[language]})(?![\\p{L}_])`, 'iu');
-  const found = flatten(CATALOGUE[language]).filter(([, text]) => pattern.test(withoutFlags(text)));
+  const pattern = new RegExp(
+    `(?<![\\p{L}_])(${JARGON[language]}|${HOUSE_WORDS[language]})(?![\\p{L}_])`,
+    'iu',
+  );
+  const found = flatten(CATALOGUE[language]).filter(([, text]) => pattern.test(wordsOf(text)));
   expect(found).toEqual([]);
 });

@@ -14,10 +14,10 @@ beforeEach(async () => {
 it('opts a printer in, pauses the shop and says why nothing starts', async () => {
   await cli('printers add --maker Prusa --model XL --name Goliath');
   await cli('dispatch on goliath');
-  expect((await cli('dispatch status')).stdout).toMatch(/Goliath +Automatic dispatch needs a connection/);
+  expect((await cli('dispatch status')).stdout).toMatch(/Goliath +Auto-start needs a connection/);
   await cli('dispatch pause');
   expect(JSON.parse((await cli('dispatch status --json')).stdout)).toMatchObject({ paused: true });
-  expect((await cli('today')).stdout).toMatch(/task +Dispatch is paused/);
+  expect((await cli('today')).stdout).toMatch(/task +Auto-start is paused/);
 });
 
 it('sets hours, and keeps them after bad input', async () => {

@@ -55,18 +55,18 @@ export function addDispatchCommands(program: Command, context: CliContext): void
   for (const [state, autoDispatch] of Object.entries(ON_OFF))
     action('printer.edit', {
       name: state,
-      description: `Turn automatic dispatch ${state} for a printer.`,
+      description: `Turn auto-start ${state} for a printer.`,
       input: () => ({ autoDispatch }),
-      message: ({ name }) => `Automatic dispatch is ${state} for ${name}.`,
+      message: ({ name }) => `Auto-start is ${state} for ${name}.`,
     });
 
   for (const paused of [true, false])
     addCommand(dispatch, paused ? 'pause' : 'resume', {
       sends: 'dispatch.pause',
-      description: `${paused ? 'Pause' : 'Resume'} automatic dispatch for the whole shop.`,
+      description: `${paused ? 'Pause' : 'Resume'} auto-start for the whole shop.`,
       run: async () => {
         const { id } = await writer().execute({ type: 'dispatch.pause', paused }, Settings);
-        printSuccess(`${paused ? 'Paused' : 'Resumed'} automatic dispatch.`, { id });
+        printSuccess(`${paused ? 'Paused' : 'Resumed'} auto-start.`, { id });
       },
     });
 
@@ -90,7 +90,7 @@ export function addDispatchCommands(program: Command, context: CliContext): void
       );
       print(
         { staffedHours, quietHours, staggerSeconds, failureLimit },
-        `Staffed hours: ${formatHours(staffedHours) || 'always'}
+        `Opening hours: ${formatHours(staffedHours) || 'always'}
 Quiet hours: ${formatHours(quietHours) || 'none'}
 Time between starts: ${staggerSeconds} s
 Failure limit: ${failureLimit || 'none'}

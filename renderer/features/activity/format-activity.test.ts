@@ -237,7 +237,7 @@ describe('formatActivity', () => {
 
   it('tells tokens, the owner and v1 clients from people', () => {
     const at = { operator: '', workstation: 'Office' };
-    expect(formatActor(ENGLISH, { ...at, principal: { kind: 'owner' } })).toBe('The owner of Office');
+    expect(formatActor(ENGLISH, { ...at, principal: { kind: 'owner' } })).toBe('An admin at Office');
     expect(formatActor(ENGLISH, { ...at, principal: { kind: 'v1' } })).toBe('A v1 client at Office');
     expect(formatActor(ENGLISH, { ...at, operator: 'Ada', principal: { kind: 'token', id: 'T-0001' } })).toBe(
       'Ada (API token)',

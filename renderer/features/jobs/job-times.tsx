@@ -1,5 +1,5 @@
 /** When a job ends, and how that compares with its due date. */
-import { formatLateness } from '#shared/dispatch/messages.ts';
+import { formatLateness, formatNoFinish } from '#shared/dispatch/messages.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { Timestamp, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -9,7 +9,9 @@ type JobProps = Readonly<{ job: Job }>;
 
 /** The expected finish of an open job, or the end of a closed one. */
 export function JobFinish({ job }: JobProps) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
+  const now = useNow();
   const outlook = useOutlook(job.id);
   if (job.completedAt !== null) return <Timestamp at={job.completedAt} />;
   if (outlook === null) return null;
@@ -17,7 +19,7 @@ export function JobFinish({ job }: JobProps) {
   if (finishAt === null)
     return (
       <span className="muted" title={obstacle ? undefined : t('jobs.finishAt.noPrintTime')}>
-        {t(obstacle?.code === 'beyond' ? 'jobs.finishAt.beyond' : 'jobs.finishAt.unknown')}
+        {formatNoFinish(translator, obstacle, now)}
       </span>
     );
   return <ExpectedFinish at={finishAt} approximate={approximate} />;

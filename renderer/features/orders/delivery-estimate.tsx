@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
-import { formatLateness, formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import { formatLateness, formatNoFinish, formatOrderObstacle } from '#shared/dispatch/messages.ts';
 import type { Delay, OrderEstimate } from '#shared/dispatch/order-estimate.ts';
 import type { OrderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
@@ -110,7 +110,7 @@ function Finish({ estimate: { order, outlook, onceSupplied }, now }: EstimatePro
     <>
       <p>
         {finishAt === null ? (
-          <strong>{t(obstacle?.code === 'beyond' ? 'jobs.finishAt.beyond' : 'jobs.finishAt.unknown')}</strong>
+          <strong>{formatNoFinish(translator, obstacle, now)}</strong>
         ) : (
           <strong title={dateAndTime(finishAt)}>
             {approximate && '≈\u00a0'}

@@ -1,8 +1,8 @@
 /** When an order is ready, and how that compares with its due date. */
-import { formatOrderObstacle } from '#shared/dispatch/messages.ts';
+import { formatNoFinish, formatOrderObstacle } from '#shared/dispatch/messages.ts';
 import { orderOutlook } from '#shared/dispatch/order-outlook.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { Timestamp } from '../../components/time.tsx';
+import { Timestamp, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
@@ -11,11 +11,15 @@ import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
 /** The expected finish of an open order or what is in its way, or else the time at which it became ready. */
 export function OrderFinish({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
+  const now = useNow();
   const jobs = useTable('jobs');
   const outlook = orderOutlook({ jobs }, order, useForecast());
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;
-  const reason = obstacle && formatOrderObstacle(translator, obstacle);
+  const reason =
+    obstacle?.code === 'beyond'
+      ? formatNoFinish(translator, obstacle, now)
+      : obstacle && formatOrderObstacle(translator, obstacle);
   const isQuiet = obstacle?.code === 'beyond' || obstacle?.code === 'noPrintTime';
   return (
     <>

@@ -32,7 +32,7 @@ const fixture = setupE2e([
   { type: 'spool.move', id: 'S-1', printer: 'A' },
 ]);
 
-it('sets up automatic dispatch, works through Today and releases a hold', async () => {
+it('sets up auto-start, works through Today and releases a hold', async () => {
   const url = fixture().shop.url(1);
   const server = await startSimulatedPrinter('moonraker', { tickMs: 0, printMs: 3_600_000 });
   onTestFinished(() => server.close());
@@ -47,15 +47,15 @@ it('sets up automatic dispatch, works through Today and releases a hold', async 
 
   await button(page, 'List').click();
   await page.getByRole('checkbox', { name: 'Select all printers' }).check();
-  await button(page, 'Turn on automatic dispatch (1)').click();
+  await button(page, 'Turn on auto-start (1)').click();
   await button(page, 'Tiles').click();
   await goTo(page, 'Jobs');
   await expectText(jobOf(page, 'J-1'), 'PETG', 'late');
 
   await goTo(page, 'Today');
-  const settings = await openByButton(page, 'Set hours', 'Dispatch settings');
+  const settings = await openByButton(page, 'Set hours', 'Auto-start settings');
   await fill(settings, { 'Failure limit': '1' });
-  await button(settings.getByRole('group', { name: 'Staffed hours' }), 'Add period').click();
+  await button(settings.getByRole('group', { name: 'Opening hours' }), 'Add period').click();
   for (const name of ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Save']) await button(settings, name).click();
   await expectText(settings, 'Each period needs at least one day');
   await button(settings, 'Sat').click();
@@ -76,13 +76,13 @@ it('sets up automatic dispatch, works through Today and releases a hold', async 
   await page.getByRole('link', { name: /^corner-bracket, .*Late/ }).click();
   await expectText(main, 'Expected finish', 'late');
   await seedAsOwner(url, [{ type: 'dispatch.pause', paused: true }]);
-  await expectText(main, 'Automatic dispatch is paused.');
+  await expectText(main, 'Auto-start is paused.');
 
   await goTo(page, 'Today');
   await button(plate, 'Plate is clear').click();
   await waitForDetached(plate);
   expect(server.printer.starts).toHaveLength(0);
-  await button(todayRow(page, /Dispatch is paused/), 'Resume dispatch').click();
+  await button(todayRow(page, /Auto-start is paused/), 'Resume auto-start').click();
   await goTo(page, 'Printers');
   await expectText(await openPanel(page, 'A'), 'Printing', 'Started automatically. It is due soon.');
   await goTo(page, 'Today');

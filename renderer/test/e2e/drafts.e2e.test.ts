@@ -356,9 +356,9 @@ const FORMS: {
   'dispatch.settings': {
     open: async (page) => {
       await openSettings(page, 'general');
-      return openByButton(page, 'Dispatch settings', 'Dispatch settings');
+      return openByButton(page, 'Auto-start settings', 'Auto-start settings');
     },
-    title: 'Dispatch settings',
+    title: 'Auto-start settings',
     refused: { failureLimit: '101' },
     expectedError: /Failure limit .*100/,
   },

@@ -5,7 +5,7 @@ export const account: Translation<typeof english> = {
   name: 'Name',
   role: 'Rolle',
   save: 'Speichern',
-  owner: 'Inhaber',
+  owner: 'Admin',
   signedInAs: 'Angemeldet als {{name}}',
   signOut: 'Abmelden',
   lock: 'Sperren oder Person wechseln',

@@ -45,7 +45,7 @@ export const activity: Translation<typeof english> = {
   who: {
     somebody: 'Jemand',
     at: 'Jemand an {{workstation}}',
-    owner: 'Der Besitzer von {{workstation}}',
+    owner: 'Ein Admin an {{workstation}}',
     token: '{{name}} (API-Token)',
     app: 'PrintRaft',
     v1: 'Ein v1-Client an {{workstation}}',
@@ -145,8 +145,8 @@ export const activity: Translation<typeof english> = {
     changedSpoolOn: 'Spule von {{printer}} mitten im Druck gewechselt: {{was}} → {{is}}',
     finished: 'Auftrag {{id}} abgeschlossen',
     finishedOn: 'Auftrag {{id}} auf {{printers}} abgeschlossen',
-    failed: 'Fehldruck von Auftrag {{id}} verbucht',
-    failedOn: 'Fehldruck von Auftrag {{id}} auf {{printers}} verbucht',
+    failed: 'Fehldruck von Auftrag {{id}} eingetragen',
+    failedOn: 'Fehldruck von Auftrag {{id}} auf {{printers}} eingetragen',
     cancelled: 'Auftrag {{id}} abgebrochen',
     file: {
       added: 'Datei {{name}} hinzugefügt',

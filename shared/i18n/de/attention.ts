@@ -8,7 +8,7 @@ export const attention: Translation<typeof english> = {
     question: 'Wartet auf Antwort',
     lost: 'Verbindung verloren',
     offline: 'Keine Verbindung',
-    unknownOutcome: 'Ergebnis unbekannt',
+    unknownOutcome: 'Fertig geworden?',
     failed: 'Fehldruck',
     cancelled: 'Druck abgebrochen',
     notStarted: 'Nicht gestartet',

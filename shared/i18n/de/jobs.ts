@@ -109,7 +109,11 @@ export const jobs: Translation<typeof english> = {
     anyPrinter: 'Wartet auf einen Drucker',
     byHand: 'Von Hand starten',
   },
-  finishAt: { unknown: 'Unbekannt', beyond: 'Später', noPrintTime: 'Der Auftrag hat keine Druckzeit.' },
+  finishAt: {
+    unknown: 'Unbekannt',
+    beyond: 'Nicht vor {{date}}',
+    noPrintTime: 'Der Auftrag hat keine Druckzeit.',
+  },
 
   onHold: 'Angehalten',
   copies: '{{done}} von {{copies}}',
@@ -191,13 +195,13 @@ export const jobs: Translation<typeof english> = {
     running: 'Druckt',
     planned: 'Geplant',
     late: 'Verspätet',
-    unstaffed: 'Unbesetzt',
+    unstaffed: 'Geschlossen',
     quiet: 'Ruhezeiten',
     spoolChange: 'Spulenwechsel',
     times: '{{from}} bis {{to}}',
     guess: 'Ohne Druckzeit, das Ende ist ungewiss',
     assumes:
-      'Die Zeiten setzen voraus, dass die Automatik nicht pausiert ist und jemand in der Arbeitszeit die Drucker betreut.',
+      'Die Zeiten setzen voraus, dass die Automatik nicht pausiert ist und jemand in der Öffnungszeit die Drucker betreut.',
   },
 
   older: 'Ältere',

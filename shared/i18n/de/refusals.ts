@@ -47,7 +47,7 @@ export const refusals: Translation<typeof english> = {
   notOutside: 'Druck {{print}} wurde in PrintRaft gestartet. Sein Auftrag lässt sich nicht ändern.',
   notNextLoad:
     'Spule {{spool}} ist nicht die nächste, die nach Druck {{print}} an ihrem Platz eingelegt wurde.',
-  noSuchFigure: 'Druck {{print}} hat diesen Eintrag nicht. Ein neuer Eintrag braucht ein Gewicht.',
+  noSuchFigure: 'Druck {{print}} hat dieses Filament nicht verbraucht. Zum Hinzufügen das Gewicht eingeben.',
   printArchived: 'Druck {{print}} ist archiviert. Sein Auftrag lässt sich nicht mehr ändern.',
   noCopyLeft:
     'Für {{job}} ist kein Exemplar mehr offen. Bitte die Anzahl erhöhen oder einen anderen Auftrag wählen.',

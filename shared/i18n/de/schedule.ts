@@ -19,14 +19,14 @@ export const schedule: Translation<typeof english> = {
   },
   settings: {
     title: 'Automatik einstellen',
-    summary: 'Arbeits- und Ruhezeiten, versetzte Starts und der Halt nach Fehlschlägen.',
+    summary: 'Öffnungs- und Ruhezeiten, versetzte Starts und der Halt nach Fehlschlägen.',
     description: 'Die Zeiten gelten in der Zeitzone {{timeZone}}. Ein Zeitraum darf über Mitternacht gehen.',
     staggerSeconds: 'Sekunden zwischen Starts',
     staggerSecondsHint: 'So heizen die Drucker nacheinander auf.',
     failureLimit: 'Grenze für Fehlschläge',
     failureLimitHint:
       'Hält einen Drucker nach so vielen Fehlschlägen in Folge an, einen Auftrag nach Fehlschlägen auf so vielen Druckern. 0 heißt nie.',
-    staffedHours: 'Arbeitszeiten',
+    staffedHours: 'Öffnungszeiten',
     staffedHoursHint: 'Wann jemand Platten räumen kann. Leer lassen, wenn immer jemand da ist.',
     quietHours: 'Ruhezeiten',
     quietHoursHint: 'Nichts startet automatisch. Laufende Drucke gehen weiter.',

@@ -12,8 +12,8 @@ export const usage: Translation<typeof english> = {
   skipped_one: '1 Teil wurde übersprungen.',
   skipped_other: '{{count}} Teile wurden übersprungen.',
   skippedReason: 'Am Drucker übersprungen',
-  owed_one: '1 Teil wurde übersprungen und steht noch aus.',
-  owed_other: '{{count}} Teile wurden übersprungen und stehen noch aus.',
+  owed_one: '1 Teil wurde übersprungen und wird neu gedruckt.',
+  owed_other: '{{count}} Teile wurden übersprungen und werden neu gedruckt.',
   extent: 'Nach {{used}} von {{whole}} Filament beendet.',
   reprints:
     'Die Teile zählen dann nicht mehr und werden neu gedruckt. Ein freier Drucker kann sofort starten.',
@@ -49,7 +49,7 @@ export const usage: Translation<typeof english> = {
     amount: 'Verbrauch unsicher',
     spool: 'Spule unbekannt',
     reportedSpool: 'Andere Spule gemeldet',
-    outcome: 'Ergebnis unbekannt',
+    outcome: 'Fertig geworden?',
   },
   phrases: {
     corrected: 'Druck {{id}} korrigiert',

@@ -3,7 +3,7 @@ export const account = {
   name: 'Name',
   role: 'Role',
   save: 'Save',
-  owner: 'Owner',
+  owner: 'Admin',
   signedInAs: 'Signed in as {{name}}',
   signOut: 'Sign out',
   lock: 'Lock or switch user',

@@ -6,7 +6,7 @@ export const attention = {
     question: 'Waiting for an answer',
     lost: 'Connection lost',
     offline: 'Cannot connect',
-    unknownOutcome: 'Outcome unknown',
+    unknownOutcome: 'Did it finish?',
     failed: 'Print failed',
     cancelled: 'Print cancelled',
     notStarted: 'Did not start',
@@ -37,7 +37,7 @@ export const attention = {
     workstationDown: 'Workstation offline',
     joinRequest: 'Wants to join',
     controlOff: 'Printer control is off',
-    dispatchPaused: 'Dispatch is paused',
+    dispatchPaused: 'Auto-start is paused',
     staffedHours: 'When is someone there?',
   },
   /** Titles by the cause of a wait. */

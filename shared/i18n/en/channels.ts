@@ -104,7 +104,7 @@ export const channels = {
     more: 'And {{number}} more.',
     readOnly: '{{name}} is read-only: changes cannot be saved.',
     others: 'Also on {{names}}.',
-    muted: 'Any other prints that ended unobserved are listed under Prints.',
+    muted: 'Any other prints that ended in the meantime are listed under Prints.',
     test: 'This is a test from PrintRaft.',
   },
   sensors: {

@@ -22,7 +22,7 @@ export const connect = {
   },
   experimental: {
     label: 'Experimental',
-    help: 'Not tested on a real printer, so watch the first print. Automatic dispatch is available after it.',
+    help: 'Not tested on a real printer, so watch the first print. Auto-start is available after it.',
     record: 'To report a problem, choose “Record this printer” in its menu.',
   },
   keyKept: 'Saved. Leave empty to keep it.',

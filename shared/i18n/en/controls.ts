@@ -32,7 +32,7 @@ export const controls = {
   skip: {
     action: 'Skip objects',
     title: 'Skip objects on {{printer}}',
-    text: 'This cannot be undone. Skipped parts are still owed.',
+    text: 'This cannot be undone. Skipped parts are printed again later.',
     loading: 'Reading the plate…',
     none: 'This file has no labelled objects. Turn on “Label objects” or “Exclude objects” in the slicer.',
     list: 'Objects',

@@ -1,4 +1,4 @@
-/** Why automatic dispatch chose a job, and why a printer or a job waits. */
+/** Why auto-start chose a job, and why a printer or a job waits. */
 export const dispatch = {
   decisions: {
     again: 'It replaces the last print.',
@@ -6,21 +6,21 @@ export const dispatch = {
     priority: 'It has a high priority.',
     due: 'It is due soon.',
     order: 'It belongs to an order that has begun.',
-    overnight: 'It makes the best use of the unstaffed hours.',
-    staffed: 'It ends in staffed hours, which leaves other prints for later.',
+    overnight: 'It makes the best use of the time when the shop is closed.',
+    staffed: 'It ends in opening hours, which leaves other prints for later.',
     colour: 'It suits the loaded colour.',
     usesUpSpool: 'It uses up a nearly empty spool.',
     stock: 'It is for stock, and no other job could use the printer.',
     next: 'It is the next job for the loaded filament.',
   },
   waits: {
-    manual: 'Automatic dispatch is off for this printer.',
-    onTrial: 'Automatic dispatch is available after one successful print from PrintRaft.',
-    notConnected: 'Automatic dispatch needs a connection to the printer.',
+    manual: 'Auto-start is off for this printer.',
+    onTrial: 'Auto-start is available after one successful print from PrintRaft.',
+    notConnected: 'Auto-start needs a connection to the printer.',
     controlOff: 'Printer control is off.',
     superseded: 'The shop was recovered on another computer.',
     clock: 'A workstation’s clock needs to be checked.',
-    paused: 'Automatic dispatch is paused.',
+    paused: 'Auto-start is paused.',
     busy: 'Waiting for the current print to end.',
     maintenance: 'The printer is in maintenance.',
     plate: 'Waiting for the plate to be cleared.',
@@ -57,7 +57,7 @@ export const dispatch = {
     beyond: 'Waiting behind other jobs',
     on: '{{printer}}: {{reason}}',
   },
-  late: { by: '{{time}} late', atLeast: '≥ {{time}} late', atRisk: 'At risk' },
+  late: { by: '{{time}} late', byUnknown: 'Late', atRisk: 'At risk' },
   unconfirmed: {
     missing: 'Confirm that the plate is clear to allow the next start.',
     restarted: 'The printer has restarted. Confirm the plate again.',

@@ -168,7 +168,7 @@ export const forms = {
     printerModel: 'Sliced for',
     parts: 'Parts wanted',
     partsPerPlate: 'Parts per plate',
-    autoDispatch: 'Automatic dispatch',
+    autoDispatch: 'Auto-start',
     hourlyRateCents: 'Machine rate per hour',
     powerWatts: 'Power (W)',
     slicerModels: 'Also accepts files for',

@@ -69,7 +69,7 @@ export const health = {
       longAfterRecords: 'The clock on {{name}} is nearly a year or more after the shop’s last record.',
     },
     clockImplausibleHelp: 'Check the date and time.',
-    leaderClockHelp: 'Check the date and time. Automatic dispatch waits until they are right.',
+    leaderClockHelp: 'Check the date and time. Auto-start waits until they are right.',
     peerOutdated: 'An older version of PrintRaft is running on {{names}}.',
     peerOutdatedHelp: 'Update it to enable the new features.',
     outdated: 'This workstation has an older version of PrintRaft than {{names}}.',

@@ -44,7 +44,7 @@ export const history = {
     unload: 'Unloaded',
     weigh: 'Weighed: {{weight}}',
     use: 'Other use, reported by a Spoolman client',
-    gap: 'Not watched for {{time}}; prints in that time may be missing',
+    gap: 'Out of contact for {{time}}; prints in that time may be missing',
     slot: 'slot {{slot}}',
     backdated: 'dated back (recorded {{time}})',
     included: 'the weighing includes {{included}} of its {{total}}',

@@ -101,7 +101,7 @@ export const jobs = {
     anyPrinter: 'Waiting for a printer',
     byHand: 'Start by hand',
   },
-  finishAt: { unknown: 'Unknown', beyond: 'Later', noPrintTime: 'The job has no print time.' },
+  finishAt: { unknown: 'Unknown', beyond: 'Not before {{date}}', noPrintTime: 'The job has no print time.' },
 
   /** Job details. */
   onHold: 'On hold',
@@ -180,13 +180,13 @@ export const jobs = {
     running: 'Printing',
     planned: 'Planned',
     late: 'Late',
-    unstaffed: 'Unstaffed',
+    unstaffed: 'Closed',
     quiet: 'Quiet hours',
     spoolChange: 'Spool change',
     times: '{{from}} to {{to}}',
     guess: 'No estimate, so the end is a guess',
     assumes:
-      'These times assume that dispatch is not paused, and that someone attends to the printers during staffed hours.',
+      'These times assume that auto-start is not paused, and that someone attends to the printers during opening hours.',
   },
 
   /** Archived jobs. */

@@ -58,7 +58,7 @@ export const live = {
     endUnseen: 'The printer stopped without reporting a result.',
     historyUnread:
       'The printer’s history could not be read, so it may have printed something unseen. Check the plate, then confirm it or start again.',
-    dispatchStopped: 'Automatic dispatch was stopped, or the plate must be confirmed again.',
+    dispatchStopped: 'Auto-start was stopped, or the plate must be confirmed again.',
     unobserved: 'The printer was out of contact for a minute or more. Check the plate, then start again.',
     restarted: 'The printer has restarted since. Check the plate, then start again.',
     plateOccupied: 'The plate is no longer known to be clear.',
@@ -147,9 +147,9 @@ export const live = {
     resume: 'Resume',
     cancel: 'Cancel print',
     clear: 'Mark as clear',
-    dispatchOn: 'Turn on automatic dispatch',
+    dispatchOn: 'Turn on auto-start',
     afterTrial: 'After one successful print',
-    dispatchOff: 'Turn off automatic dispatch',
+    dispatchOff: 'Turn off auto-start',
     maintain: 'Start maintenance',
     endMaintenance: 'End maintenance',
   },
@@ -167,7 +167,7 @@ export const live = {
     clear: {
       title_one: 'Is the plate clear?',
       title_other: 'Are all {{count}} plates clear?',
-      text: 'New prints can then start on {{printers}}. With automatic dispatch, they start by themselves.',
+      text: 'New prints can then start on {{printers}}. With auto-start, they start by themselves.',
     },
   },
   chart: {

@@ -19,7 +19,7 @@ export const power = {
   belowC: 'Below (°C)',
   hints: {
     automatic: 'It is switched on again for a job.',
-    manual: 'Only automatic dispatch switches it on again.',
+    manual: 'Only auto-start switches it on again.',
     lookalike: 'It stays on while it cannot be told from another printer.',
     belowC: 'Applies to the nozzle and the bed.',
   },

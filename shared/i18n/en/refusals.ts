@@ -40,7 +40,7 @@ export const refusals = {
   notEnded: 'Print {{print}} is still running. Correct it when it has ended.',
   notOutside: 'Print {{print}} was started in PrintRaft, so it cannot be moved to another job.',
   notNextLoad: 'Spool {{spool}} is not the next that was loaded into its slot after print {{print}}.',
-  noSuchFigure: 'Print {{print}} has no such figure. To add one, enter its weight.',
+  noSuchFigure: 'Print {{print}} did not use that filament. To add it, enter its weight.',
   printArchived: 'Print {{print}} is archived, so its job cannot be changed.',
   noCopyLeft: '{{job}} has no copy left to print. Add one first, or choose another job.',
   tooFewCopies: '{{job}} already has {{copies}} copies printed or printing, so it cannot have fewer.',
@@ -64,7 +64,7 @@ export const refusals = {
   printNotNamed:
     '{{printer}} starts jobs automatically. Send its connection.lastPrint as “after” to confirm the plate.',
   onTrial:
-    'The connection to {{printer}} is experimental. Start one print from PrintRaft by hand. Automatic dispatch is available once it has succeeded.',
+    'The connection to {{printer}} is experimental. Start one print from PrintRaft by hand. Auto-start is available once it has succeeded.',
   plateClear: 'The plate on {{printer}} is already clear.',
   badAddress: 'Enter an address such as 192.168.1.20 or printer.local, without a user name, password or key.',
   notSamePrinter: '{{printer}} was not recognised at that address. Check the address and the key.',

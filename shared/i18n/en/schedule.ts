@@ -1,8 +1,8 @@
-/** The controls for automatic dispatch. */
+/** The controls for auto-start. */
 export const schedule = {
-  dispatch: 'Automatic dispatch',
-  pause: 'Pause dispatch',
-  resume: 'Resume dispatch',
+  dispatch: 'Auto-start',
+  pause: 'Pause auto-start',
+  resume: 'Resume auto-start',
   started: 'Started automatically. {{reason}}',
   otherColour: 'It will not print in its preferred colour.',
   plate: {
@@ -15,15 +15,15 @@ export const schedule = {
     resume: 'Plate is clear, resume',
   },
   settings: {
-    title: 'Dispatch settings',
-    summary: 'Staffed and quiet hours, staggered starts, and the hold after failures.',
+    title: 'Auto-start settings',
+    summary: 'Opening and quiet hours, the gap between starts, and when to stop after failures.',
     description: 'Times are in the shop’s time zone, {{timeZone}}. A period can run past midnight.',
     staggerSeconds: 'Seconds between starts',
     staggerSecondsHint: 'Lets printers heat up in turn.',
     failureLimit: 'Failure limit',
     failureLimitHint:
       'Holds a printer after this many failures in a row, and a job that fails on this many printers. 0 means never.',
-    staffedHours: 'Staffed hours',
+    staffedHours: 'Opening hours',
     staffedHoursHint: 'When someone can clear plates. Leave empty if someone always can.',
     quietHours: 'Quiet hours',
     quietHoursHint: 'Nothing starts automatically. Running prints continue.',

@@ -7,8 +7,7 @@ export const shop = {
   confirmClock: {
     open: 'The clock is right…',
     title: 'Is this the right date and time?',
-    description:
-      'This computer’s clock shows {{time}}. If you confirm, new records and automatic dispatch use it.',
+    description: 'This computer’s clock shows {{time}}. If you confirm, new records and auto-start use it.',
     submit: 'Confirm time',
   },
   clearWarning: {

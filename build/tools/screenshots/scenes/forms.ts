@@ -46,7 +46,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     name: 'schedule-settings',
     stage: 'automatic',
     screen: 'settings/general',
-    act: press('Dispatch settings'),
+    act: press('Auto-start settings'),
   },
   'job.decline': DECLINE_JOB,
   'printer.create': {

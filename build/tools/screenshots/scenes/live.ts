@@ -26,7 +26,7 @@ export const LIVE: readonly Scene[] = [
     stage,
     screen: 'printers',
     fullPage: true,
-    act: ({ page, translate }) => page.getByText(translate('Outcome unknown')).waitFor({ timeout: 30_000 }),
+    act: ({ page, translate }) => page.getByText(translate('Did it finish?')).waitFor({ timeout: 30_000 }),
   },
   {
     name: 'live-file-remains',

@@ -1,4 +1,4 @@
-/** Automatic dispatch, Today and the timeline. */
+/** Auto-start, Today and the timeline. */
 import {
   type RunningPrinter,
   startSimulatedPrinter,
