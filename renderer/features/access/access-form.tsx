@@ -5,7 +5,6 @@ import { BusyButton } from '../../components/busy-button.tsx';
 import { FormError } from '../../components/forms/form-error.tsx';
 import { createResolver, type Values } from '../../components/forms/resolver.ts';
 import type { Answer } from '../../store/request-client.ts';
-import { useTranslator } from '../../store/preferences/language-store.ts';
 import { CloseButton } from '../../components/modal.tsx';
 
 type AccessFormProps<Body> = Readonly<{
@@ -37,7 +36,6 @@ export function AccessForm<Body>(props: AccessFormProps<Body>) {
     staysOpen = false,
     children,
   } = props;
-  const { t } = useTranslator();
   const form = useForm<Values, unknown, Body>({ defaultValues: defaults, resolver: createResolver(schema) });
   const busy = form.formState.isSubmitting;
   const [message, setMessage] = useState<string | null>(null);

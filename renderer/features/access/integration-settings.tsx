@@ -110,7 +110,7 @@ function Connect(props: ConnectProps) {
   );
 }
 
-function ValuesToPaste({ scope, origin, token, onClose }: ConnectProps & Readonly<{ token: string }>) {
+function ValuesToPaste({ scope, origin, token }: ConnectProps & Readonly<{ token: string }>) {
   const { t } = useTranslator();
   const [status, setStatus] = useState('');
   const row = (name: 'address' | 'key', value: string) => (

@@ -48,13 +48,13 @@ export function CreateToken({ endpoint, onClose }: CreateTokenProps) {
           <RoleField name="scope" label={t('account.tokens.scope')} />
         </AccessForm>
       ) : (
-        <ShowToken token={token} endpoint={endpoint} onClose={onClose} />
+        <ShowToken token={token} endpoint={endpoint} />
       )}
     </Modal>
   );
 }
 
-function ShowToken({ token, endpoint, onClose }: CreateTokenProps & Readonly<{ token: string }>) {
+function ShowToken({ token, endpoint }: Pick<CreateTokenProps, 'endpoint'> & Readonly<{ token: string }>) {
   const { t } = useTranslator();
   const id = useId();
   const origins = endpoint?.origins ?? [];

@@ -64,7 +64,6 @@ function useTitle(print: Print): string {
 }
 
 function ReadOnly({ title, children }: Readonly<{ title: string; children: ReactNode }>) {
-  const { t } = useTranslator();
   return (
     <Modal title={title} onClose={closeDialog}>
       {children}

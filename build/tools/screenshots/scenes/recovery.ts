@@ -90,7 +90,7 @@ export const RECOVERY: readonly Scene[] = [
     async act(driver) {
       await previewRecovery(driver);
       await driver.press('Recover now');
-      await driver.button('Done').waitFor();
+      await driver.see('.modal-foot button:only-child');
     },
   },
   { ...RETURNED, name: 'recovery-returned', act: ({ see }) => see('.banner button') },
@@ -139,10 +139,10 @@ export const RECOVERY: readonly Scene[] = [
       await withBackup(page);
       await fakeDesktop(page);
     },
-    async act({ press, button }) {
+    async act({ press, see }) {
       await press('Save a backup…');
       await press('Save backup');
-      await button('Done').waitFor();
+      await see('.modal-foot button:only-child');
     },
   },
   { ...BACKUPS, name: 'backups-folder', before: withBackup, act: press('Change folder…') },

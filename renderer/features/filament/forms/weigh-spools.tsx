@@ -5,7 +5,6 @@ import { FormHealth } from '../../../components/forms/form-health.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
 import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { SpoolLabel } from '../spool-label.tsx';
-import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { closeForm } from '../../../store/drafts/close-form.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';

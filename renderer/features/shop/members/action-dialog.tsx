@@ -5,7 +5,6 @@ import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
 import { FormError } from '../../../components/forms/form-error.tsx';
 import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useUiStore } from '../../../store/ui-store.ts';
-import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useMembershipAction } from '../../../store/membership/membership-context.ts';
 
 type ActionDialogProps = Readonly<{
@@ -22,7 +21,6 @@ type ActionDialogProps = Readonly<{
 /** Confirms a membership change. Stays open and shows the reason if it is refused. */
 export function ActionDialog(props: ActionDialogProps) {
   const { title, description, submit, danger = false, action, onClose, children } = props;
-  const { t } = useTranslator();
   const { busy, errorMessage, manage } = useMembershipAction();
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const send = async () => {

@@ -3,7 +3,6 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import type { NewInvitation } from '#shared/contract/membership.ts';
 import { invitationLink } from '../../onboarding/invitation-link.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
-import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { copyText } from '../../../lib/clipboard.ts';
 import { CloseButton } from '../../../components/modal.tsx';
