@@ -79,6 +79,8 @@ type DataTableProps<Row, SortKey> = Readonly<{
   stackAt: number;
   /** The `grid-template` of a stacked row, with column ids as areas. Without one, the cells wrap like words. */
   stackedGrid?: string;
+  /** Headings, by the key of the row that each stands above. They only repeat what their rows say. */
+  headings?: ReadonlyMap<string, string> | undefined;
   /** Without an order, the headers do not sort. */
   order?: SortOrder<SortKey>;
   onSort?: (key: SortKey) => void;
@@ -148,18 +150,25 @@ export function DataTable<Row, SortKey extends string>(props: DataTableProps<Row
           onKeyDown={handleArrowKeys}
         >
           {(row, position) => (
-            <MemoRow
-              row={row}
-              id={getKey(row)}
-              subject={props.subject}
-              label={props.rowLabel(row)}
-              columns={columns}
-              component={props.rowComponent}
-              checkboxLabel={selection?.rowLabel(row)}
-              selected={selection?.ids.has(getKey(row)) ?? false}
-              onToggle={toggle}
-              {...position}
-            />
+            <>
+              {props.headings?.has(getKey(row)) && (
+                <tr aria-hidden className="group-row">
+                  <td>{props.headings.get(getKey(row))}</td>
+                </tr>
+              )}
+              <MemoRow
+                row={row}
+                id={getKey(row)}
+                subject={props.subject}
+                label={props.rowLabel(row)}
+                columns={columns}
+                component={props.rowComponent}
+                checkboxLabel={selection?.rowLabel(row)}
+                selected={selection?.ids.has(getKey(row)) ?? false}
+                onToggle={toggle}
+                {...position}
+              />
+            </>
           )}
         </VirtualList>
       </table>

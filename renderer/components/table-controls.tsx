@@ -73,9 +73,8 @@ export function handleArrowKeys(event: KeyboardEvent<HTMLElement>): void {
   if (event.key !== 'ArrowDown' && event.key !== 'ArrowUp') return;
   const box = event.target;
   if (!(box instanceof HTMLInputElement) || box.type !== 'checkbox') return;
-  const row = box.closest('tr');
-  const next = event.key === 'ArrowDown' ? row?.nextElementSibling : row?.previousElementSibling;
-  const other = next?.querySelector<HTMLInputElement>('input[type="checkbox"]');
+  const boxes = [...event.currentTarget.querySelectorAll<HTMLInputElement>('input[type="checkbox"]')];
+  const other = boxes[boxes.indexOf(box) + (event.key === 'ArrowDown' ? 1 : -1)];
   event.preventDefault();
   if (!other) return;
   other.focus();

@@ -6,7 +6,7 @@ import { MAX_SEARCH } from '#shared/contract/protocol.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { PartThumbnail } from '../features/files/thumbnail.tsx';
-import { OneLine } from '../components/one-line.tsx';
+import { FileName } from '../components/file-name.tsx';
 import { setFilter } from '../features/filters-store.ts';
 import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
@@ -168,7 +168,7 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   ];
   return (
     <div className="palette-job">
-      <OneLine text={job.name} />
+      <FileName file={job.name} />
       <p className="muted truncate">{joinFacts(...facts)}</p>
     </div>
   );

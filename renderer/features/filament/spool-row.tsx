@@ -8,6 +8,7 @@ import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { SpoolBar } from './spool-bar.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import type { RowPosition } from '../../components/virtual-list.tsx';
+import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatSpoolLocation, type SpoolGroup, stock } from './selectors.ts';
@@ -89,7 +90,9 @@ export function SpoolGroupRow({
         <button type="button" aria-expanded={isOpen} onClick={onToggle}>
           <Chevron aria-hidden size={15} />
           <strong>{t(`filament.group.${kind}`, { number: number(spools.length) })}</strong>{' '}
-          <span className="muted truncate">{joinFacts(...facts)}</span>
+          <span className="muted truncate">
+            {joinFacts(...facts.map((fact) => fact && ifShort(fact, 60)))}
+          </span>
         </button>
       </td>
     </tr>

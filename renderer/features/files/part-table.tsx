@@ -2,7 +2,7 @@ import { Folder } from 'lucide-react';
 import { useMemo } from 'react';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { actionsColumn, type Column, DataTable } from '../../components/data-table.tsx';
-import { OneLine } from '../../components/one-line.tsx';
+import { FileName } from '../../components/file-name.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { setFilter } from '../filters-store.ts';
@@ -95,7 +95,7 @@ function Name({ row, showsFolder }: RowProps & Readonly<{ showsFolder: boolean }
     <div className="file-line">
       <PartThumbnail part={id} />
       <a href={partHref(id)} aria-label={name}>
-        <OneLine text={name} />
+        <FileName file={name} />
       </a>
       <MissingCopy row={row} />
       {showsFolder && folder !== '' && (

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { formatItem } from '#shared/attention/messages.ts';
 import { suggestionItems } from '#shared/attention/parts.ts';
-import { OneLine } from '../../components/one-line.tsx';
+import { FileName } from '../../components/file-name.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -37,7 +37,7 @@ export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) 
         <PartThumbnail part={item.subject.id} />
         <div>
           <strong>{headline}</strong>
-          {file !== '' && <OneLine text={file} />}
+          {file !== '' && <FileName file={file} />}
           <p className="muted">{detail}</p>
         </div>
         <div className="task-action">

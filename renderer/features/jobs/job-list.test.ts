@@ -6,7 +6,14 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { waitingFor } from './job-status.ts';
 import { customersOf } from '../orders/customers.ts';
-import { type JobCriteria, type JobOrder, matchingJobs, NO_CRITERIA, sortJobs } from './list-selectors.ts';
+import {
+  type JobCriteria,
+  type JobOrder,
+  matchingJobs,
+  NO_CRITERIA,
+  raisedJobs,
+  sortJobs,
+} from './list-selectors.ts';
 import { freeStart } from './queue-selectors.ts';
 import { queuedJobs } from './selectors.ts';
 
@@ -52,8 +59,9 @@ describe('the list', () => {
         .slice(0, 8)
         .map(({ id }) => id)
         .join(' '),
-    ).toBe('Late Short Held H0 H1 Next Load H2');
+    ).toBe('Late Short Held H0 Next Load H1 H2');
     expect(sorted).toHaveLength(25);
+    expect(raisedJobs(sorted, context)).toEqual({ raised: sorted.slice(0, 4), total: 23 });
   });
 
   it.each<[Partial<JobCriteria>, string]>([

@@ -5,11 +5,12 @@ import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Job } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import type { Column } from '../../components/data-table.tsx';
-import { OneLine } from '../../components/one-line.tsx';
+import { FileName } from '../../components/file-name.tsx';
 import { SavingIndicator } from '../../components/saving-indicator.tsx';
 import { StatusBadge } from '../../components/status-badge.tsx';
 import { Deadline } from '../../components/time.tsx';
 import { formatPriority } from '../../lib/format-job.ts';
+import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { liveStateOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
@@ -46,14 +47,14 @@ export function jobColumns(
   return [
     {
       ...header('name'),
-      width: '5fr',
+      width: '4.6fr',
       isRowHeader: true,
       cell: (job) => (
         <>
           <PartThumbnail part={job.part} />
           <div>
             <a href={routeHref('jobs', job.id)}>
-              <OneLine text={job.name} />
+              <FileName file={job.name} />
             </a>
             <Byline job={job} />
           </div>
@@ -61,23 +62,23 @@ export function jobColumns(
       ),
     },
     { ...header('parts'), width: '4.8rem', cell: (job) => <Parts job={job} /> },
+    { ...header('filament'), width: '2.3fr', cell: (job) => <JobMaterials job={job} /> },
     {
-      ...header('filament'),
-      width: '2.3fr',
+      ...header('time'),
+      width: '6.2rem',
       cell: (job) => (
         <>
-          <JobMaterials job={job} />
+          <PrintTime job={job} />
           <p className="job-detail">
             <JobWeight job={job} />
           </p>
         </>
       ),
     },
-    { ...header('time'), width: '5.8rem', cell: (job) => <PrintTime job={job} /> },
     {
       ...header('finish'),
       label: finishLabel(hasEnded),
-      width: '7rem',
+      width: '6.4rem',
       // An order or a file lists open and closed jobs together, so each cell has its own label.
       cell: (job) => (
         <p data-label={finishLabel(!isOpen(job.status))}>
@@ -87,7 +88,7 @@ export function jobColumns(
     },
     {
       ...header('due'),
-      width: '6.2rem',
+      width: '5.6rem',
       labelStyle: 'repeated',
       cell: (job) => (
         <>
@@ -102,7 +103,7 @@ export function jobColumns(
     },
     {
       ...header('status'),
-      width: 'minmax(17.5rem, 3fr)',
+      width: 'minmax(19.5rem, 4fr)',
       cell: (job) => (
         <>
           <div>{job.status === 'Queued' ? <WaitingStatus job={job} /> : <PrintStatus job={job} />}</div>
@@ -141,13 +142,15 @@ function PrintTime({ job }: JobProps) {
   return ms !== null && printTime(ms);
 }
 
+const MAX_NOTE = 24;
+
 function Byline({ job }: JobProps) {
   const translator = useTranslator();
   const name = useSubmitter(job);
   const submitter = job.approval !== null && name && translator.t('account.approval.submittedBy', { name });
-  const texts = [formatOwner(translator, job), submitter, job.note].filter(Boolean);
+  const texts = [formatOwner(translator, job), submitter, ifShort(job.note, MAX_NOTE)].filter(Boolean);
   return (
-    <p className="job-detail job-byline" title={texts.join(' · ')}>
+    <p className="job-detail job-byline">
       <SavingIndicator subject="job" id={job.id} />
       {job.priority !== 0 && isOpen(job.status) && (
         <span data-raised={job.priority > 0}>{formatPriority(translator, job.priority)}</span>
@@ -171,12 +174,10 @@ function WaitingStatus({ job }: JobProps) {
   const { text, detail, tone } = useWaiting(job);
   return (
     <>
-      <p className="job-tone" data-tone={tone} data-wraps={detail === ''} title={text}>
+      <p className="job-tone" data-tone={tone}>
         {text}
       </p>
-      <p className="job-detail" title={detail}>
-        {detail}
-      </p>
+      <p className="job-detail">{detail}</p>
     </>
   );
 }
@@ -200,7 +201,7 @@ function PrintStatus({ job }: JobProps) {
         </StatusBadge>{' '}
         {live && live.percent !== null && t('live.percent', { percent: number(live.percent) })}
       </p>
-      <p className="job-detail" title={where}>
+      <p className="job-detail">
         {where}
         {isRunning && waitingCopies(job) > 0 && <Obstruction job={job} />}
       </p>
@@ -213,7 +214,7 @@ function Obstruction({ job }: JobProps) {
   const { text, tone } = useWaiting(job);
   if (tone !== 'trouble' && !job.held) return null;
   return (
-    <span className="job-tone" data-tone={tone} title={text}>
+    <span className="job-tone" data-tone={tone}>
       {' · '}
       {text}
     </span>

@@ -1,6 +1,7 @@
 import { ListChecks } from 'lucide-react';
 import { type ComponentType, memo, type ReactNode, useCallback, useMemo, useState } from 'react';
 import type { Job, JobStatus } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { type Column, DataTable } from '../../components/data-table.tsx';
@@ -11,7 +12,7 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { JobActions } from './job-actions.tsx';
 import { jobColumns, type JobProps } from './job-row.tsx';
-import { type JobColumn, type JobOrder, type ListContext, sortJobs } from './list-selectors.ts';
+import { type JobColumn, type JobOrder, type ListContext, raisedJobs, sortJobs } from './list-selectors.ts';
 import { useQueueOrder } from './optimistic-queue.ts';
 import { BulkActions } from './queue/bulk-actions.tsx';
 import { SortableQueue } from './queue/sortable-queue.tsx';
@@ -83,6 +84,17 @@ function Queue({ status, jobs, order, context }: SectionProps) {
       context,
     );
   }, [queue, jobs, order, context]);
+  const headings = useMemo(() => {
+    const { raised, total } = raisedJobs(shown, context);
+    const [first] = raised;
+    if (first === undefined || order.column !== 'status') return;
+    const count =
+      total > raised.length ? t('jobs.copies', { done: number(raised.length), copies: number(total) }) : '';
+    return new Map([
+      [first.id, joinFacts(t('jobs.needAttention'), count)],
+      [shown[raised.length]?.id ?? '', t('jobs.filter.place')],
+    ]);
+  }, [shown, order, context, t, number]);
   const locked = shown.length < queue.length || (order.column !== 'status' && order.column !== 'place');
   // Null while the rows have drag handles instead of checkboxes.
   const [selection, setSelection] = useState<Selection | null>(null);
@@ -126,14 +138,21 @@ function Queue({ status, jobs, order, context }: SectionProps) {
   );
   return (
     <SortableQueue queue={queue} shown={shown} locked={locked}>
-      <Frame status={status} jobs={shown} order={order} placeCell={placeCell} tools={tools}>
+      <Frame
+        status={status}
+        jobs={shown}
+        order={order}
+        placeCell={placeCell}
+        headings={headings}
+        tools={tools}
+      >
         {selected.length > 0 && <BulkActions jobs={selected} />}
       </Frame>
     </SortableQueue>
   );
 }
 
-type FrameProps = Pick<JobListProps, 'jobs' | 'order' | 'placeCell'> &
+type FrameProps = Pick<JobListProps, 'jobs' | 'order' | 'placeCell' | 'headings'> &
   Readonly<{ status: JobStatus; tools?: ReactNode; children?: ReactNode }>;
 
 function Frame({ status, tools, children, ...list }: FrameProps) {
@@ -164,6 +183,7 @@ type JobListProps = Readonly<{
   order?: JobOrder;
   /** Only for the queue, whose rows can be dragged. */
   placeCell?: (job: Job) => ReactNode;
+  headings?: ReadonlyMap<string, string> | undefined;
 }>;
 
 export function JobList({
@@ -173,6 +193,7 @@ export function JobList({
   actions = JobActions,
   order,
   placeCell,
+  headings,
 }: JobListProps) {
   const translator = useTranslator();
   const { t } = translator;
@@ -196,6 +217,7 @@ export function JobList({
       rowComponent={placeCell && SortableRow}
       stackAt={68}
       stackedGrid={STACKED_GRID}
+      headings={headings}
       order={order}
       onSort={sortJobsBy}
     />

@@ -48,7 +48,7 @@ export function Lateness({ outlook }: Readonly<{ outlook: Parameters<typeof form
   if (!outlook.late) return null;
   const text = formatLateness(translator, outlook);
   return (
-    <span className="job-tone" data-tone={outlook.lateMs === null ? 'task' : 'trouble'} title={text}>
+    <span className="job-tone" data-tone={outlook.lateMs === null ? 'task' : 'trouble'}>
       {text}
     </span>
   );

@@ -1,6 +1,5 @@
 /** Filters and sorts the list of jobs. */
 import type { Forecast } from '#shared/dispatch/forecast.ts';
-import type { Outlook } from '#shared/dispatch/outlook.ts';
 import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import { customerKey } from '#shared/domain/jobs/search.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
@@ -43,13 +42,15 @@ export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
   }>;
 
 /** Only this many jobs in trouble go first, so that the head of the queue stays in view. The filters show them all. */
-const MAX_RAISED = 5;
+const MAX_RAISED = 4;
 
-/** Late jobs come first, then blocked ones, then those that a person has to release. */
-function troubleRank(job: Job, outlook: Outlook | undefined): number {
-  if (outlook?.late) return 0;
-  if (outlook?.obstacle?.code === 'blocked') return 1;
-  return isOnHold(job) || awaitsApproval(job) ? 2 : 3;
+/** The kinds of trouble, worst first. */
+const TROUBLE = ['late', 'blocked', 'held', 'unapproved'] as const;
+
+/** The jobs that go first in the order `status`, and how many are in trouble in all. */
+export function raisedJobs(jobs: readonly Job[], context: ListContext) {
+  const all = distinct(TROUBLE.flatMap((subset) => jobs.filter((job) => isInSubset(job, subset, context))));
+  return { raised: all.slice(0, MAX_RAISED), total: all.length };
 }
 
 export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: ListContext): boolean {
@@ -100,7 +101,6 @@ function sortValue(job: Job, column: JobColumn, context: ListContext): number | 
   const outlook = job.completedAt === null ? context.forecast?.jobs.get(job.id) : undefined;
   switch (column) {
     case 'status':
-      return troubleRank(job, outlook);
     case 'place':
       return 0;
     case 'name':
@@ -126,6 +126,6 @@ export function sortJobs(
   { column, descending }: JobOrder,
   context: ListContext,
 ): readonly Job[] {
-  const sorted = sortRows(jobs, (job) => sortValue(job, column, context), descending);
-  return column === 'status' ? distinct([...sorted.slice(0, MAX_RAISED), ...jobs]) : sorted;
+  if (column === 'status') return distinct([...raisedJobs(jobs, context).raised, ...jobs]);
+  return sortRows(jobs, (job) => sortValue(job, column, context), descending);
 }

@@ -8,6 +8,7 @@ import { actionsColumn, type Column, DataTable } from '../../components/data-tab
 import { Deadline } from '../../components/time.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { toggleSort } from '../../lib/sorting.ts';
+import { ifShort } from '../../lib/if-short.ts';
 import { routeHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -115,17 +116,13 @@ function Customer({ order }: Readonly<{ order: Order }>) {
   const names = lines.map(({ name, colour }) =>
     colour === null ? name : `${name} (${formatMaterial(translator, { colour })})`,
   );
-  const detail = joinFacts(customerReferenceOf(order) ?? id, names.join(', '));
+  const detail = joinFacts(customerReferenceOf(order) ?? id, ifShort(names.join(', '), 80));
   return (
     <div className="order-line-name">
       <PartThumbnail part={items.find(({ wanted }) => wanted > 0)?.part} />
       <div>
-        <a href={routeHref('orders', id)} className="truncate" title={customer}>
-          {customer}
-        </a>
-        <p className="job-detail truncate" title={detail}>
-          {detail}
-        </p>
+        <a href={routeHref('orders', id)}>{customer}</a>
+        <p className="job-detail">{detail}</p>
       </div>
     </div>
   );

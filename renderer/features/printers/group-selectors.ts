@@ -3,6 +3,7 @@ import type { Printer, Shop } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { compareNatural } from '#shared/lib/strings.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { ifShort } from '../../lib/if-short.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 
 /** A null `group` matches all. The group `''` holds ungrouped printers. */
@@ -35,5 +36,5 @@ const searchText = weakMemo(({ name, maker, model, group, note, tags }: Printer)
 
 /** `Prusa MK4S · Hall 2 · By the window`. */
 export function formatPrinterSubtitle({ maker, model, group, note }: Printer): string {
-  return joinFacts(`${maker} ${model}`, group, note);
+  return joinFacts(`${maker} ${model}`, group, ifShort(note, 60));
 }

@@ -19,11 +19,8 @@ import { PRINTER_VIEWS, usePrinterView } from './list/list-store.ts';
 import { PrinterList } from './list/printer-list.tsx';
 import { PrinterPanel } from './page/printer-panel.tsx';
 import { PrinterFilters } from './printer-filters.tsx';
-import { PrinterTiles } from './tile/printer-tiles.tsx';
+import { FEW_PRINTERS, PrinterTiles } from './tile/printer-tiles.tsx';
 import { useRankedPrinters } from './use-condition.ts';
-
-/** Up to this many printers fit a laptop's screen with their pictures. */
-const FEW_PRINTERS = 6;
 
 const VIEW_ICONS: Readonly<Record<(typeof PRINTER_VIEWS)[number], LucideIcon>> = {
   cards: LayoutGrid,

@@ -38,7 +38,7 @@ export function PrintPhoto({ print }: Props) {
 }
 
 /** The slicer's picture, from the library or else from the printer, which may have none. */
-function SlicerPicture({ print }: Props) {
+export function SlicerPicture({ print }: Props) {
   const file = useRecord('files', print.fileId ?? '');
   const [hasFailed, setHasFailed] = useState(false);
   if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;

@@ -168,6 +168,7 @@ it('puts trouble first, filters by it, and opens a job', async () => {
   const page = await jobs(1);
   await button(page, 'Status').click();
   await expectOrder(page, 'HELD A HIGH C B D');
+  await expectText(page.getByRole('main'), /Needs attention[^]+J-HELD[^]+Queue order[^]+J-A/);
   await expectText(jobOf(page, 'J-HELD'), '6', 'On hold');
   await button(page, 'On hold').click();
   await expectOrder(page, 'HELD');

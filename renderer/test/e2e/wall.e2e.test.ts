@@ -1,6 +1,7 @@
 /** Wall display layout on a television and in smaller windows. */
 import type { Page } from 'playwright-core';
 import { afterEach, describe, expect, inject, it } from 'vitest';
+import { findClippedText } from '#build/tools/screenshots/clipped-text.ts';
 import { findLowContrast } from '#build/tools/screenshots/contrast.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
@@ -71,38 +72,20 @@ async function openWall(
 // Windows share the language setting, so reset it.
 afterEach(() => switchLanguage(page, 'en'));
 
-/** Returns the essential tile texts that are clipped or overflow their tile. */
-function clippedTexts(): readonly string[] {
-  return [...document.querySelectorAll<HTMLElement>('.tile')].flatMap((tile) => {
-    const around = tile.getBoundingClientRect();
-    return [...tile.querySelectorAll<HTMLElement>('h2, .state, .progress-figures')].flatMap((text) => {
-      const range = document.createRange();
-      range.selectNodeContents(text);
-      const box = range.getBoundingClientRect();
-      const inside =
-        box.left >= around.left &&
-        box.right <= around.right &&
-        box.top >= around.top &&
-        box.bottom <= around.bottom;
-      return inside && text.scrollWidth <= text.clientWidth + 1 ? [] : [text.innerText];
-    });
-  });
-}
-
 /** Each tile's state label and its font size in px. */
 const statesOf = (page: Page) =>
   page
-    .locator('.tile .state')
+    .locator('.tile .state-band')
     .evaluateAll((states) =>
       states.map((state) => ({ text: state.textContent, px: parseFloat(getComputedStyle(state).fontSize) })),
     );
 
 describe('24 printers on a television', () => {
   it.each([
-    ['en', 'light', ['Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['en', 'dark', ['Plate to clear', 'Printing', 'Idle', 'Maintenance']],
-    ['de', 'light', ['Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
-    ['de', 'dark', ['Platte räumen', 'Im Druck', 'Frei', 'Wartung']],
+    ['en', 'light', ['Plate to clear', '# min over estimate', '# h # min left', 'Idle', 'Maintenance']],
+    ['en', 'dark', ['Plate to clear', '# min over estimate', '# h # min left', 'Idle', 'Maintenance']],
+    ['de', 'light', ['Platte räumen', '# min über Schätzung', 'noch # h # min', 'Frei', 'Wartung']],
+    ['de', 'dark', ['Platte räumen', '# min über Schätzung', 'noch # h # min', 'Frei', 'Wartung']],
   ] as const)('are legible from a distance without scrolling: %s, %s', async (language, theme, labels) => {
     await openWall(TELEVISION, theme, language);
     await expect.poll(() => page.getByRole('article').count(), { timeout: UI_TIMEOUT_MS }).toBe(PRINTERS);
@@ -117,9 +100,11 @@ describe('24 printers on a television', () => {
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     const states = await statesOf(page);
     // Printers that need attention come first.
-    expect([...new Set(states.map(({ text }) => text))]).toEqual(labels);
+    const texts = states.map(({ text }) => text.replace(/\d+/g, '#').replace(/\s/g, ' '));
+    expect([...new Set(texts)]).toEqual(labels);
+    expect(new Set(states.map(({ px }) => px)).size).toBe(1);
     expect(Math.min(...states.map(({ px }) => px))).toBeGreaterThanOrEqual(28);
-    expect(await page.evaluate(clippedTexts)).toEqual([]);
+    expect(await page.evaluate(findClippedText)).toEqual([]);
     expect(await page.evaluate(findLowContrast, 7)).toEqual([]);
   });
 });
@@ -185,6 +170,6 @@ it('shows the read-only banner on the wall', async () => {
   expect(await page.getByRole('article').count()).toBe(PRINTERS);
   expect(await page.evaluate(findLowContrast, 7)).toEqual([]);
   // The banner shrinks the tiles, and their text is refitted shortly after.
-  await expect.poll(() => page.evaluate(clippedTexts)).toEqual([]);
+  await expect.poll(() => page.evaluate(findClippedText)).toEqual([]);
   await shop.startAll();
 });

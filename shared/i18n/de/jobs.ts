@@ -41,6 +41,7 @@ export const jobs: Translation<typeof english> = {
     Done: { title: 'Fertig', name: 'Fertige Aufträge' },
     Cancelled: { title: 'Abgebrochen', name: 'Abgebrochene Aufträge' },
   },
+  needAttention: 'Braucht Aufmerksamkeit',
   row: 'Auftrag {{job}}',
   plateOf_one: '{{count}} Teil auf der Platte',
   plateOf_other: '{{count}} Teile auf der Platte',

@@ -34,6 +34,7 @@ export const jobs = {
     Done: { title: 'Done', name: 'Done jobs' },
     Cancelled: { title: 'Cancelled', name: 'Cancelled jobs' },
   },
+  needAttention: 'Needs attention',
   row: 'Job {{job}}',
   plateOf_one: '{{count}} part on the plate',
   plateOf_other: '{{count}} parts on the plate',

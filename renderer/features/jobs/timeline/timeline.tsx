@@ -122,6 +122,12 @@ const Row = memo(function Row({ printer, entries = [], scale, ...position }: Row
   );
 });
 
+/** The width in rem that a name needs on two lines, beside this many icons. */
+function labelWidth(name: string, icons: number): number {
+  const longestWord = Math.max(...name.split(' ').map(({ length }) => length));
+  return ((name.length + longestWord) / 2) * 0.5 + 0.5 + icons * 1.1;
+}
+
 /** Opens its job. A short bar has no room for text, so its name and tooltip say everything. */
 function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
   const { t, upcoming } = useTranslator();
@@ -145,15 +151,16 @@ function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: Timeli
       href={job ? routeHref('jobs', job.id) : routeHref('printers', printer)}
       data-kind={kind}
       data-estimated={entry.estimated}
-      style={{ ...placeIn(view, entry) }}
+      style={{
+        ...placeIn(view, entry),
+        fontSize: `${labelWidth(name, Number(entry.late) + Number(changesSpool))}rem`,
+      }}
       title={lines.join('\n')}
       aria-label={lines.join(', ')}
     >
-      <span className="truncate">
-        {entry.late && <TriangleAlert size={12} />}
-        {changesSpool && <RefreshCcw size={12} />}
-        {name}
-      </span>
+      {entry.late && <TriangleAlert size={12} />}
+      {changesSpool && <RefreshCcw size={12} />}
+      <span>{name}</span>
     </a>
   );
 }

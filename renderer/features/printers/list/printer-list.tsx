@@ -104,7 +104,7 @@ function printerColumns(translator: Translator): Column<string, PrinterColumn>[]
       id: 'filament',
       label: t('printers.page.filament'),
       width: '2.3fr',
-      cell: (id) => <Filaments printer={id} />,
+      cell: (id) => <Filaments printer={id} named />,
     },
     actionsColumn(translator, 1, (id) => <PrinterActions id={id} />),
   ];

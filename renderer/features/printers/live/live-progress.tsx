@@ -45,7 +45,7 @@ export function LiveProgress({ printer, detailed = false }: LiveProgressProps) {
 }
 
 /** Empty if the printer does not report layers. */
-export function Layer({ printer }: Readonly<{ printer: string }>) {
+function Layer({ printer }: Readonly<{ printer: string }>) {
   const { t, number } = useTranslator();
   const { layer, layers } = useLivePrinter(printer, reportedProgressOf) ?? {};
   if (!layer) return <span />;

@@ -24,25 +24,24 @@ export function Source({ printer }: Props) {
   );
 }
 
-/** @param compact shows icons instead of names, and omits the targets */
-export function Temperatures({ printer, compact = false }: Props & Readonly<{ compact?: boolean }>) {
+export function Temperatures({ printer }: Props) {
   const translator = useTranslator();
   const temperatures = useLive(({ statuses }) => statuses.get(printer)?.temperatures) ?? [];
   const stale = useIsStale(printer);
   const isOff = useLive(({ statuses }) => statuses.get(printer)?.plug?.on === false);
   if (temperatures.length === 0 || (stale && isOff)) return null;
   return (
-    <dl className="temperatures" data-compact={compact} data-stale={stale}>
+    <dl className="temperatures" data-stale={stale}>
       {temperatures.map(({ heater, actual, target }, index) => {
         const Icon = HEATER_ICONS[heater];
         const name = formatHeater(translator, temperatures, index);
         return (
-          <div key={name} title={name} data-heating={Boolean(target) && !stale}>
+          <div key={name} data-heating={Boolean(target) && !stale}>
             <dt>
               <Icon size={13} />
-              <span className={compact ? 'sr-only' : undefined}>{name}</span>
+              {name}
             </dt>
-            <dd>{compact ? `${Math.round(actual)}°` : formatTemperature(translator, actual, target)}</dd>
+            <dd>{formatTemperature(translator, actual, target)}</dd>
           </div>
         );
       })}
@@ -116,7 +115,7 @@ export function StaleMark({ printer }: Props) {
   );
 }
 
-export function SimulatedMark({ printer }: Props) {
+function SimulatedMark({ printer }: Props) {
   const { t } = useTranslator();
   const simulated = useLive(({ statuses }) => statuses.get(printer)?.simulated);
   return simulated ? (

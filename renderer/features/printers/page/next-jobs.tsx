@@ -5,7 +5,7 @@ import type { Job, Printer } from '#shared/domain/model.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { DialogButton } from '../../../components/dialog-button.tsx';
-import { OneLine } from '../../../components/one-line.tsx';
+import { FileName } from '../../../components/file-name.tsx';
 import { routeHref } from '../../../shell/route.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../../store/commands/pending-store.ts';
@@ -133,7 +133,7 @@ function Waiting({ id, printer }: Readonly<{ id: string; printer: string }>) {
   return (
     <li>
       <a href={routeHref('jobs', id)}>
-        <OneLine text={job.name} />
+        <FileName file={job.name} />
       </a>
       {job.held && <Pause role="img" aria-label={t('printers.page.onHold')} size={13} />}
       {job.printer === printer && <Pin role="img" aria-label={t('printers.page.named')} size={13} />}

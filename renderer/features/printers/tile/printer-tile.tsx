@@ -8,27 +8,29 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { usePrinterAttention } from '../../today/attention-store.ts';
 import { formatPrinterSubtitle } from '../group-selectors.ts';
-import { StaleMark, Temperatures } from '../live/readings.tsx';
+import { StaleMark } from '../live/readings.tsx';
 import { MainAction } from '../main-action.tsx';
 import { PrinterActions } from '../printer-actions.tsx';
 import { openOnClick, PrinterLink } from '../printer-link.tsx';
 import { type ShownCondition, useCondition } from '../use-condition.ts';
-import { PlateThumbnail, PrinterPicture } from './printer-picture.tsx';
-import { Filaments, Lines, NextLine, ProgressFigures, ProgressLine, StateBand } from './tile-parts.tsx';
+import { type CameraPlace, PrinterPicture } from './printer-picture.tsx';
+import { Lines, ProgressFigures, Remark, StateBand } from './tile-parts.tsx';
 
 type PrinterTileProps = Readonly<{
   id: string;
-  /** A shop with few printers has room for a picture, the next job and the temperatures. */
+  /** A few printers have room for their model, their note and the details of what they need. */
   roomy: boolean;
+  camera: CameraPlace;
 }>;
 
 /** Subscribes only to its own printer, and a report re-renders only the figures. */
-export const PrinterTile = memo(function PrinterTile({ id, roomy }: PrinterTileProps) {
+export const PrinterTile = memo(function PrinterTile({ id, roomy, camera }: PrinterTileProps) {
   const { t } = useTranslator();
   const condition = useCondition(id);
   const isOpen = useRouteItem((item) => item === id);
   const isRetired = condition?.tone === 'retired';
   if (!condition) return null;
+  const { item } = condition;
   return (
     <article
       className="card printer-tile"
@@ -41,28 +43,17 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy }: PrinterTileP
         <h2>
           <PrinterLink printer={id} />
         </h2>
-        <Subtitle id={id} />
+        <Lines printer={id} condition={roomy || !item ? condition : { ...condition, detail: '' }} />
+        {roomy && <Subtitle id={id} />}
         <SavingIndicator subject="printer" id={id} />
+        <Note id={id} condition={condition} />
         <PrinterActions id={id} />
       </header>
-      <div className="printer-tile-state">
-        <StateBand condition={condition}>
-          <ProgressFigures printer={id} brief={condition.item !== null} />
-        </StateBand>
-        <ProgressLine printer={id} />
-      </div>
-      <div className="printer-tile-body">
-        {roomy ? <PrinterPicture printer={id} place="card" /> : <PlateThumbnail printer={id} />}
-        <div className="printer-lines">
-          <Lines printer={id} condition={condition} />
-          {roomy && condition.tone === 'printing' && <NextLine printer={id} />}
-          {roomy && <Temperatures printer={id} compact />}
-        </div>
-      </div>
+      <StateBand condition={condition} />
+      <PrinterPicture printer={id} camera={camera} />
       <footer>
-        <Filaments printer={id} />
-        <Note id={id} condition={condition} />
-        <MainAction printer={id} item={condition.item} />
+        {!item && <ProgressFigures printer={id} />}
+        <MainAction printer={id} item={item} />
       </footer>
       {!isOpen && <InlineNotice scope={`printer:${id}`} />}
     </article>
@@ -74,11 +65,7 @@ function Subtitle({ id }: Readonly<{ id: string }>) {
     const printer = tables.printers.get(id);
     return printer && formatPrinterSubtitle(printer);
   });
-  return (
-    <p className="muted truncate" title={subtitle}>
-      {subtitle}
-    </p>
-  );
+  return <Remark text={subtitle} />;
 }
 
 /** Shows a need that can wait, such as due maintenance, unless there is one that cannot. */
@@ -91,7 +78,7 @@ function Note({ id, condition }: Readonly<{ id: string; condition: ShownConditio
   if (item === undefined) return null;
   const { title, detail } = formatItem(translator, item);
   return (
-    <p className="printer-note truncate" data-severity={item.severity} title={detail || undefined}>
+    <p className="printer-note" data-severity={item.severity} title={detail || undefined}>
       {title}
     </p>
   );

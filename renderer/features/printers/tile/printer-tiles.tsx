@@ -6,16 +6,24 @@ import { PrinterTile } from './printer-tile.tsx';
 /** Tiles rendered per batch. */
 const BATCH_SIZE = 40;
 
-type PrinterTilesProps = Readonly<{ ids: readonly string[]; filter: unknown; roomy: boolean }>;
+/** Up to this many printers fit a laptop's screen with their cameras. */
+export const FEW_PRINTERS = 6;
 
-export const PrinterTiles = memo(function PrinterTiles({ ids, filter, roomy }: PrinterTilesProps) {
+type PrinterTilesProps = Readonly<{
+  ids: readonly string[];
+  filter: unknown;
+  roomy: boolean;
+  camera?: 'grid';
+}>;
+
+export const PrinterTiles = memo(function PrinterTiles({ ids, filter, roomy, camera }: PrinterTilesProps) {
   const [shown, handlers] = useSteadyOrder(ids, filter);
   const [count, sentinel] = useIncrementalRender(shown.length, BATCH_SIZE);
   return (
     <>
       <div className="printer-tiles" data-roomy={roomy} {...handlers}>
         {shown.slice(0, count).map((id) => (
-          <PrinterTile key={id} id={id} roomy={roomy} />
+          <PrinterTile key={id} id={id} roomy={roomy} camera={camera ?? (roomy ? 'card' : undefined)} />
         ))}
       </div>
       {sentinel}

@@ -1,13 +1,12 @@
 /** What a printer's tile, its row in the list and its tile on the wall have in common. */
 import { CircleAlert, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { needsFullDetail } from '#shared/attention/messages.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { OneLine } from '../../../components/one-line.tsx';
+import { FileName } from '../../../components/file-name.tsx';
 import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Swatch } from '../../../components/swatch.tsx';
 import { useNow } from '../../../components/time.tsx';
@@ -33,7 +32,7 @@ function StateWord({ condition: { tone, state, item, title } }: ConditionProps) 
   );
 }
 
-/** The coloured band. `children` go at its end. */
+/** The state, coloured if it needs a person. `children` go at its end. */
 export function StateBand({ condition, children }: ConditionProps & Readonly<{ children?: ReactNode }>) {
   return (
     <p className="state-band" data-tone={condition.tone}>
@@ -44,68 +43,56 @@ export function StateBand({ condition, children }: ConditionProps & Readonly<{ c
 }
 
 /** What is printing or on the plate, and what is wrong. An idle printer names its next job instead. */
-export function Lines({ printer, condition: { tone, item, file, detail } }: Props & ConditionProps) {
+export function Lines({ printer, condition: { tone, file, detail } }: Props & ConditionProps) {
   if (tone === 'free') return <IdleLines printer={printer} />;
   return (
     <>
       {file !== '' && (
         <p className="printer-line">
-          <OneLine text={file} />
+          <FileName file={file} />
         </p>
       )}
-      <Remark text={detail} isFull={needsFullDetail(item)} />
+      <Remark text={detail} />
     </>
   );
 }
 
 function IdleLines({ printer }: Props) {
   const { t } = useTranslator();
+  const next = useNextJob(printer);
   // Null until the plan is known.
-  const hasNoJob = useAgenda(({ next }) => !next.has(printer));
+  const hasNoJob = useAgenda((agenda) => !agenda.next.has(printer));
   const delay = useDelay(printer);
   return (
     <>
-      <NextLine printer={printer} />
+      {next && (
+        <p className="printer-line">
+          {t('printers.next.prefix')} <FileName file={next.job.name} />
+        </p>
+      )}
       <Remark text={hasNoJob && delay === '' ? t('printers.next.nothing') : delay} />
     </>
   );
 }
 
-export function NextLine({ printer }: Props) {
-  const { t } = useTranslator();
-  const next = useNextJob(printer);
-  return (
-    next && (
-      <p className="printer-line printer-next">
-        <span>{t('printers.next.prefix')}</span> <OneLine text={next.job.name} />
-      </p>
-    )
-  );
+export function Remark({ text }: Readonly<{ text: string | undefined }>) {
+  return text && <p className="printer-remark">{text}</p>;
 }
 
-function Remark({ text, isFull = false }: Readonly<{ text: string; isFull?: boolean }>) {
-  if (text === '') return null;
-  return (
-    <p className="printer-remark" data-full={isFull} title={text}>
-      {text}
-    </p>
-  );
-}
-
-function useProgress(printer: string) {
+export function useProgress(printer: string) {
   const translator = useTranslator();
   const now = useNow();
   return useLivePrinter(printer, (live, tables) => summariseProgress(translator, live, tables, now));
 }
 
-/** `40% · 1 h 02 min left`. With `brief`, only the percentage. */
-export function ProgressFigures({ printer, brief = false }: Props & Readonly<{ brief?: boolean }>) {
+/** `40% · 1 h 02 min left`. */
+export function ProgressFigures({ printer }: Props) {
   const progress = useProgress(printer);
   if (!progress) return null;
   const { part, time, over, stale } = progress;
   return (
     <span className="progress-figures" data-over={over} data-stale={stale}>
-      {part !== '' && <strong>{part}</strong>} {!brief && <span>{time}</span>}
+      {part !== '' && <strong>{part}</strong>} <span>{time}</span>
     </span>
   );
 }
@@ -132,21 +119,20 @@ export function ProgressLine({ printer }: Props) {
 
 const MAX_SWATCHES = 8;
 
-/** A swatch for each loaded slot, and the filament's name or the materials. */
-export function Filaments({ printer }: Props) {
+/** A swatch for each loaded slot, and if `named`, the filament's name or the materials. */
+export function Filaments({ printer, named = false }: Props & Readonly<{ named?: boolean }>) {
   const translator = useTranslator();
   const { loaded, summary } = useDeepSelector(({ tables }) => loadedFilaments(translator, tables, printer));
+  if (loaded.length === 0) return null;
   const names = loaded.map(({ name }) => name).join(', ');
   return (
-    <p className="filaments" title={names || undefined}>
+    <p className="filaments" title={names}>
       {loaded.slice(0, MAX_SWATCHES).map(({ slot, hex, colour, more }) => (
         <Swatch key={slot} hex={hex} colour={colour} more={more} />
       ))}
       {loaded.length > MAX_SWATCHES && <span aria-hidden>+{loaded.length - MAX_SWATCHES}</span>}
-      <span className="filaments-name" aria-hidden={loaded.length > 1}>
-        <span className="truncate">{summary}</span>
-      </span>
-      {loaded.length > 1 && <span className="sr-only">{names}</span>}
+      {named && <span aria-hidden>{summary}</span>}
+      <span className="sr-only">{names}</span>
     </p>
   );
 }

@@ -1,53 +1,46 @@
-import { type CSSProperties, memo } from 'react';
-import { routeHref } from '../../../shell/route.ts';
-import { useLive } from '../../../store/live/live-store.ts';
+import { memo } from 'react';
+import { FileName } from '../../../components/file-name.tsx';
+import { ifShort } from '../../../lib/if-short.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { Layer } from '../live/live-progress.tsx';
-import { SimulatedMark, StaleMark, Temperatures } from '../live/readings.tsx';
+import { StaleMark } from '../live/readings.tsx';
+import { PrinterLink } from '../printer-link.tsx';
 import { PrinterPicture } from '../tile/printer-picture.tsx';
-import { Lines, ProgressFigures, ProgressLine, StateBand } from '../tile/tile-parts.tsx';
+import { useProgress } from '../tile/tile-parts.tsx';
 import { useCondition } from '../use-condition.ts';
+
+/** About two lines of a tile. */
+const MAX_NAME = 48;
 
 /** A printer on the wall. Subscribes only to its own records. */
 export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>) {
-  const { t, printerName } = useTranslator();
+  const { t } = useTranslator();
   const condition = useCondition(id);
-  const isStale = useLive(({ statuses }) => statuses.get(id)?.stale);
+  const progress = useProgress(id);
   if (!condition) return null;
-  const { tone, title, item } = condition;
+  const { tone, state, title, file } = condition;
+  // The bar already says that it is printing.
+  const timeLeft = tone === 'printing' && state === 'printing' && progress?.time;
   return (
     <article
       className="tile"
       data-tone={tone}
       data-drop={id}
       aria-label={t('printers.card', { printer: id })}
-      // `CSSProperties` does not include custom properties.
-      style={{ '--letters': title.length } as CSSProperties}
     >
-      <div className="tile-head">
-        <h2 className="truncate">
-          <a href={routeHref('printers', id)}>{printerName(id)}</a>
+      <header>
+        <h2>
+          <PrinterLink printer={id} />
         </h2>
-        <SimulatedMark printer={id} />
-      </div>
-      <StateBand condition={condition} />
-      <div className="tile-body">
-        <div className="printer-lines">
-          <Lines printer={id} condition={condition} />
-        </div>
-        <PrinterPicture printer={id} place="wall" />
-      </div>
-      {/* The reason and the picture need the room. */}
-      {item === null && (
-        <div className="tile-live">
-          <ProgressFigures printer={id} />
-          <ProgressLine printer={id} />
-          <div className="tile-readings">
-            {isStale ? <StaleMark printer={id} /> : <Temperatures printer={id} compact />}
-            <Layer printer={id} />
-          </div>
-        </div>
-      )}
+        {progress?.part}
+      </header>
+      <p className="tile-part">
+        <FileName file={ifShort(file, MAX_NAME)} />
+      </p>
+      <PrinterPicture printer={id} camera="wall" />
+      {tone === 'printing' && <StaleMark printer={id} />}
+      <p className="state-band" data-tone={tone}>
+        {timeLeft || title}
+      </p>
     </article>
   );
 });
