@@ -8,7 +8,7 @@ import { missingPermission } from '#shared/domain/command-access.ts';
 import {
   type Author,
   can,
-  hasPeople,
+  requiresSignIn,
   nameOf,
   type Permission,
   type Principal,
@@ -201,9 +201,9 @@ export function authorize(
 const needsAdmin = (type: keyof typeof ALL_COMMANDS) =>
   ROLE_PERMISSIONS.operator.every((permission) => permission !== ALL_COMMANDS[type].permission);
 
-/** @param claimed the name that the client supplied, which counts only in a shop without people */
+/** @param claimed the name that the client supplied, which counts only in a shop without sign-in */
 function authorOf(shop: Shop, principal: Principal, claimed: string | undefined): Author {
-  if (hasPeople(shop)) return { operator: nameOf(shop, principal), principal };
+  if (requiresSignIn(shop)) return { operator: nameOf(shop, principal), principal };
   if (principal.kind === 'owner' && !usesV1(principal)) return { operator: claimed, principal: undefined };
   return { operator: claimed === undefined || claimed === '' ? nameOf(shop, principal) : claimed, principal };
 }

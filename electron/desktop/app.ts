@@ -290,9 +290,11 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   /** Keeps the menu, tray and notifications in line with the window's user. */
   const attach = (node: DesktopNode) => {
     const update = () => {
-      const allows = allowsFor(node.windowSession.state().identity);
+      const { identity } = node.windowSession.state();
+      const allows = allowsFor(identity);
       indicators.setWorkstation(authorized() ?? node.workstation, allows);
-      menuBar.setAllows(allows);
+      // A submitter's page has none of the menu's screens and forms.
+      menuBar.setAllows(identity?.role === 'submitter' ? allowsFor(null) : allows);
       if (!allows('settings.manage') && !appWindow.window.isDestroyed())
         appWindow.window.webContents.closeDevTools();
     };

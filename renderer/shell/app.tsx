@@ -35,7 +35,8 @@ import { UploadPanel } from '../features/files/uploads/upload-panel.tsx';
 import { WindowDrop } from '../features/files/uploads/window-drop.tsx';
 import { NoAuthNotice } from '../features/access/no-auth-notice.tsx';
 import { SignInPage } from '../features/access/sign-in-page.tsx';
-import { useAuth } from '../store/access/auth-store.ts';
+import { SubmitterPage } from '../features/submitter/submitter-page.tsx';
+import { useAuth, useIdentity } from '../store/access/auth-store.ts';
 import { KeptRecordsNotice } from '../features/recovery/rejoin.tsx';
 import { useShortcuts } from './use-shortcuts.ts';
 
@@ -83,9 +84,20 @@ function Page() {
   );
 }
 
-/** The UI of a joined workstation: the wall display or the regular screens. */
+/** The UI of a joined workstation: the submitter's page, the wall display or the regular screens. */
 function ShopApp() {
   const group = useWallRoute();
+  const identity = useIdentity();
+  if (identity?.role === 'submitter')
+    return (
+      <>
+        <SubmitterPage person={identity.id ?? ''} />
+        <UploadPanel />
+        <DialogBoundary onClose={closeDialog}>
+          <Dialogs />
+        </DialogBoundary>
+      </>
+    );
   return (
     <>
       {group === undefined ? <AppFrame /> : <WallScreen group={group} banner={<Banner />} />}

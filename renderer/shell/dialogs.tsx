@@ -1,7 +1,7 @@
 /** Combines the features' dialogs, and renders the open one. */
 import type { FunctionComponent } from 'react';
 import { z } from 'zod';
-import { dialog, type DialogDefinition } from '../components/define-dialog.tsx';
+import type { DialogDefinition } from '../components/define-dialog.tsx';
 import { DISPATCH_DIALOGS } from '../features/dispatch/dialogs.tsx';
 import { EJECTION_DIALOGS } from '../features/ejection/dialogs.tsx';
 import { FILAMENT_DIALOGS } from '../features/filament/dialogs.tsx';
@@ -21,7 +21,6 @@ import { SHOP_DIALOGS } from '../features/shop/dialogs.tsx';
 import { TASK_DIALOGS } from '../features/today/dialogs.tsx';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { type OpenDialog, useUiStore } from '../store/ui-store.ts';
-import { OperatorForm } from './operator-form.tsx';
 
 const DIALOGS = {
   ...DISPATCH_DIALOGS,
@@ -41,7 +40,6 @@ const DIALOGS = {
   ...REPORT_DIALOGS,
   ...SHOP_DIALOGS,
   ...TASK_DIALOGS,
-  'operator.add': { ...dialog(OperatorForm, {}), needsRecords: false },
 };
 
 declare module '../store/ui-store.ts' {

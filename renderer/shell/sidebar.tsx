@@ -9,12 +9,10 @@ import { openOverlay } from './overlay-store.ts';
 import { useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Navigation } from './navigation.tsx';
 import { type Screen, settingsHref } from './route.ts';
-import { OperatorMenu } from './operator-menu.tsx';
 import { ThemeMenu } from './theme-menu.tsx';
-import { UserMenu } from '../features/access/user-menu.tsx';
-import { useHasPeople } from '../store/access/auth-store.ts';
+import { PersonMenu } from '../features/access/person-menu.tsx';
 
-/** Shop name, navigation, operator and health status. */
+/** Shop name, navigation, health status and who works here. */
 export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const { t } = useTranslator();
   const shop = useShopName();
@@ -22,7 +20,6 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
   const workstationName = useReplica(({ health }) =>
     health && health.members.length > 1 ? health.members.find(({ self }) => self)?.name : undefined,
   );
-  const hasPeople = useHasPeople();
   return (
     <header className="side">
       <div className="side-shop">
@@ -45,7 +42,7 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <PendingIndicator />
       <div className="side-foot">
         <HealthLink />
-        {hasPeople ? <UserMenu /> : <OperatorMenu />}
+        <PersonMenu />
         <ThemeMenu />
       </div>
     </header>

@@ -40,7 +40,7 @@ export type Identity = z.infer<typeof Identity>;
 
 export const Session = z.object({
   identity: Identity.nullable().meta({ description: 'Null if the browser is not signed in.' }),
-  hasPeople: z.boolean(),
+  hasPeople: z.boolean().meta({ description: 'Whether anyone has a password or PIN.' }),
   noAuth: z.boolean().meta({ description: 'Whether this listener lets everyone in (--no-auth).' }),
 });
 export type Session = z.infer<typeof Session>;

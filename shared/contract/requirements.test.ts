@@ -12,9 +12,3 @@ it('takes a permission, or the one that a command declares', () => {
   expect(rolesFor(undefined)).toEqual(ROLES);
   expect(allowsFor(null)(undefined)).toBe(false);
 });
-
-it('limits a submitter to their own jobs', () => {
-  expect(rolesFor('job.edit', { submittedBy: 'U-0001' })).toEqual(['admin', 'operator', 'submitter']);
-  expect(rolesFor('job.edit', { submittedBy: 'U-0002' })).toEqual(['admin', 'operator']);
-  expect(rolesFor('job.edit', { submittedBy: null })).toEqual(['admin', 'operator']);
-});

@@ -80,7 +80,7 @@ function addUserCommands(program: Command, context: CliContext): void {
 
   command
     .command('list')
-    .description('List the people who can sign in.')
+    .description('List the people.')
     .action(async () => {
       const items = await users.list();
       const table = formatTable(items, {

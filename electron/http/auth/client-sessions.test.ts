@@ -56,6 +56,16 @@ it('needs no sign-in without people, and becomes the first admin without locking
   expect(names()).toEqual(['', 'Ada']);
 });
 
+it('gives a person who is only a name no way in', async () => {
+  const { solo, auth, ask, signIn, pushes } = await openWindow();
+  await ask('access', { action: { type: 'createUser', name: 'Ben', role: 'admin' } });
+  expect(await ask('execute', ADD_PRINTER)).toMatchObject({ ok: true });
+  await addPerson(auth, 'Ada', 'admin');
+  expect(pushes.at(-1)).toMatchObject({ body: { identity: null, people: [{ name: 'Ada' }] } });
+  const [ben = ''] = solo.shop.users.keys();
+  expect(await signIn(ben, '')).toMatchObject({ ok: false });
+});
+
 it('locks once people are added elsewhere, and then reveals and changes nothing', async () => {
   const { solo, auth, ask, pushes } = await openWindow();
   await ask('subscribe', {});

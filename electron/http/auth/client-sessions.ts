@@ -1,10 +1,11 @@
 /** The sessions behind the client protocol: one per WebSocket, and one for the app window. */
 import type { Identity, SessionState } from '#shared/contract/access.ts';
 import {
-  hasPeople,
+  canSignIn,
   nameOf,
   permissionsOf,
   type Principal,
+  requiresSignIn,
   roleOf,
 } from '#shared/domain/access/permissions.ts';
 import type { Shop } from '#shared/domain/model.ts';
@@ -84,7 +85,7 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
     return {
       identity: caller && identityOf(shop, caller.principal),
       noAuth,
-      people: Array.from(shop.users.values(), ({ id, name, hasPin, hasPassword }) => ({
+      people: [...shop.users.values()].filter(canSignIn).map(({ id, name, hasPin, hasPassword }) => ({
         id,
         name,
         hasPin,
@@ -111,7 +112,8 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
     workstation: () => workstationFor(auth, requireCaller()),
     async access(action) {
       const caller = requireCaller();
-      if (action.type !== 'createUser' || hasPeople(workstation.shop) || isAddingFirstAdmin)
+      const givesAccess = action.type === 'createUser' && (action.password ?? action.pin) !== undefined;
+      if (!givesAccess || requiresSignIn(workstation.shop) || isAddingFirstAdmin)
         return runAccessAction(auth, caller, action);
       isAddingFirstAdmin = true;
       let admin: Caller | null = null;
@@ -137,7 +139,7 @@ export function createWindowSession(auth: Authenticator, noAuth: boolean): Windo
   };
 }
 
-/** Returns a function that tells whether the shop has people, even while a resync has emptied the local tables. */
+/** Returns a function that tells whether sign-in is on, even while a resync has emptied the local tables. */
 function trackPeople(auth: Authenticator): () => boolean {
   const { workstation } = auth;
   let seen: Readonly<{ clusterId: string; index: number }> | null = null;
@@ -145,11 +147,11 @@ function trackPeople(auth: Authenticator): () => boolean {
     const { clusterId } = workstation.health().details;
     const index = workstation.appliedIndex;
     if (seen?.clusterId === clusterId && index < seen.index) return;
-    seen = hasPeople(workstation.shop) ? { clusterId, index } : null;
+    seen = requiresSignIn(workstation.shop) ? { clusterId, index } : null;
   };
   update();
   auth.watch(update);
-  return () => seen !== null || hasPeople(workstation.shop);
+  return () => seen !== null || requiresSignIn(workstation.shop);
 }
 
 /** Valid until the person is removed, or gets a password or PIN that was not set in this session. */

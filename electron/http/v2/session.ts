@@ -1,7 +1,7 @@
 /** Signing a browser in and out. */
 import rateLimit from '@fastify/rate-limit';
 import { BrowserSignIn, Session, SESSION_PATH, SignInLink } from '#shared/contract/access.ts';
-import { hasPeople, type Principal } from '#shared/domain/access/permissions.ts';
+import { requiresSignIn, type Principal } from '#shared/domain/access/permissions.ts';
 import { identityOf } from '../auth/client-sessions.ts';
 import { authError, type HttpAuth } from '../plugins/authentication.ts';
 import type { ZodApp } from '../plugins/validation.ts';
@@ -21,7 +21,11 @@ export async function registerSession(app: ZodApp, http: HttpAuth): Promise<void
   const countPassword = app.createRateLimit({ max: PASSWORDS_PER_MINUTE, timeWindow: 60_000 });
   const sessionOf = (principal?: Principal): Session => {
     const { shop } = auth.workstation;
-    return { identity: principal ? identityOf(shop, principal) : null, hasPeople: hasPeople(shop), noAuth };
+    return {
+      identity: principal ? identityOf(shop, principal) : null,
+      hasPeople: requiresSignIn(shop),
+      noAuth,
+    };
   };
 
   app.get(SESSION_PATH, {

@@ -1,49 +1,60 @@
 import { KeyRound, Pencil, UserPlus, UserRound, UserRoundX } from 'lucide-react';
 import { useState } from 'react';
+import { canSignIn } from '#shared/domain/access/permissions.ts';
 import type { User } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
-import { useIdentity } from '../../store/access/auth-store.ts';
+import { useIdentity, usePeople, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useTable } from '../../store/replica/replica-store.ts';
 import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
-import { AddPerson, EditPerson, RevokeAccess, SetCredential } from './person-dialogs.tsx';
+import { AddName, AddPerson, EditPerson, RevokeAccess, SetCredential } from './person-dialogs.tsx';
 
 type PersonAction = 'edit' | 'password' | 'pin' | 'remove';
-type Open = Readonly<{ action: 'add' } | { action: PersonAction; person: User }>;
+type Open = Readonly<{ action: 'name' | 'first' | 'add' } | { action: PersonAction; person: User }>;
 
-/** Lists and manages the people who can sign in. */
+/** Lists and manages the shop's people, and turns sign-in on. */
 export function PeopleSettings() {
-  const { t, locale } = useTranslator();
-  const users = useTable('users');
-  const people = [...users.values()].sort((a, b) => a.name.localeCompare(b.name, locale));
+  const { t } = useTranslator();
+  const people = usePeople();
+  const signsIn = useRequiresSignIn();
   const [open, setOpen] = useState<Open | null>(null);
-  const state = people.length > 0 ? 'on' : 'off';
+  const state = signsIn ? 'on' : 'off';
   return (
-    <SettingsGroup title={t('account.people.title')} description={t('settings.shop.description')}>
+    <SettingsGroup title={t('settings.sections.people')}>
       <SettingsRow
         name={t(`account.people.${state}.name`)}
         description={t(`account.people.${state}.description`)}
       >
-        <button type="button" className="button" onClick={() => setOpen({ action: 'add' })}>
+        <button
+          type="button"
+          className="button"
+          onClick={() => setOpen({ action: signsIn ? 'add' : 'name' })}
+        >
           <UserPlus size={15} />
-          {t(`account.people.${state}.action`)}
+          {t('account.people.add.submit')}
         </button>
       </SettingsRow>
-      {state === 'on' && (
-        <>
-          <ul className="access-list" aria-label={t('account.people.title')}>
-            {people.map((person) => (
-              <PersonRow key={person.id} person={person} onAction={(action) => setOpen({ action, person })} />
-            ))}
-          </ul>
-          <ShopToggle
-            setting="approvalRequired"
-            name={t('account.approval.name')}
-            description={t('account.approval.description')}
-          />
-        </>
+      <ul className="access-list" aria-label={t('settings.sections.people')}>
+        {people.map((person) => (
+          <PersonRow key={person.id} person={person} onAction={(action) => setOpen({ action, person })} />
+        ))}
+      </ul>
+      {signsIn ? (
+        <ShopToggle
+          setting="approvalRequired"
+          name={t('account.approval.name')}
+          description={t('account.approval.description')}
+        />
+      ) : (
+        <SettingsRow
+          name={t('account.people.signIn.name')}
+          description={t('account.people.signIn.description')}
+        >
+          <button type="button" className="button" onClick={() => setOpen({ action: 'first' })}>
+            {t('account.people.first.submit')}
+          </button>
+        </SettingsRow>
       )}
       {open !== null && <PeopleDialog open={open} onClose={() => setOpen(null)} />}
     </SettingsGroup>
@@ -57,18 +68,24 @@ function PersonRow({
   const { t } = useTranslator();
   const { id, name, role, hasPassword, hasPin } = person;
   const isSelf = useIdentity()?.id === id;
+  const signsIn = useRequiresSignIn();
   const facts = [
     t(`kinds.role.${role}`),
     hasPassword && t('account.password.label'),
     hasPin && t('account.pin.label'),
+    !canSignIn(person) && t('account.people.noAccess'),
   ];
-  const key = <KeyRound size={15} />;
+  const credentials = (['password', 'pin'] as const).map((kind) => ({
+    label: t(`account.${kind}.change`),
+    icon: <KeyRound size={15} />,
+    run: () => onAction(kind),
+  }));
   return (
     <li className="settings-row">
       <UserRound size={16} />
       <p className="settings-text">
         <span className="settings-name">{isSelf ? t('account.people.self', { name }) : name}</span>
-        <span className="muted">{joinFacts(...facts)}</span>
+        {signsIn && <span className="muted">{joinFacts(...facts)}</span>}
       </p>
       <ActionMenu
         label={t('files.more', { name })}
@@ -78,8 +95,7 @@ function PersonRow({
             icon: <Pencil size={15} />,
             run: () => onAction('edit'),
           },
-          { label: t('account.password.change'), icon: key, run: () => onAction('password') },
-          { label: t('account.pin.change'), icon: key, run: () => onAction('pin') },
+          ...(signsIn ? credentials : []),
           {
             label: t('account.removeUser.submit'),
             icon: <UserRoundX size={15} />,
@@ -94,8 +110,11 @@ function PersonRow({
 
 function PeopleDialog({ open, onClose }: Readonly<{ open: Open; onClose: () => void }>) {
   switch (open.action) {
+    case 'name':
+      return <AddName onClose={onClose} />;
+    case 'first':
     case 'add':
-      return <AddPerson onClose={onClose} />;
+      return <AddPerson isFirst={open.action === 'first'} onClose={onClose} />;
     case 'edit':
       return <EditPerson person={open.person} onClose={onClose} />;
     case 'password':

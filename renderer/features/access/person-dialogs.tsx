@@ -1,12 +1,12 @@
-import { useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import { type AccessAction, MIN_PASSWORD_LENGTH } from '#shared/contract/access.ts';
 import { Role, ROLES, type User } from '#shared/domain/access/schema.ts';
 import { CredentialField, SelectField, TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
-import { useAuth, useHasPeople, useIdentity } from '../../store/access/auth-store.ts';
+import { useAuth, useIdentity, useRequiresSignIn } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { usePickedPerson } from '../../store/preferences/person-store.ts';
 import { AccessForm } from './access-form.tsx';
 import { credentialForm, newPersonForm, PersonForm } from './schemas.ts';
 import { useClients } from '../../store/clients.ts';
@@ -14,14 +14,37 @@ import { useClients } from '../../store/clients.ts';
 type DialogProps = Readonly<{ onClose: () => void }>;
 type PersonProps = DialogProps & Readonly<{ person: User }>;
 
-/** Adds a person. The first one is an admin, and turns signing in on. */
-export function AddPerson({ onClose }: DialogProps) {
+/** Adds a person to a shop without sign-in. */
+export function AddName({ onAdded, onClose }: DialogProps & Readonly<{ onAdded?: (name: string) => void }>) {
+  const { t } = useTranslator();
+  const { manage } = useClients().access;
+  const send = async (person: z.output<typeof PersonForm>) => {
+    const answer = await manage({ type: 'createUser', ...person });
+    if (answer.ok) onAdded?.(person.name);
+    return answer;
+  };
+  return (
+    <Modal title={t('account.people.add.title')} onClose={onClose}>
+      <AccessForm
+        submit={t('account.people.add.submit')}
+        schema={PersonForm}
+        defaults={{ role: 'operator' }}
+        send={send}
+        onClose={onClose}
+      >
+        <TextField name="name" label={t('account.name')} />
+      </AccessForm>
+    </Modal>
+  );
+}
+
+/** Adds a person who signs in. The first one is an admin, and turns sign-in on. */
+export function AddPerson({ isFirst, onClose }: DialogProps & Readonly<{ isFirst: boolean }>) {
   const { t } = useTranslator();
   const { manage, signIn } = useClients().access;
   const inBrowser = useClients().desktop === null;
   const hasSession = useAuth(({ session }) => session?.noAuth === false);
-  // The new record arrives just before the dialog closes.
-  const [isFirst] = useState(!useHasPeople());
+  const picked = usePickedPerson((state) => state.picked);
   const text = isFirst ? 'first' : 'add';
   const send = async (person: z.output<ReturnType<typeof newPersonForm>>) => {
     const answer = await manage({ type: 'createUser', ...person });
@@ -40,7 +63,7 @@ export function AddPerson({ onClose }: DialogProps) {
       <AccessForm
         submit={t(`account.people.${text}.submit`)}
         schema={newPersonForm(isFirst)}
-        defaults={{ role: isFirst ? 'admin' : 'operator' }}
+        defaults={isFirst ? { name: picked, role: 'admin' } : { role: 'operator' }}
         send={send}
         onClose={onClose}
       >
@@ -63,6 +86,7 @@ export function AddPerson({ onClose }: DialogProps) {
 export function EditPerson({ person: { id, name, role }, onClose }: PersonProps) {
   const { t } = useTranslator();
   const { manage } = useClients().access;
+  const hasRoles = useRequiresSignIn();
   // Only edited fields are sent, so that a rename cannot revert another admin's change of role.
   const send = (edited: z.output<typeof PersonForm>) =>
     manage({
@@ -81,7 +105,7 @@ export function EditPerson({ person: { id, name, role }, onClose }: PersonProps)
         onClose={onClose}
       >
         <TextField name="name" label={t('account.name')} />
-        <RoleField name="role" label={t('account.role')} />
+        {hasRoles && <RoleField name="role" label={t('account.role')} />}
       </AccessForm>
     </Modal>
   );

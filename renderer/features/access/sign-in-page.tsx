@@ -93,7 +93,7 @@ function LockScreen({ people }: Readonly<{ people: People }>) {
   return (
     <>
       <p>{t('account.signIn.choose')}</p>
-      <ul className="sign-in-people" aria-label={t('account.people.title')}>
+      <ul className="sign-in-people" aria-label={t('settings.sections.people')}>
         {sorted.map(({ id, name }, index) => (
           <li key={id}>
             <button type="button" className="button" autoFocus={index === 0} onClick={() => setChosen(id)}>

@@ -24,10 +24,10 @@ import { useClients } from '../../store/clients.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { clearMessage, type OpenDialog, openDialog, showMessage } from '../../store/ui-store.ts';
-import { useMayChange } from './parts.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
 import type { PartRow } from './selectors.ts';
 
@@ -124,10 +124,10 @@ function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
   ];
 }
 
-export function PartMenu({ row: { id, name, part, plates, files } }: Readonly<{ row: PartRow }>) {
+export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: PartRow }>) {
   const { t } = useTranslator();
   const fileActions = useFileActions(`part:${id}`);
-  const mayChange = useMayChange(part);
+  const mayChange = useAllows()('part.edit');
   const ids = files.map(idOf);
   const [first] = plates;
   const changes = () => [
@@ -160,7 +160,7 @@ export function PlateMenu({ row, plate }: Readonly<{ row: PartRow; plate: Librar
   const { file, fileId, plateIndex } = plate;
   const scope = `file:${fileId}`;
   const fileActions = useFileActions(scope);
-  const canSplit = useMayChange(row.part) && row.plates.length > 1 && plate.replacedBy === null;
+  const canSplit = useAllows()('part.edit') && row.plates.length > 1 && plate.replacedBy === null;
   const split = () => {
     const own = plateName({ ...file, name: partName(file.name, file) }, plateIndex);
     const name = own === row.name ? `${own} (${file.printerModel ? modelName(file.printerModel) : 2})` : own;

@@ -11,6 +11,7 @@ import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { LoadMore } from '../../components/load-more.tsx';
 import { routeHref } from '../../shell/route.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
@@ -22,7 +23,7 @@ import { isOpen } from '../jobs/selectors.ts';
 import { useHistorySearch } from '../jobs/use-history-search.ts';
 import { NamedSwatch } from '../orders/line-name.tsx';
 import { PartMenu, QueueButton } from './file-actions.tsx';
-import { useLibrary, useMayChange, useShownPart } from './parts.ts';
+import { useLibrary, useShownPart } from './parts.ts';
 import { PlateDetails } from './plate-details.tsx';
 import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors.ts';
 import { Suggestions } from './suggestions.tsx';
@@ -36,7 +37,7 @@ export function PartPage() {
   const { t } = useTranslator();
   const library = useLibrary();
   const part = useShownPart();
-  const mayChange = useMayChange(part);
+  const mayChange = useAllows()('part.edit');
   const back = (
     <a className="back" href={routeHref('files')}>
       <ArrowLeft aria-hidden size={15} />

@@ -1,14 +1,11 @@
 /** Looks up parts in the replica. */
 import { useShallow } from 'zustand/react/shallow';
-import type { Entities, Shop } from '#shared/domain/model.ts';
-import { isShared } from '#shared/domain/parts/access.ts';
+import type { Shop } from '#shared/domain/model.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import type { Part, PlateRef } from '#shared/domain/parts/schema.ts';
-import { type KeyedTable, keysOf } from '#shared/domain/state/keys.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { routeHref, useRoute } from '../../shell/route.ts';
-import { useAllows, useIdentity } from '../../store/access/auth-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 
 /** The two tables that `findPart`, `platesOf` and the like read. */
@@ -39,18 +36,4 @@ export function useShownPart(): Part | undefined {
       ? (findPart(tables, item) ?? partsOfFile(tables.parts, item)[0])
       : undefined,
   );
-}
-
-/** Whether this page's user may change all of these parts. */
-export function useMayChange(...parts: readonly (Part | undefined)[]): boolean {
-  const allows = useAllows();
-  const actor = useIdentity()?.id ?? null;
-  return useReplica(({ tables }) => {
-    const find = <T extends KeyedTable>(table: T, key: string) =>
-      [...(tables[table] as ReadonlyMap<string, Entities[T]>).values()].filter((record) =>
-        keysOf(table, record).includes(key),
-      );
-    const isOwn = (part: Part) => allows('part.edit') && !isShared({ find }, part, actor);
-    return parts.every((part) => part !== undefined && (allows('jobs.manage') || isOwn(part)));
-  });
 }

@@ -13,12 +13,12 @@ import { groupBy } from '#shared/lib/maps.ts';
 import { Fact } from '../../components/fact.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { Runs } from '../today/buttons.tsx';
 import { AcceptFile, PlateMenu } from './file-actions.tsx';
 import { Holders, Tags } from './part-card.tsx';
-import { useMayChange } from './parts.ts';
 import { PlateQuantity } from './plate-quantity.tsx';
 import { modelsFor, type PartRow } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
@@ -101,7 +101,7 @@ function Replace({ row: { part, plates }, plate }: PlateProps) {
   const old = plate.replacedBy
     ? latestRevision(part, plate)
     : plates.findLast((other) => other.file.createdAt < plate.file.createdAt && isSameSetup(other, plate));
-  if (!useMayChange(part) || !old?.fileId) return null;
+  if (!useAllows()('part.edit') || !old?.fileId) return null;
   const replaces = { fileId: old.fileId, plate: old.plateIndex };
   return (
     <Runs

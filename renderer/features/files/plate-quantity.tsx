@@ -3,9 +3,10 @@ import { entryOf } from '#shared/domain/parts/plates.ts';
 import type { PlateRef } from '#shared/domain/parts/schema.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
-import { partOfPlate, useMayChange } from './parts.ts';
+import { partOfPlate } from './parts.ts';
 
 /** How many of its part a plate makes. It saves by itself, on Enter or when left, so it also works inside a form. */
 export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
@@ -13,7 +14,7 @@ export function PlateQuantity({ plate }: Readonly<{ plate: PlateRef }>) {
   const runCommand = useRunCommand();
   const [typed, setTyped] = useState<string | null>(null);
   const part = partOfPlate(useTable('parts'), plate);
-  const mayChange = useMayChange(part);
+  const mayChange = useAllows()('part.edit');
   const entry = entryOf(part, plate);
   if (part === undefined || entry === undefined) return null;
   const { fileId, plateIndex, quantity } = entry;

@@ -7,10 +7,10 @@ import { DialogButton } from '../../components/dialog-button.tsx';
 import { idOf } from '../../components/virtual-list.tsx';
 import { EMPTY_SELECTION, withAll } from '../../lib/selection.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { openDialog, showMessage } from '../../store/ui-store.ts';
 import { updateSelection, useFileSelection } from './library-store.ts';
-import { useMayChange } from './parts.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
 import type { PartRow } from './selectors.ts';
 
@@ -23,7 +23,7 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
   const ids = distinct(rows.flatMap(({ files }) => files.map(idOf)));
   const chosen = t('files.bulk.chosen', { number: number(rows.length) });
   const parts = rows.map(({ part }) => part);
-  const canMerge = useMayChange(...parts) && parts.length > 1;
+  const canMerge = useAllows()('part.edit') && parts.length > 1;
   const queue = () => {
     const firsts = rows.flatMap(({ id, plates: [first] }) => (first ? { ...first, id } : []));
     const jobs = firsts.flatMap(({ fileId, plate }) => (isComplete([plate]) ? jobsFor(fileId, [plate]) : []));

@@ -51,7 +51,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
           <FinishJob job={job} busy={pending === 'job.finish'} />
         </Allowed>
       )}
-      <Allowed needs="job.repeat" job={job}>
+      <Allowed needs="job.repeat">
         <ActionMenu label={t('jobs.more', { job: job.name })} actions={menu} />
       </Allowed>
     </div>

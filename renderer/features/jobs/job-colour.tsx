@@ -19,7 +19,7 @@ export function AnyColourButton({ job }: Readonly<{ job: Job }>) {
   const runCommand = useRunCommand();
   if (colourChoice(job) !== true) return null;
   return (
-    <Allowed needs={job.running > 0 ? 'jobs.manage' : 'job.edit'} job={job}>
+    <Allowed needs="job.edit">
       <button
         type="button"
         className="button"

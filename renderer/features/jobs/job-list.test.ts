@@ -33,7 +33,7 @@ const shop = new ShopFixture().do(
 );
 const input = { shop, statuses: new Map(), now: 0 };
 const { spools, filaments, prints } = shop;
-const context = { spools, filaments, prints, forecast: drain(forecast(input)), self: null };
+const context = { spools, filaments, prints, forecast: drain(forecast(input)) };
 const queue = queuedJobs(shop.jobs);
 
 describe('the list', () => {

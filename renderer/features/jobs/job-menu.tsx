@@ -56,7 +56,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
     const edit: MenuAction = {
       label: t('jobs.edit'),
       icon: <Pencil size={ICON_SIZE} />,
-      needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
+      needs: 'job.edit',
       run: () => openDialog({ form: 'job.edit', id }),
     };
     const repeat: MenuAction = {
@@ -85,7 +85,7 @@ export function useJobMenu(job: Job, planned: readonly string[] | null): () => r
         label: t('jobs.cancel'),
         icon: <X size={ICON_SIZE} />,
         danger: true,
-        needs: job.running > 0 ? 'prints.control' : 'job.cancel',
+        needs: 'job.cancel',
         run: () => openDialog({ form: 'job.cancel', id }),
       },
     ];
@@ -161,7 +161,7 @@ function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly M
     {
       label: t(anyColour ? 'materials.allowAnyColour' : 'materials.requireColour'),
       icon: <Palette size={ICON_SIZE} />,
-      needs: job.running > 0 ? 'jobs.manage' : 'job.edit',
+      needs: 'job.edit',
       run: () => runCommand({ type: 'job.edit', id: job.id, anyColour }, `job:${job.id}`),
     },
   ];

@@ -4,7 +4,7 @@ import type { Shop } from '#shared/domain/model.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { SearchBox } from '../../components/search-box.tsx';
 import { routeHref } from '../../shell/route.ts';
-import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
@@ -91,16 +91,10 @@ function SubsetFilter({ jobs, context }: ToolbarProps) {
   const { t } = useTranslator();
   const subset = useJobsView((state) => state.subset);
   const allows = useAllows();
-  const hasPeople = useHasPeople();
   const approvalRequired = useShopSetting('approvalRequired');
   const options = JOB_SUBSETS.flatMap((option) => {
     const count = [...jobs.values()].filter((job) => isInSubset(job, option, context)).length;
-    const applies =
-      option === 'mine'
-        ? hasPeople && context.self !== null && allows('job.create')
-        : option === 'unapproved'
-          ? approvalRequired && allows('job.approve')
-          : count > 0;
+    const applies = option === 'unapproved' ? approvalRequired && allows('job.approve') : count > 0;
     // An active filter stays visible, so that it can be turned off.
     return applies || option === subset ? [{ option, count }] : [];
   });
@@ -116,7 +110,7 @@ function SubsetFilter({ jobs, context }: ToolbarProps) {
           onClick={() => filterJobsBy({ subset: option === subset ? null : option })}
         >
           {t(`jobs.subsets.${option}.name`)}
-          {option !== 'mine' && <Count value={count} />}
+          <Count value={count} />
         </button>
       ))}
     </div>

@@ -9,7 +9,6 @@ import { PendingRecords } from '../../components/saving-indicator.tsx';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { toTimeRange } from '../../lib/dates.ts';
 import { useRoute } from '../../shell/route.ts';
-import { useIdentity } from '../../store/access/auth-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting, useTable } from '../../store/replica/replica-store.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
@@ -61,11 +60,10 @@ export function JobsScreen() {
 
 function Jobs({ jobs }: Readonly<{ jobs: Shop['jobs'] }>) {
   const forecast = useForecast();
-  const self = useIdentity()?.id;
   const related = useReplica(
     useShallow(({ tables: { prints, spools, filaments } }) => ({ prints, spools, filaments })),
   );
-  const context = useMemo(() => ({ ...related, forecast, self }), [related, forecast, self]);
+  const context = useMemo(() => ({ ...related, forecast }), [related, forecast]);
   return (
     <>
       <JobToolbar jobs={jobs} context={context} />

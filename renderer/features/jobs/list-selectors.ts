@@ -7,7 +7,7 @@ import { distinct } from '#shared/lib/arrays.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 import { totalsOf } from './totals.ts';
 
-export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved', 'mine'] as const;
+export const JOB_SUBSETS = ['late', 'blocked', 'held', 'unapproved'] as const;
 export type JobSubset = (typeof JOB_SUBSETS)[number];
 
 /** An empty text accepts any. */
@@ -34,11 +34,10 @@ export const SORT_COLUMNS = [
 export type JobColumn = (typeof SORT_COLUMNS)[number];
 export type JobOrder = SortOrder<JobColumn>;
 
-/** `forecast` is null until it has been computed. `self` is the id of the person who is signed in. */
+/** `forecast` is null until it has been computed. */
 export type ListContext = Pick<Shop, 'spools' | 'filaments' | 'prints'> &
   Readonly<{
     forecast: Pick<Forecast, 'jobs' | 'timelines' | 'plates'> | null;
-    self: string | null | undefined;
   }>;
 
 /** Only this many jobs in trouble go first, so that the head of the queue stays in view. The filters show them all. */
@@ -53,7 +52,7 @@ export function raisedJobs(jobs: readonly Job[], context: ListContext) {
   return { raised: all.slice(0, MAX_RAISED), total: all.length };
 }
 
-export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: ListContext): boolean {
+export function isInSubset(job: Job, subset: JobSubset, { forecast }: ListContext): boolean {
   const outlook = job.completedAt === null ? forecast?.jobs.get(job.id) : undefined;
   switch (subset) {
     case 'late':
@@ -64,8 +63,6 @@ export function isInSubset(job: Job, subset: JobSubset, { forecast, self }: List
       return isOnHold(job);
     case 'unapproved':
       return awaitsApproval(job);
-    case 'mine':
-      return job.submittedBy === self;
   }
 }
 

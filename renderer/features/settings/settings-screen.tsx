@@ -10,7 +10,7 @@ import {
   type SettingsSection,
   useRoute,
 } from '../../shell/route.ts';
-import { useAllows, useHasPeople } from '../../store/access/auth-store.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
 import { useClients } from '../../store/clients.ts';
 import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
 import {
@@ -33,7 +33,6 @@ import { SampleRecords } from '../samples/sample-records.tsx';
 import { ComputerSettings } from '../shop/computer-settings.tsx';
 import { About, BrowserAbout } from './about.tsx';
 import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
-import { OperatorSettings } from './operator-settings.tsx';
 import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
 import { ShopSettings } from './shop-settings.tsx';
 import { UpdateSettings } from './update-settings.tsx';
@@ -87,7 +86,6 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
   const desktop = useDesktopStore(({ state }) => state);
   const loaded = useReplica(({ index }) => index !== null);
   const allows = useAllows();
-  const hasPeople = useHasPeople();
   const managesApp = desktop !== null && allows('settings.manage');
   const managesAccess = loaded && allows('access.manage');
   const managesShop = loaded && allows('settings.manage');
@@ -95,7 +93,6 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
     general: (
       <>
         <Appearance inApp={inApp} request={request} />
-        {!hasPeople && <OperatorSettings />}
         {managesShop && <ShopSettings />}
         {managesApp && <StartAtLoginSetting start={desktop.startAtLogin} request={request} />}
       </>

@@ -6,9 +6,9 @@ import { useMemo } from 'react';
 import { create } from 'zustand';
 import type { SessionState } from '#shared/contract/access.ts';
 import { type Allows, allowsFor } from '#shared/contract/requirements.ts';
-import { hasPeople, OWNER, type Principal } from '#shared/domain/access/permissions.ts';
-import { useOperators } from '../preferences/operator-store.ts';
-import { useReplica } from '../replica/replica-store.ts';
+import { findUser, OWNER, type Principal, requiresSignIn } from '#shared/domain/access/permissions.ts';
+import { usePickedPerson } from '../preferences/person-store.ts';
+import { useReplica, useTable } from '../replica/replica-store.ts';
 
 type Auth = Readonly<{
   /** The session, or null until the workstation has answered. */
@@ -53,7 +53,10 @@ export function currentPrincipal(): Principal {
   return kind === 'owner' || id === null ? OWNER : { kind, id };
 }
 
-export const useHasPeople = (): boolean => useReplica(({ tables }) => hasPeople(tables));
+export const useRequiresSignIn = (): boolean => useReplica(({ tables }) => requiresSignIn(tables));
+
+/** The shop's people, by name. */
+export const usePeople = () => [...useTable('users').values()].sort((a, b) => a.name.localeCompare(b.name));
 
 /** Returns the check for what the current role may do. */
 export function useAllows(): Allows {
@@ -64,5 +67,6 @@ export function useAllows(): Allows {
 /** The name that the activity log will show for this page's changes. May be empty. */
 export function getOperator(): string {
   const name = useAuth.getState().session?.identity?.name ?? '';
-  return hasPeople(useReplica.getState().tables) ? name : useOperators.getState().picked || name;
+  const { tables } = useReplica.getState();
+  return requiresSignIn(tables) ? name : (findUser(tables, usePickedPerson.getState().picked)?.name ?? name);
 }

@@ -522,18 +522,6 @@ const FORMS: {
     refused: { weight: 'abc' },
     expectedError: /must be a number like 120/,
   },
-  'operator.add': {
-    title: 'Select operator',
-    async open(page) {
-      await page.getByRole('button', { name: /^(Select operator|Operator: )/ }).click();
-      await page.getByRole('menuitem', { name: 'Add a name' }).click();
-      const dialog = dialogOf(page, 'Select operator');
-      await dialog.waitFor();
-      return dialog;
-    },
-    refused: { name: 'x'.repeat(81) },
-    expectedError: /at most 80 characters/,
-  },
   'shop.invite': {
     title: 'Add a workstation',
     open: async (page) =>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
-import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import {
   chooseFromUserMenu,
   PASSWORD,
@@ -21,6 +21,7 @@ import {
   openByButton,
   openByMenu,
   submit,
+  toastsOf,
   waitForDetached,
   openSettings,
 } from '../support/pages.ts';
@@ -36,7 +37,7 @@ async function openAsSam(workstation: number) {
   return page;
 }
 
-/** Opens Settings as the admin Ada, and Jobs as the submitter Sam on another workstation. */
+/** Opens Settings as the admin Ada, and signs the submitter Sam in on another workstation. */
 async function openBoth() {
   const { shop, ui } = fixture();
   // The tests share one shop.
@@ -46,30 +47,46 @@ async function openBoth() {
   return { ada, sam: await openAsSam(2) };
 }
 
-it("declines a submitter's upload and shows them the reason", async () => {
+it('gives a submitter one page, to send prints and follow their own', async () => {
+  const { shop } = fixture();
   const { ada, sam } = await openBoth();
   await ada.getByRole('switch', { name: 'Require approval' }).check();
   await goTo(ada, 'Jobs');
-  await dropFiles(sam, samplePath('corner-bracket.gcode'));
-  await expectText(sam.getByRole('region', { name: 'Uploads' }), 'Job submitted for approval');
+  await dropFiles(ada, samplePath('cable-clips.gcode'));
+  await jobOf(ada, 'J-0001').waitFor();
 
-  const form = await openByButton(jobOf(ada, 'J-0001'), 'Decline job', 'Decline job corner-bracket?');
+  await sam.setViewportSize({ width: 390, height: 844 });
+  for (const address of ['#/wall', '#/files', '#/settings/computers']) {
+    await sam.goto(`${shop.url(2)}/${address}`);
+    await sam.keyboard.press('n');
+    await sam.keyboard.press('Control+k');
+    await expectText(sam.getByRole('main'), 'What you send appears here');
+    expect(await sam.getByRole('navigation').or(sam.getByRole('dialog')).count()).toBe(0);
+  }
+
+  const prints = sam.getByRole('list', { name: 'Your prints' }).getByRole('listitem');
+  const newest = prints.first();
+  const [chooser] = await Promise.all([sam.waitForEvent('filechooser'), button(sam, 'Send a print').click()]);
+  await chooser.setFiles(samplePath('corner-bracket.gcode'));
+  await expectText(newest, 'corner-bracket', 'Waiting for approval');
+  await newest.locator('img').waitFor();
+  const form = await openByButton(jobOf(ada, 'J-0002'), 'Decline job', 'Decline job corner-bracket?');
   await fill(form, { Reason: 'Needs supports' });
   await submit(form, 'Decline job');
-  await expectText(jobOf(sam, 'J-0001'), 'Declined', 'Needs supports');
-});
+  await expectText(newest, 'Declined', 'Needs supports');
 
-it('lets a submitter change a part only until somebody else queues it', async () => {
-  const { ada, sam } = await openBoth();
-  await goTo(ada, 'Library');
-  await dropFiles(ada, samplePath('cable-clips.gcode'));
-  await goTo(sam, 'Library');
-  await sam.getByRole('link', { name: 'cable-clips' }).click();
-  await button(sam, 'Add a plate').waitFor();
-  await button(ada.getByRole('row', { name: 'cable-clips' }), 'Add to queue').click();
-  await waitForDetached(button(sam, 'Rename'));
-  const controls = sam.getByRole('main').getByRole('button', { name: /Add a plate|Count/ });
-  expect(await controls.or(sam.getByRole('textbox')).count()).toBe(0);
+  await dropFiles(sam, samplePath('corner-bracket.gcode'));
+  await button(newest, 'Withdraw').click();
+  await button(newest, 'Send again').click();
+  await button(jobOf(ada, 'J-0004'), 'Approve').click();
+  await expectText(newest, 'Queued', 'Expected:');
+  await seedAsOwner(shop.url(1), [{ type: 'job.start', id: 'J-0004', printer: 'MK4S-1' }]);
+  await expectText(newest, 'Printing', 'Expected:');
+  expect(await newest.getByRole('button').count()).toBe(0);
+  await seedAsOwner(shop.url(1), [{ type: 'job.finish', id: 'J-0004' }]);
+  await expectText(newest, 'Ready to collect');
+  expect(await prints.count()).toBe(3);
+  expect(await toastsOf(sam).count()).toBe(0);
 });
 
 it('renames, demotes and removes a person who is signed in', async () => {

@@ -1,10 +1,12 @@
 import { describe, expect, inject, it } from 'vitest';
+import { addOwnName } from '../support/access.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
-  dialogOf,
-  fieldOf,
-  waitForDetached,
+  fill,
+  openByButton,
+  openByMenu,
+  submit,
   goTo,
   expectText,
   openSettings,
@@ -38,20 +40,29 @@ describe('settings', () => {
     await system.check();
   });
 
-  it('remove and deselect an operator', async () => {
+  it('list the same people as the sidebar, until one is removed', async () => {
     const page = await fixture().ui.open(1);
-    await button(page, 'Select operator').click();
-    await page.getByRole('menuitem', { name: 'Add a name' }).click();
-    const dialog = dialogOf(page, 'Select operator');
-    await fieldOf(dialog, 'Name').fill('Ada');
-    await button(dialog, 'Use this name').click();
-    await waitForDetached(dialog);
-    await goTo(page, 'Settings');
-    const people = page.getByRole('region', { name: 'Operators' });
-    await expectText(people, 'Ada', 'current operator');
-    await button(people, 'Remove Ada').click();
-    await expectText(people, 'Ada was removed from the list.', 'No operators yet');
-    await button(page, 'Select operator').waitFor();
+    await addOwnName(page, 'Ada');
+    await openSettings(page, 'people');
+    const form = await openByButton(page, 'Add person', 'Add a person');
+    await fill(form, { Name: 'Ben' });
+    await submit(form, 'Add person');
+    await button(page, 'Working as Ada').click();
+    await page.getByRole('menuitemradio', { name: 'Ben' }).click();
+    await button(page, 'Working as Ben').waitFor();
+    const people = page.getByRole('list', { name: 'People' });
+    await submit(await openByMenu(people, 'Ben', 'Remove person', 'Remove Ben?'), 'Remove person');
+    await button(page, 'Who are you?').waitFor();
+  });
+
+  it('take over the names that an earlier version kept on the device', async () => {
+    const page = await fixture().ui.open(1);
+    const old = JSON.stringify({ picked: 'Grace', known: ['Grace', 'Alan'] });
+    await page.evaluate((value) => localStorage.setItem('printraft.operators', value), old);
+    await page.reload();
+    await button(page, 'Working as Grace').waitFor();
+    await openSettings(page, 'people');
+    await expectText(page.getByRole('list', { name: 'People' }), 'Alan', 'Grace');
   });
 
   it.skipIf(isApp)('are a list and then a page on a phone', async () => {

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
+import { addOwnName } from '../support/access.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
@@ -40,13 +41,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   const { ui } = fixture();
   const page = await ui.open(1);
 
-  // Select an operator.
-  await button(page, 'Select operator').click();
-  await page.getByRole('menuitem', { name: 'Add a name…' }).click();
-  const operatorDialog = dialogOf(page, 'Select operator');
-  await fill(operatorDialog, { Name: 'Ada' });
-  await submit(operatorDialog, 'Use this name');
-  await button(page, 'Operator: Ada').waitFor();
+  await addOwnName(page, 'Ada');
 
   // Add a two-slot printer and load slot 2.
   const printer = await openByButton(page, 'Add printer', 'Add printer');

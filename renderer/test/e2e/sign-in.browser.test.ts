@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import { SignInLink } from '#shared/contract/access.ts';
@@ -10,19 +11,19 @@ import {
   signInHeading,
   storedText,
 } from '../support/access.ts';
+import { dropFiles } from '../support/drop-files.ts';
 import { setupBrowserE2e } from '../support/e2e-fixture.ts';
 import {
   button,
-  dialogOf,
   expectText,
   fieldOf,
   fill,
   goTo,
   jobOf,
   openByButton,
+  openByMenu,
   printerOf,
   submit,
-  toastOf,
   openSettings,
 } from '../support/pages.ts';
 
@@ -38,7 +39,7 @@ it('signs in once with a link, and removes it from the address', async () => {
   await page.getByRole('heading', { level: 1, name: 'Today' }).waitFor();
   expect(page.url()).toBe(`${shop.url(1)}/`);
 
-  await button(page, 'Select operator').click();
+  await button(page, 'Who are you?').click();
   await page.getByRole('menuitem', { name: 'Sign out' }).click();
   await signInHeading(page).waitFor();
   await expectText((await ui.openExternal(url)).getByRole('main'), 'already used');
@@ -82,34 +83,25 @@ it("approves a submitter's job, keeps drafts apart and signs in while read-only"
   await expectText(page.getByRole('main'), 'The name or password is incorrect.');
   await signIn(page, { Password: PASSWORD });
   await button(page, 'Signed in as Sam').waitFor();
-  await page.keyboard.press('n');
-  const form = dialogOf(page, 'New job');
-  await fill(form, { File: 'rocket.gcode', Material: 'PLA', 'Filament needed (g)': '20' });
-  await submit(form, 'Create job');
-  const row = jobOf(page, 'J-0001');
-  await expectText(row, 'Awaiting approval', 'Submitted by Sam');
-  expect(await toastOf(page, 'rocket.gcode').innerText()).not.toContain('Undo');
-  expect(await page.getByRole('button', { name: /Approve|Start|Undo/ }).count()).toBe(0);
-
+  await dropFiles(page, samplePath('corner-bracket.gcode'));
   await goTo(owner, 'Jobs');
+  await expectText(jobOf(owner, 'J-0001'), 'Awaiting approval', 'Submitted by Sam');
   await seedAsOwner(shop.url(1), [
     { type: 'job.create', id: 'other', file: 'hook.gcode', material: 'PLA', weightMg: 1000 },
   ]);
-  for (const [user, filter] of [
-    [page, 'My jobs'],
-    [owner, 'Awaiting approval'],
-  ] as const) {
-    await jobOf(user, 'other').waitFor();
-    await button(user, filter).click();
-    await jobOf(user, 'other').waitFor({ state: 'detached' });
-    await jobOf(user, 'J-0001').waitFor();
-  }
+  await jobOf(owner, 'other').waitFor();
+  await button(owner, 'Awaiting approval').click();
+  await jobOf(owner, 'other').waitFor({ state: 'detached' });
   await button(jobOf(owner, 'J-0001'), 'Approve').click();
   await expectText(owner.getByRole('main'), 'No jobs are awaiting approval.');
-  await row.getByText('Awaiting approval').waitFor({ state: 'detached' });
+
+  await openSettings(owner, 'people');
+  const edit = await openByMenu(owner.getByRole('list', { name: 'People' }), 'Sam', 'Edit', 'Edit Sam');
+  await fill(edit, { Role: 'operator' });
+  await submit(edit, 'Save');
 
   // The session ends while a form is open, and someone else signs in.
-  await page.keyboard.press('n');
+  const form = await openByButton(page, 'New job', 'New job');
   await fill(form, { File: 'private.gcode' });
   await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('private.gcode');
   await page.context().clearCookies();

@@ -1,6 +1,6 @@
 /** Steps shared by the sign-in tests for the browser and the app. */
 import type { Page } from 'playwright-core';
-import { button, fill, openByButton, submit, openSettings } from './pages.ts';
+import { button, dialogOf, fill, openByButton, submit, openSettings } from './pages.ts';
 
 export const PASSWORD = 'correct horse battery';
 export const PINS = { Ada: '73915284', Sam: '48261937' } as const;
@@ -14,13 +14,23 @@ export const storedText = (page: Page) => page.evaluate(() => JSON.stringify([lo
 export async function setUpPeople(page: Page): Promise<void> {
   const password = { Password: PASSWORD, 'Repeat password': PASSWORD };
   await openSettings(page, 'people');
-  const first = await openByButton(page, 'Set up people', 'Create the first admin');
+  const first = await openByButton(page, 'Turn on sign-in', 'Turn on sign-in');
   await fill(first, { Name: 'Ada', ...password, PIN: PINS.Ada });
-  await submit(first, 'Create admin');
+  await submit(first, 'Turn on sign-in');
   await button(page, 'Signed in as Ada').waitFor();
   const second = await openByButton(page, 'Add person', 'Add a person');
   await fill(second, { Name: 'Sam', Role: 'submitter', ...password, PIN: PINS.Sam });
   await submit(second, 'Add person');
+}
+
+/** Adds a person to a shop without sign-in, and works as them. */
+export async function addOwnName(page: Page, name: string): Promise<void> {
+  await button(page, 'Who are you?').click();
+  await page.getByRole('menuitem', { name: 'Add person' }).click();
+  const dialog = dialogOf(page, 'Add a person');
+  await fill(dialog, { Name: name });
+  await submit(dialog, 'Add person');
+  await button(page, `Working as ${name}`).waitFor();
 }
 
 export async function chooseFromUserMenu(page: Page, item: string): Promise<void> {

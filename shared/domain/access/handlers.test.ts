@@ -2,13 +2,33 @@ import { describe, expect, it } from 'vitest';
 import { CommandSchema } from '../commands.ts';
 import { ADMIN, OPERATOR, PEOPLE, token, user, VIEWER } from '../testing/people.ts';
 import { printer, ShopFixture } from '../testing/shop-fixture.ts';
-import { OWNER } from './permissions.ts';
+import { OWNER, requiresSignIn } from './permissions.ts';
 
 const shop = () => new ShopFixture().do(...PEOPLE);
 
 describe('people', () => {
   it('start with an admin', () => {
     expect(new ShopFixture().refusal(user('Olga', 'operator'))).toMatchObject({ code: 'firstAdmin' });
+  });
+
+  it('are only names until an admin has a password', () => {
+    const name = (text: string) => ({ ...user(text, 'operator'), passwordHash: null });
+    const fixture = new ShopFixture().do(name('Ada'), name('Ben'), name('Cy'), {
+      type: 'user.remove',
+      id: 'U-0003',
+    });
+    expect(requiresSignIn(fixture)).toBe(false);
+    expect(fixture.refusal(name('ada'))).toMatchObject({ code: 'duplicateName' });
+    expect(fixture.refusal({ type: 'user.setCredentials', id: 'U-0002', pinHash: 'x' })).toMatchObject({
+      code: 'firstAdmin',
+    });
+
+    fixture.do(user('Ada', 'admin'), { type: 'user.edit', id: 'U-0002', role: 'admin' });
+    expect(requiresSignIn(fixture)).toBe(true);
+    expect([...fixture.users.keys()]).toEqual(['U-0001', 'U-0002']);
+    expect(fixture.refusal(name('Cy'))).toMatchObject({ code: 'noCredential' });
+    // Ben is an admin too, but could not sign in.
+    expect(fixture.refusal({ type: 'user.remove', id: 'U-0001' })).toMatchObject({ code: 'lastAdmin' });
   });
 
   it('keep at least one admin', () => {

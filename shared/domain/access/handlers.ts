@@ -6,7 +6,7 @@ import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byId, Id, sameText } from '../text.ts';
 import { logAccessEvent } from './actor.ts';
-import { can, OWNER, principalId } from './permissions.ts';
+import { can, canSignIn, OWNER, principalId } from './permissions.ts';
 import { credentialFields, Hash, tokenFields, type User, userFields } from './schema.ts';
 
 const UserHashes = z.object({ passwordHash: Hash.nullable(), pinHash: Hash.nullable() });
@@ -15,13 +15,16 @@ const noUser = (id: Id) => refuse({ code: 'notFound', params: { kind: 'user', id
 const duplicateName = (name: string) => refuse({ code: 'duplicateName', params: { name } });
 const lastAdmin = ({ name }: User) => refuse({ code: 'lastAdmin', params: { name } });
 
-const isNameTaken = (draft: Draft, name: string, except?: Id) =>
-  [...draft.all('users')].some((user) => user.id !== except && sameText(user.name, name));
+const named = (draft: Draft, name: string) =>
+  [...draft.all('users')].find((user) => sameText(user.name, name));
 
+/** Sign-in is on exactly while an admin can sign in. */
 const hasAdmin = (draft: Draft, except?: Id) =>
-  [...draft.all('users')].some((user) => user.id !== except && user.role === 'admin');
+  [...draft.all('users')].some((user) => user.id !== except && user.role === 'admin' && canSignIn(user));
 
-/** Writes a person along with the given hashes. Refuses to leave them without a way to sign in. */
+const isLastAdmin = (draft: Draft, id: Id) => hasAdmin(draft) && !hasAdmin(draft, id);
+
+/** Writes a person along with the given hashes. Once sign-in is on, refuses to leave them without a way in. */
 function putUser(draft: Draft, user: User, hashes: Partial<z.output<typeof UserHashes>>): CommandResult {
   const { id } = user;
   const credential = newRecord(credentialFields, {
@@ -31,7 +34,10 @@ function putUser(draft: Draft, user: User, hashes: Partial<z.output<typeof UserH
   });
   const hasPassword = credential.passwordHash !== null;
   const hasPin = credential.pinHash !== null;
-  if (!hasPassword && !hasPin) return refuse({ code: 'noCredential', params: { name: user.name } });
+  const signsIn = canSignIn({ hasPassword, hasPin });
+  if (!signsIn && hasAdmin(draft)) return refuse({ code: 'noCredential', params: { name: user.name } });
+  if (signsIn && user.role !== 'admin' && !hasAdmin(draft))
+    return refuse({ code: 'firstAdmin', params: NO_PARAMS });
   const passwordVersion = user.passwordVersion + (hashes.passwordHash === undefined ? 0 : 1);
   draft.put('credentials', credential);
   draft.put('users', { ...user, hasPassword, hasPin, passwordVersion });
@@ -43,19 +49,17 @@ function removeWithCredential(draft: Draft, table: 'users' | 'tokens', id: Id): 
   draft.remove('credentials', id);
 }
 
+/** Given a password or PIN, someone who was only a name keeps their record. */
 export const createUser = command(
   { permission: 'access.manage' },
   createSchema(userFields).omit({ id: true }).extend(UserHashes.shape),
   (draft, { passwordHash, pinHash, ...inputs }, meta) => {
     const { name, role } = inputs;
-    if (role !== 'admin' && !hasAdmin(draft)) return refuse({ code: 'firstAdmin', params: NO_PARAMS });
-    if (isNameTaken(draft, name)) return duplicateName(name);
+    const known = named(draft, name);
+    if (known && (canSignIn(known) || (passwordHash ?? pinHash) === null)) return duplicateName(name);
     logAccessEvent(draft, meta, 'user.create', name, role);
-    return putUser(
-      draft,
-      newRecord(userFields, { ...inputs, id: draft.newId('users'), createdAt: meta.at }),
-      { passwordHash, pinHash },
-    );
+    const user = known ?? newRecord(userFields, { ...inputs, id: draft.newId('users'), createdAt: meta.at });
+    return putUser(draft, { ...user, ...inputs }, { passwordHash, pinHash });
   },
 );
 
@@ -66,8 +70,8 @@ export const editUser = command(
     const user = draft.get('users', id);
     if (user === undefined) return noUser(id);
     const { name = user.name, role = user.role } = fields;
-    if (isNameTaken(draft, name, id)) return duplicateName(name);
-    if (role !== 'admin' && !hasAdmin(draft, id)) return lastAdmin(user);
+    if ((named(draft, name)?.id ?? id) !== id) return duplicateName(name);
+    if (role !== 'admin' && isLastAdmin(draft, id)) return lastAdmin(user);
     if (name !== user.name) logAccessEvent(draft, meta, 'user.rename', `${user.name} → ${name}`);
     if (role !== user.role) logAccessEvent(draft, meta, 'user.setRole', name, role);
     draft.put('users', { ...user, ...omitUndefined(fields) });
@@ -94,7 +98,7 @@ export const setCredentials = command(
 export const removeUser = command({ permission: 'access.manage' }, ById, (draft, { id }, meta) => {
   const user = draft.get('users', id);
   if (user === undefined) return noUser(id);
-  if (!hasAdmin(draft, id)) return lastAdmin(user);
+  if (isLastAdmin(draft, id)) return lastAdmin(user);
   removeWithCredential(draft, 'users', id);
   logAccessEvent(draft, meta, 'user.remove', user.name);
   return accept(id);

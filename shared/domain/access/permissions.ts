@@ -96,7 +96,12 @@ export type AccessTables = Readonly<{
   settings: ReadonlyMap<Id, Settings>;
 }>;
 
-export const hasPeople = (shop: Pick<AccessTables, 'users'>): boolean => shop.users.size > 0;
+export const canSignIn = ({ hasPassword, hasPin }: Pick<User, 'hasPassword' | 'hasPin'>): boolean =>
+  hasPassword || hasPin;
+
+/** Sign-in is on from the first password or PIN. Until then, people are only names. */
+export const requiresSignIn = (shop: Pick<AccessTables, 'users'>): boolean =>
+  [...shop.users.values()].some(canSignIn);
 
 /** Null for a removed person, a revoked token and the v1 client. */
 export function scopeOf(shop: AccessTables, principal: Principal): Scope | null {

@@ -7,6 +7,9 @@ export const account: Translation<typeof english> = {
   save: 'Speichern',
   owner: 'Admin',
   signedInAs: 'Angemeldet als {{name}}',
+  workingAs: 'Hier arbeitet {{name}}',
+  who: 'Wer arbeitet hier?',
+  nobody: 'Niemand',
   signOut: 'Abmelden',
   lock: 'Sperren oder Person wechseln',
   notSignedOut: 'Die Anmeldung besteht weiter, weil der Arbeitsplatz nicht antwortet.',
@@ -30,7 +33,7 @@ export const account: Translation<typeof english> = {
       link: '<code>printraft open</code> ausführen (im Projektordner: <code>npm run printraft -- open</code>), um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Arbeitsplätze, <code>--http {{host}}</code> anhängen.',
       pair: 'Am Arbeitsplatz die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
       reset:
-        'Ein Admin kann beides in den Einstellungen unter „Personen und Rollen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
+        'Ein Admin kann beides in den Einstellungen unter „Personen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
     },
   },
   password: {
@@ -85,29 +88,28 @@ export const account: Translation<typeof english> = {
   roleHints: {
     admin: 'Darf alles, auch Personen, Tokens und Arbeitsplätze verwalten.',
     operator: 'Bedient die Drucker und verwaltet alle Aufträge, Filamente und Dateien.',
-    submitter: 'Fügt Dateien und Aufträge hinzu und darf eigene Aufträge ändern oder abbrechen.',
+    submitter: 'Sieht nur eine Seite, um Drucke einzureichen und die eigenen zu verfolgen.',
     viewer: 'Sieht die Werkstatt, kann aber nichts ändern.',
   },
   people: {
-    title: 'Personen und Rollen',
     self: '{{name}} (angemeldet)',
     edit: '{{name}} bearbeiten',
+    noAccess: 'Braucht zum Anmelden ein Passwort oder eine PIN',
     off: {
-      name: 'Die App öffnet sich ohne Anmeldung',
-      description:
-        'In einer gemeinsamen Werkstatt kann jede Person eine Rolle und ein Passwort oder eine PIN erhalten.',
-      action: 'Personen einrichten',
+      name: 'Wer hier arbeitet',
+      description: 'Alle wählen in der Seitenleiste ihren Namen, damit der Verlauf zeigt, wer was getan hat.',
     },
-    on: {
-      name: 'Alle melden sich an',
-      description: 'Die Rolle bestimmt, was eine Person darf.',
-      action: 'Person hinzufügen',
+    on: { name: 'Alle melden sich an', description: 'Die Rolle bestimmt, was eine Person darf.' },
+    signIn: {
+      name: 'Die Anmeldung ist aus',
+      description:
+        'Mit Anmeldung erhält jede Person eine Rolle, etwa damit eine Schulklasse nur Drucke einreichen kann.',
     },
     first: {
-      title: 'Ersten Admin anlegen',
+      title: 'Anmeldung einschalten',
       description:
-        'Zuerst das eigene Konto anlegen. Dieses Fenster bleibt angemeldet. An anderen Arbeitsplätzen wird die App gesperrt, bis sich jemand anmeldet.',
-      submit: 'Admin anlegen',
+        'Zuerst sich selbst als Admin eintragen. An anderen Arbeitsplätzen wird die App gesperrt, bis sich jemand anmeldet.',
+      submit: 'Anmeldung einschalten',
     },
     add: {
       title: 'Neue Person',

@@ -50,6 +50,7 @@ import { settings } from './settings.ts';
 import { shell } from './shell.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
+import { submitter } from './submitter.ts';
 import { tasks } from './tasks.ts';
 import { today } from './today.ts';
 import { units } from './units.ts';
@@ -108,6 +109,7 @@ export const de = {
   shell,
   shop,
   errors,
+  submitter,
   tasks,
   today,
   units,

@@ -23,7 +23,6 @@ export const jobs: Translation<typeof english> = {
     blocked: { name: 'Blockiert', empty: 'Kein Auftrag ist blockiert.' },
     held: { name: 'Angehalten', empty: 'Kein Auftrag ist angehalten.' },
     unapproved: { name: 'Freizugeben', empty: 'Kein Auftrag wartet auf Freigabe.' },
-    mine: { name: 'Meine Aufträge', empty: 'Keine neueren eigenen Aufträge.' },
   },
   filter: {
     title: 'Filtern',

@@ -135,7 +135,7 @@ export const refusals: Translation<typeof english> = {
   lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',
   forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',
-  firstAdmin: 'Die erste Person muss Admin sein.',
+  firstAdmin: 'Die erste Person mit Passwort oder PIN muss Admin sein.',
   lastAdmin: 'Nur {{name}} ist Admin: erst eine andere Person zum Admin machen.',
   noCredential: '{{name}} braucht zum Anmelden ein Passwort oder eine PIN.',
   shopKeyMissing:

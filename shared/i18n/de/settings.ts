@@ -47,14 +47,6 @@ export const settings: Translation<typeof english> = {
     en: 'English',
     de: 'Deutsch',
   },
-  people: {
-    title: 'Personen',
-    description: 'Namen, die an diesem Computer benutzt wurden; im Verlauf bleiben sie stehen.',
-    nobody: 'Noch keine Personen. Über „Person wählen“ lässt sich ein Name hinzufügen.',
-    picked: 'arbeitet gerade hier',
-    remove: '{{name}} entfernen',
-    removed: '{{name}} wird hier nicht mehr angeboten.',
-  },
   notices: {
     title: 'Mitteilungen',
     description: 'Erscheinen, wenn PrintRaft im Hintergrund läuft.',

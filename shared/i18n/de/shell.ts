@@ -45,16 +45,6 @@ export const shell: Translation<typeof english> = {
     approve: 'Zulassen',
     decline: 'Ablehnen',
   },
-  operator: {
-    label: 'Person: {{name}}',
-    title: 'Wer an diesem Computer arbeitet',
-    ask: 'Person wählen',
-    nobody: 'Niemand',
-    another: 'Anderer Name …',
-    description: 'Der Name bleibt auf diesem Computer und steht neben allem, was von hier aus getan wird.',
-    name: 'Name',
-    use: 'Namen verwenden',
-  },
   theme: {
     label: 'Darstellung',
     title: 'Darstellung: {{name}}',

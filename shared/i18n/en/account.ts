@@ -5,6 +5,9 @@ export const account = {
   save: 'Save',
   owner: 'Admin',
   signedInAs: 'Signed in as {{name}}',
+  workingAs: 'Working as {{name}}',
+  who: 'Who are you?',
+  nobody: 'Nobody',
   signOut: 'Sign out',
   lock: 'Lock or switch user',
   notSignedOut: 'You are still signed in, because the workstation is not responding.',
@@ -76,28 +79,27 @@ export const account = {
   roleHints: {
     admin: 'Can do everything, including managing people, tokens and workstations.',
     operator: 'Runs the printers and manages all jobs, filament and files.',
-    submitter: 'Adds files and jobs, and edits or cancels their own jobs.',
+    submitter: 'Gets one page, to send prints and see when their own are ready.',
     viewer: 'Sees the shop, but cannot change anything.',
   },
   people: {
-    title: 'People',
     self: '{{name}} (you)',
     edit: 'Edit {{name}}',
+    noAccess: 'Needs a password or PIN to sign in',
     off: {
-      name: 'The app opens without signing in',
-      description: 'If you share the shop, give each person a role and a password or PIN.',
-      action: 'Set up people',
+      name: 'Who works here',
+      description: 'Everyone picks their name in the sidebar, so that Activity shows who did what.',
     },
-    on: {
-      name: 'Everyone signs in',
-      description: 'A person’s role decides what they can do.',
-      action: 'Add person',
+    on: { name: 'Everyone signs in', description: 'A person’s role decides what they can do.' },
+    signIn: {
+      name: 'Sign-in is off',
+      description: 'Turn it on to give each person a role, for example so that pupils can only send prints.',
     },
     first: {
-      title: 'Create the first admin',
+      title: 'Turn on sign-in',
       description:
-        'Start with yourself. You stay signed in here. On other workstations, the app locks until someone signs in.',
-      submit: 'Create admin',
+        'Start with yourself, as the first admin. On other workstations, the app locks until someone signs in.',
+      submit: 'Turn on sign-in',
     },
     add: {
       title: 'Add a person',

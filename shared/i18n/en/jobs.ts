@@ -15,7 +15,6 @@ export const jobs = {
     blocked: { name: 'Blocked', empty: 'No job is blocked.' },
     held: { name: 'On hold', empty: 'No job is on hold.' },
     unapproved: { name: 'Awaiting approval', empty: 'No jobs are awaiting approval.' },
-    mine: { name: 'My jobs', empty: 'You have no recent jobs.' },
   },
   filter: {
     title: 'Filter',

@@ -120,7 +120,7 @@ export const refusals = {
   lastCopies: 'Too few other workstations have a copy of {{name}}.',
   forbidden: 'Your role does not allow you to {{action}}. This needs the permission {{permission}}.',
   duplicateName: 'There is already a person named {{name}}.',
-  firstAdmin: 'The first person must be an admin.',
+  firstAdmin: 'The first person with a password or PIN must be an admin.',
   lastAdmin: '{{name}} is the only admin. Make someone else an admin first.',
   noCredential: '{{name}} needs a password or a PIN to sign in.',
   shopKeyMissing:

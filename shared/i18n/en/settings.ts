@@ -46,14 +46,6 @@ export const settings = {
     en: 'English',
     de: 'Deutsch',
   },
-  people: {
-    title: 'Operators',
-    description: 'Names used on this computer. Removing a name does not change past activity.',
-    nobody: 'No operators yet. Choose “Select operator” to add your name.',
-    picked: 'current operator',
-    remove: 'Remove {{name}}',
-    removed: '{{name}} was removed from the list.',
-  },
   notices: {
     title: 'Notifications',
     description: 'Shown when PrintRaft is in the background.',

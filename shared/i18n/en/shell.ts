@@ -1,4 +1,4 @@
-/** The app shell: banners, toasts and the operator picker. */
+/** The app shell: navigation, banners and toasts. */
 export const shell = {
   /** Screen reader announcements of changes made on other workstations. */
   printUpdates: {
@@ -44,16 +44,6 @@ export const shell = {
     digits: 'Verification code {{digits}}',
     approve: 'Approve',
     decline: 'Decline',
-  },
-  operator: {
-    label: 'Operator: {{name}}',
-    title: 'Operator on this computer',
-    ask: 'Select operator',
-    nobody: 'No operator',
-    another: 'Add a name…',
-    description: 'Your name is saved on this computer and shown next to the changes you make.',
-    name: 'Name',
-    use: 'Use this name',
   },
   theme: {
     label: 'Theme',

@@ -92,7 +92,7 @@ export const DECLINE_JOB: Scene = {
 
 export const ACCESS: readonly Scene[] = [
   { name: 'access-sign-in-link', stage: 'busy', screen: 'printers', act: signOut },
-  { name: 'access-first-admin', stage: 'busy', screen: 'settings/people', act: press('Set up people') },
+  { name: 'access-first-admin', stage: 'busy', screen: 'settings/people', act: press('Turn on sign-in') },
   {
     name: 'access-no-auth',
     stage: 'busy',

@@ -195,15 +195,6 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
       await item('Import…').click();
     },
   },
-  'operator.add': {
-    name: 'dialog-operator',
-    stage: 'busy',
-    screen: 'printers',
-    async act({ press, item }) {
-      await press('Select operator');
-      await item('Add a name…').click();
-    },
-  },
   'shop.invite': {
     name: 'dialog-invite',
     stage: 'busy',

@@ -1,8 +1,6 @@
 import { FileUp } from 'lucide-react';
-import { findPart } from '#shared/domain/parts/plates.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useUploadFolder } from '../folders.tsx';
-import { useLibrary, useMayChange } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
@@ -39,9 +37,6 @@ export function PickFilesButton({
 }: Readonly<{ target: Extract<UploadTarget, string | { part: string }>; label?: string }>) {
   const { t } = useTranslator();
   const pickFiles = usePickFiles();
-  const library = useLibrary();
-  const parts = typeof target === 'string' ? [] : [findPart(library, target.part)];
-  if (!useMayChange(...parts)) return null;
   return (
     <Allowed needs="files.upload">
       <button

@@ -5,7 +5,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
 import { useUploadFolder } from '../folders.tsx';
-import { useMayChange, useShownPart } from '../parts.ts';
+import { useShownPart } from '../parts.ts';
 import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
@@ -18,13 +18,12 @@ const ORDER_ZONE = ' order';
 function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
   const form = useUiStore(({ dialog }) => dialog?.form);
   const screen = useScreen();
-  const allows = useAllows();
   if (form === 'order.create' || form === 'order.edit') return 'order';
   if (form === 'product.create' || form === 'product.edit') return 'product';
   // Jobs must not appear unnoticed behind a dialog.
   if (form !== undefined || screen === 'files') return 'library';
-  if (screen === 'products') return allows('product.create') ? 'product' : 'library';
-  return screen === 'orders' && allows('order.create') ? 'order' : 'queue';
+  if (screen === 'products') return 'product';
+  return screen === 'orders' ? 'order' : 'queue';
 }
 
 /** An order or a product stands for its open form, or else a new one. */
@@ -47,7 +46,7 @@ export function WindowDrop() {
   const usual = useDropTarget();
   const canUpload = allows('files.upload');
   const shown = useShownPart();
-  const part = useMayChange(shown) && form === undefined ? shown : undefined;
+  const part = form === undefined ? shown : undefined;
   const targetIn = (zone: string | null) => {
     if (zone === ORDER_ZONE) return 'order';
     if (part !== undefined) return { part: part.id };
@@ -63,8 +62,7 @@ export function WindowDrop() {
     const target = targetIn(zone);
     if (sliced.length > 0) void addFiles(uploader, sliced, toUploadTarget(target), folder);
     const tables = files.filter(isImportable);
-    const opened =
-      useUiStore.getState().dialog === null && allows('data.import') ? tables.shift() : undefined;
+    const opened = useUiStore.getState().dialog === null ? tables.shift() : undefined;
     if (opened !== undefined) openImport(opened);
     if (tables.length === 0) return;
     const names = tables.map(({ name }) => name).join(', ');
@@ -72,7 +70,7 @@ export function WindowDrop() {
   });
   if (over === undefined || !canUpload) return null;
   const target = targetIn(over.zone);
-  const offersOrder = over.isSeveral && usual !== 'order' && form === undefined && allows('order.create');
+  const offersOrder = over.isSeveral && usual !== 'order' && form === undefined;
   return (
     <div className="drop-hint" data-target={usual} aria-hidden>
       <div>

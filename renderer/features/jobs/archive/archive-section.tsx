@@ -58,7 +58,7 @@ export function FinishedJobActions({ job }: Readonly<{ job: Job }>) {
           </button>
         </Allowed>
       )}
-      <Allowed needs="job.repeat" job={job}>
+      <Allowed needs="job.repeat">
         <button
           type="button"
           className="button quiet"

@@ -6,7 +6,6 @@ import { DeadlineField, SelectField, SuggestField, TextField } from '../../../co
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import { CustomerField } from '../../orders/customer-field.tsx';
 import { PrinterOptions } from './record-options.tsx';
-import { useAllows } from '../../../store/access/auth-store.ts';
 
 const MORE_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', 'heightMm'];
 
@@ -85,8 +84,7 @@ export function OrderFields({ priority, children }: Readonly<{ priority: number;
 export function PriorityField({ priority }: Readonly<{ priority: number }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const canRaise = useAllows()('jobs.manage');
-  const priorities = priorityOptions(priority).filter((option) => canRaise || option <= priority);
+  const priorities = priorityOptions(priority);
   return (
     <SelectField name="priority" label={t('forms.fields.priority')} width={2}>
       {priorities.map((option) => (

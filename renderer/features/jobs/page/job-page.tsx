@@ -210,7 +210,7 @@ function Waits({ job }: JobProps) {
               {t('jobs.page.openPrinter', { printer: obstacle.printer })}
             </a>
           )}
-          <Allowed needs={job.running > 0 ? 'jobs.manage' : 'job.edit'} job={job}>
+          <Allowed needs="job.edit">
             <button
               type="button"
               className="button"

@@ -1,0 +1,116 @@
+import { FileUp } from 'lucide-react';
+import { useEffect } from 'react';
+import type { Job } from '#shared/domain/model.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import { BusyButton } from '../../components/busy-button.tsx';
+import { ErrorAlert } from '../../components/error-alert.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { StatusBadge } from '../../components/status-badge.tsx';
+import { useNow } from '../../components/time.tsx';
+import { useHealthSummary } from '../../components/use-health-summary.ts';
+import { useWindowDrop } from '../../components/use-window-drop.ts';
+import { formatJobProgress } from '../../lib/format-job.ts';
+import { LanguageMenu } from '../../shell/language-menu.tsx';
+import { useClients } from '../../store/clients.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { selectHasRecords, useReplica, useShopName, useTable } from '../../store/replica/replica-store.ts';
+import { PersonMenu } from '../access/person-menu.tsx';
+import { useOutlook } from '../dispatch/plan-store.ts';
+import { PartThumbnail } from '../files/thumbnail.tsx';
+import { usePickFiles } from '../files/uploads/file-picker.tsx';
+import { addFiles } from '../files/uploads/upload-context.ts';
+import { ownJobs, stageOf } from './own-jobs.ts';
+
+/** All that a submitter sees, at any address: a way to send a print, and their own jobs. */
+export function SubmitterPage({ person }: Readonly<{ person: string }>) {
+  const { t } = useTranslator();
+  const shop = useShopName() || 'PrintRaft';
+  const { request } = useDesktopRequest();
+  const { uploader } = useClients();
+  const pickFiles = usePickFiles();
+  const over = useWindowDrop(true, (files) => void addFiles(uploader, files, 'queue', ''));
+  const { urgent } = useHealthSummary();
+  const loaded = useReplica(selectHasRecords);
+  const jobs = ownJobs(useTable('jobs'), person);
+  useEffect(() => {
+    document.title = shop;
+  }, [shop]);
+  return (
+    <main className="submitter" tabIndex={-1}>
+      <header>
+        <h1>{shop}</h1>
+        <LanguageMenu request={request} />
+        <PersonMenu />
+      </header>
+      <ErrorAlert message={urgent ? t('submitter.unavailable') : null} />
+      <div className="submitter-send" data-over={over !== undefined}>
+        <button type="button" className="button primary" onClick={() => pickFiles('queue')}>
+          <FileUp size={18} />
+          {t('submitter.send')}
+        </button>
+        <p className="muted">{t('submitter.hint')}</p>
+      </div>
+      <InlineNotice scope="page" />
+      <h2 className="section-title">{t('submitter.jobs')}</h2>
+      {jobs.length === 0 ? (
+        <p className="muted">{t(loaded ? 'submitter.none' : 'shell.loading')}</p>
+      ) : (
+        <ul className="card" aria-label={t('submitter.jobs')}>
+          {jobs.map((job) => (
+            <OwnJob key={job.id} job={job} />
+          ))}
+        </ul>
+      )}
+    </main>
+  );
+}
+
+const BADGES = {
+  pending: 'starting',
+  held: 'paused',
+  queued: 'Queued',
+  printing: 'Running',
+  ready: 'Done',
+  declined: 'failed',
+  cancelled: 'Cancelled',
+} as const;
+
+function OwnJob({ job }: Readonly<{ job: Job }>) {
+  const translator = useTranslator();
+  const { t, upcoming, dateAndTime } = translator;
+  const run = useRunCommand();
+  const now = useNow();
+  const { id, name, completedAt } = job;
+  const busy = usePendingCommands((pending) => pendingFor(pending, 'job', id) !== undefined);
+  const finishAt = useOutlook(id)?.finishAt ?? null;
+  const stage = stageOf(job);
+  const expected =
+    finishAt === null ? t('submitter.noTime') : t('submitter.readyAt', { time: upcoming(finishAt, now) });
+  const when = completedAt === null ? expected : dateAndTime(completedAt);
+  return (
+    <li aria-label={name}>
+      <PartThumbnail part={job.part} />
+      <div>
+        <h3>{name}</h3>
+        <p role="status">
+          <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
+        </p>
+        <p className="muted">{job.declineReason || joinFacts(when, formatJobProgress(translator, job))}</p>
+      </div>
+      {/* Only an operator may stop a printer. */}
+      {completedAt === null && stage !== 'printing' && (
+        <BusyButton busy={busy} onClick={() => run({ type: 'job.cancel', id }, 'page')}>
+          {t('submitter.withdraw')}
+        </BusyButton>
+      )}
+      {stage === 'cancelled' && (
+        <BusyButton busy={busy} onClick={() => run({ type: 'job.repeat', job: id }, 'page')}>
+          {t('submitter.sendAgain')}
+        </BusyButton>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,24 @@
+import type { Translation } from '../language.ts';
+import type { submitter as english } from '../en/submitter.ts';
+
+export const submitter: Translation<typeof english> = {
+  send: 'Druck einreichen',
+  hint: 'Die Datei aus dem Slicer wählen oder hier ablegen.',
+  unavailable:
+    'Die Werkstatt nimmt gerade keine Drucke an, und diese Liste ist vielleicht veraltet. Bitte später noch einmal versuchen.',
+  jobs: 'Meine Drucke',
+  none: 'Eingereichte Drucke erscheinen hier, mit der Zeit, zu der sie fertig sind.',
+  stages: {
+    pending: 'Wartet auf Freigabe',
+    held: 'Zurückgestellt',
+    queued: 'In der Warteschlange',
+    printing: 'Wird gedruckt',
+    ready: 'Abholbereit',
+    declined: 'Abgelehnt',
+    cancelled: 'Abgebrochen',
+  },
+  readyAt: 'Voraussichtlich fertig: {{time}}',
+  noTime: 'Zeit noch unbekannt',
+  withdraw: 'Zurückziehen',
+  sendAgain: 'Erneut einreichen',
+};

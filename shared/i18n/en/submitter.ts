@@ -1,0 +1,21 @@
+/** The submitter's page. */
+export const submitter = {
+  send: 'Send a print',
+  hint: 'Choose the file that your slicer saved, or drop it here.',
+  unavailable: 'The shop cannot take prints right now, and this list may be out of date. Try again later.',
+  jobs: 'Your prints',
+  none: 'What you send appears here, with the time when it will be ready.',
+  stages: {
+    pending: 'Waiting for approval',
+    held: 'On hold',
+    queued: 'Queued',
+    printing: 'Printing',
+    ready: 'Ready to collect',
+    declined: 'Declined',
+    cancelled: 'Cancelled',
+  },
+  readyAt: 'Expected: {{time}}',
+  noTime: 'No time known yet',
+  withdraw: 'Withdraw',
+  sendAgain: 'Send again',
+} as const;
