@@ -36,7 +36,8 @@ import { runCommand } from './store/commands/run-command.ts';
 import { createDesktopLibraryClient, httpLibraryClient } from './features/files/library-client.ts';
 import { createUploader } from './features/files/uploads/uploader.ts';
 import { createAccessClient, withBrowserSignIn } from './store/access/access-client.ts';
-import { acceptSession, getOperator } from './store/access/auth-store.ts';
+import { allowsFor } from '#shared/contract/requirements.ts';
+import { acceptSession, getOperator, useAuth } from './store/access/auth-store.ts';
 import { createPrinterClient } from './store/live/printer-client.ts';
 import { createRequestClient } from './store/request-client.ts';
 import { createBackupClient } from './features/backups/backup-client.ts';
@@ -95,6 +96,7 @@ const library = bridge === null ? httpLibraryClient : createDesktopLibraryClient
 const uploader = createUploader({
   upload: (file, options) => library.upload(file, { ...options, operator: getOperator() || undefined }),
   replica: useReplica,
+  mayEditPrinters: () => allowsFor(useAuth.getState().session?.identity ?? null)('printer.edit'),
   async run(command) {
     const { translator } = useLanguage.getState();
     const deps = { commandClient, translator, unconfirmedStorage: unconfirmedCommands };

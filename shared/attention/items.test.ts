@@ -229,8 +229,10 @@ describe('the queue', () => {
     expect(ids(shop)).toEqual(['unfit', 'stock']);
   });
 
-  it('asks for staffed hours once, and only those who can set them', () => {
+  it('asks for staffed hours once a job is due, and only those who can set them', () => {
     const shop = new ShopFixture().do(printer('P1'), spool('S1'));
+    expect(ids(shop)).toEqual([]);
+    shop.do(job('J', { dueAt: Date.UTC(2100, 0) }), { type: 'printer.maintain', id: 'P1', on: true });
     expect(ids(shop)).toEqual(['staffedHours']);
     expect(ids(shop, {}, { allows: (one) => ROLE_PERMISSIONS.operator.includes(one) })).toEqual([]);
     expect(ids(shop.do({ type: 'settings.edit', quietHours: [] }))).toEqual(['staffedHours']);

@@ -65,7 +65,8 @@ function settingsItems(shop: Shop): AttentionItem[] {
   if (!printerControl && [...shop.printers.values()].some(({ connection }) => connection !== null))
     items.push({ ...about('controlOff', 'notice', SHOP), action: 'enableControl' });
   if (dispatchPaused) items.push({ ...about('dispatchPaused', 'task', SHOP), action: 'resumeDispatch' });
-  if (!staffedHoursSet && staffedHours.length === 0)
-    items.push({ ...about('staffedHours', hasDueJobs(shop) ? 'task' : 'notice', SHOP), action: 'setHours' });
+  // The hours matter only once a finish time is promised to someone.
+  if (!staffedHoursSet && staffedHours.length === 0 && hasDueJobs(shop))
+    items.push({ ...about('staffedHours', 'task', SHOP), action: 'setHours' });
   return items;
 }

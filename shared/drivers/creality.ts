@@ -14,7 +14,6 @@ export const CREALITY_START_OPTIONS = {
 
 export const creality: Manifest = {
   name: 'Creality K1, K2, Hi',
-  brand: 'Creality',
   otherNames: ['Creality Ender-3 V3, V3 KE'],
   address: {
     // Slicers show the printer's address with `http://`.

@@ -18,7 +18,6 @@ export const ELEGOO_MQTT_START_OPTIONS = {
 
 export const elegooMqtt: Manifest = {
   name: 'Elegoo Centauri Carbon 2',
-  brand: 'Elegoo',
   address: {
     schemes: { mqtt: 1883 },
     portParameters: ['http', 'camera', 'discovery'],

@@ -20,7 +20,6 @@ export const SDCP_START_OPTIONS = {
 
 export const elegooSdcp: Manifest = {
   name: 'Elegoo Centauri Carbon',
-  brand: 'Elegoo',
   address: {
     // People paste the address of the printer's web page.
     schemes: { ws: 3030, http: 80 },

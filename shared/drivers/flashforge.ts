@@ -10,7 +10,6 @@ export const FLASHFORGE_START_OPTIONS = {
 
 export const flashforge: Manifest = {
   name: 'FlashForge Adventurer 5M, AD5X',
-  brand: 'FlashForge',
   address: { schemes: { http: FLASHFORGE_PORT }, portParameters: ['discovery'], example: '192.168.1.50' },
   fields: {
     secret: {

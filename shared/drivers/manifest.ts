@@ -30,8 +30,6 @@ export type Capability =
 export type Manifest = Readonly<{
   /** The brand or protocol. It is not translated. */
   name: string;
-  /** Where a list of brands is wanted, if `name` says more than that. */
-  brand?: string;
   /** Printers that use this driver, but that nobody would look for under `name`. The form lists them too. */
   otherNames?: readonly string[];
   address: AddressSyntax & Readonly<{ example: string }>;
@@ -41,6 +39,8 @@ export type Manifest = Readonly<{
     secret?: Readonly<{
       label: 'apiKey' | 'password' | 'accessCode';
       help: Readonly<Record<Language, string>>;
+      /** Most printers have none, so Add printer asks for it only if the printer does. */
+      isRare?: true;
     }>;
     /** An optional serial number, which is pinned as the printer's identity. */
     serial?: true;

@@ -23,5 +23,5 @@ export const MANIFESTS = {
 export type DriverKind = keyof typeof MANIFESTS;
 export const DRIVER_KINDS = Object.keys(MANIFESTS) as readonly DriverKind[];
 
-/** What the connection form starts with, and what `printraft simulate-printer` runs by default. */
+/** What `printraft simulate-printer` runs by default. */
 export const DEFAULT_KIND: DriverKind = 'moonraker';

@@ -3,7 +3,6 @@ import type { Manifest } from './manifest.ts';
 
 export const moonraker: Manifest = {
   name: 'Klipper (Moonraker)',
-  brand: 'Klipper',
   otherNames: [
     'Creality, rooted',
     'Elegoo Neptune 4',
@@ -17,6 +16,7 @@ export const moonraker: Manifest = {
   fields: {
     secret: {
       label: 'apiKey',
+      isRare: true,
       help: {
         en: 'Usually not needed. If Moonraker requires a key, Fluidd shows it under Settings > Authentication.',
         de: 'Meist nicht nötig. Verlangt Moonraker einen Schlüssel, steht er in Fluidd unter Einstellungen > Authentifizierung.',

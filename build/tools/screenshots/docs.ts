@@ -127,8 +127,9 @@ async function captureJoin(page: Page, shop: ShopWithHistory, path: string): Pro
   try {
     await signInAsOwner(page.context(), joiner.urls[0] ?? '');
     await page.goto(joiner.urls[0] ?? '');
-    await page.getByLabel('Workstation name').fill('Store');
-    await page.getByLabel('Workstation address').fill(`127.0.0.1:${shop.peerPort}`);
+    await page.getByRole('button', { name: 'Join one' }).click();
+    await page.getByLabel('This computer’s name').fill('Store');
+    await page.getByLabel('Address of one of its computers').fill(`127.0.0.1:${shop.peerPort}`);
     await page.getByRole('button', { name: 'Connect' }).click();
     await page.locator('.onboarding-digits').waitFor();
     return await save(page, path);

@@ -82,9 +82,9 @@ export function addSimulatePrinterCommand(
         print(
           { addresses, secret },
           `A simulated printer is running. Add it in PrintRaft with:
-  Connection type  ${MANIFESTS[kind].name}
-  Address          ${addresses.join(' or ') || running.url}
-  Key              ${secret || 'none'}
+  Brand    ${MANIFESTS[kind].name}
+  Address  ${addresses.join(' or ') || running.url}
+  Key      ${secret || 'none'}
 To make it fail, or to put it right, type one of these:
 ${ACTIONS_HELP}
 Every print takes ${printSeconds} seconds. Press Ctrl-C to stop.\n`,

@@ -18,7 +18,6 @@ it('lists what needs a person, worst first and in words, even without a majority
   expect(AttentionList.parse((await call(served, 'GET', '/api/v2/attention')).body).items).toMatchObject([
     { id: 'runout/P2', severity: 'trouble', action: 'replaceSpool', title: 'P2: Out of filament' },
     { id: 'start/P1', job: { id: 'J' }, file: 'Würfel 2' },
-    { id: 'staffedHours' },
   ]);
   expect((await call(served, 'GET', '/api/v2/attention?consistency=linearizable')).status).toBe(503);
 });

@@ -38,7 +38,7 @@ describe('renderer crash', () => {
     const solo = await startSolo(await createTempDir());
     const typed = { Manufacturer: 'Prusa', Model: 'MK4S', Note: 'half a thought' };
     const before = await waitForShopUi(solo.app);
-    await fill(await openByButton(before, 'Connect a printer', 'Add printer'), typed);
+    await fill(await openByButton(before, 'Add a printer', 'Add printer'), typed);
     expect(await crashPage(solo)).toMatch(/^app:\/\/printraft\//);
 
     // The open dialog hides everything else from role-based locators.

@@ -27,7 +27,7 @@ export function SignInPage({ people }: Readonly<{ people: People }>) {
   }, [title]);
   return (
     <main className="onboarding sign-in" tabIndex={-1}>
-      <OnboardingHeader title={title} isNew={false} />
+      <OnboardingHeader title={title} />
       {inApp ? <LockScreen people={people} /> : <BrowserSignIn />}
     </main>
   );

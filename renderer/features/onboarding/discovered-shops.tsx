@@ -26,13 +26,11 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
         )}
         <ul className="onboarding-shops">
           {shops.map((shop) => (
-            <li key={shop.clusterId} className="card onboarding-shop">
+            <li key={shop.clusterId} className="onboarding-shop">
               <Store size={22} />
               <div className="card-title">
-                <h3 className="truncate" title={shop.shop}>
-                  {shop.shop}
-                </h3>
-                <p className="muted truncate">{formatWorkstationNames(translator, shop)}</p>
+                <h3>{shop.shop}</h3>
+                <p className="muted">{formatWorkstationNames(translator, shop)}</p>
                 <p className="muted">{formatDiscoverySource(translator, shop)}</p>
               </div>
               <BusyButton

@@ -26,10 +26,10 @@ it.each([
 });
 
 it('shows the workstation count and one address of a discovered shop', () => {
-  expect(formatDiscoverySource(ENGLISH, named('Office'))).toBe('1 workstation found at 10.0.0.1');
-  expect(formatDiscoverySource(ENGLISH, named('Office', 'Pi'))).toBe('2 workstations found, one at 10.0.0.1');
+  expect(formatDiscoverySource(ENGLISH, named('Office'))).toBe('1 computer found at 10.0.0.1');
+  expect(formatDiscoverySource(ENGLISH, named('Office', 'Pi'))).toBe('2 computers found, one at 10.0.0.1');
   expect(formatDiscoverySource(GERMAN, named('Office', 'Pi'))).toBe(
-    '2 Arbeitsplätze gefunden, einer unter 10.0.0.1',
+    '2 Computer gefunden, einer unter 10.0.0.1',
   );
 });
 
@@ -52,16 +52,14 @@ describe('checkAddress', () => {
 });
 
 describe('checkName', () => {
-  it('trims whitespace', () => {
-    expect(checkName(ENGLISH, 'name', ' Büro 2 ')).toEqual({ ok: true, value: 'Büro 2' });
-    expect(checkName(ENGLISH, 'create', 'x'.repeat(80))).toMatchObject({ ok: true });
+  it('trims whitespace, and replaces a blank name', () => {
+    expect(checkName(ENGLISH, ' Büro 2 ', 'PC')).toEqual({ ok: true, value: 'Büro 2' });
+    expect(checkName(ENGLISH, ' ', 'PC')).toEqual({ ok: true, value: 'PC' });
+    expect(checkName(ENGLISH, 'x'.repeat(80), 'PC')).toMatchObject({ ok: true });
   });
 
-  it.each([
-    [' ', 'Shop name must not be empty.'],
-    ['x'.repeat(81), 'Shop name must be at most 80 characters.'],
-    ['a\u202eb', 'Shop name must not contain control characters.'],
-  ])('rejects %j with a message', (text, message) => {
-    expect(checkName(ENGLISH, 'create', text)).toEqual({ ok: false, message });
+  it.each(['x'.repeat(81), 'a\u202eb'])('rejects %j with a message', (text) => {
+    const message = 'Use up to 80 letters, digits or symbols.';
+    expect(checkName(ENGLISH, text, 'PC')).toEqual({ ok: false, message });
   });
 });

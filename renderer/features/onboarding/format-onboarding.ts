@@ -20,7 +20,7 @@ export function formatWorkstationNames(
   return t('onboarding.discovered.more', { names: `${first}, ${second}`, count: names.length - 2 });
 }
 
-/** Returns, for example, `3 workstations found, one at 192.168.1.7`. */
+/** Returns, for example, `3 computers found, one at 192.168.1.7`. */
 export function formatDiscoverySource(
   { t }: Pick<Translator, 't'>,
   { workstations }: Pick<DiscoveredShop, 'workstations'>,
@@ -36,19 +36,16 @@ export type ValidationResult<T> = Readonly<{ ok: true; value: T }> | Readonly<{ 
 
 const MAX_NAME_LENGTH = 80;
 
-/** Validates the name of a workstation or a new shop. */
+/** Validates the name of a workstation or a new shop. A blank one gives `fallback`. */
 export function checkName(
   { t }: Pick<Translator, 't'>,
-  field: 'name' | 'create',
   text: string,
+  fallback: string,
 ): ValidationResult<string> {
-  const name = text.trim();
-  if (name === '') return { ok: false, message: t(`onboarding.${field}.empty`) };
-  if (name.length > MAX_NAME_LENGTH) return { ok: false, message: t(`onboarding.${field}.long`) };
-  const checked = line(MAX_NAME_LENGTH).safeParse(name);
-  return checked.success
-    ? { ok: true, value: checked.data }
-    : { ok: false, message: t(`onboarding.${field}.controls`) };
+  const { data } = line(MAX_NAME_LENGTH).safeParse(text.trim() || fallback);
+  return data === undefined
+    ? { ok: false, message: t('onboarding.name.invalid') }
+    : { ok: true, value: data };
 }
 
 /** Parses a host with an optional port: `192.168.1.7`, `cnc-pc.local:7101`, `[fe80::1]:7100`. */

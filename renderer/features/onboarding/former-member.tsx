@@ -22,7 +22,7 @@ export function FormerMember({ former, membershipAction }: FormerMemberProps) {
     <section className="card onboarding-attempt" aria-label={t('onboarding.former.title')}>
       <div className="onboarding-status">
         <MonitorOff size={22} />
-        <h2 className="truncate">{former.shop}</h2>
+        <h2>{former.shop}</h2>
         <p>{formatMembershipMessage(translator, former)}</p>
         <p className="muted">{t('onboarding.former.shopContinues')}</p>
       </div>

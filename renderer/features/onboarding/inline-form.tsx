@@ -8,6 +8,7 @@ type InlineFormProps<T> = Readonly<{
   placeholder?: string;
   /** Renders a textarea, for pasted text with line breaks. */
   multiline?: boolean;
+  autoFocus?: boolean;
   submit: string;
   icon: ReactNode;
   kind?: 'primary' | 'plain';
@@ -49,6 +50,7 @@ export function InlineForm<T>(props: InlineFormProps<T>) {
           {...(multiline ? { rows: 1 } : { type: 'text' })}
           autoComplete="off"
           spellCheck={false}
+          autoFocus={props.autoFocus}
           placeholder={placeholder}
           value={text}
           aria-invalid={error !== null}

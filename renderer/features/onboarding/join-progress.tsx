@@ -67,7 +67,7 @@ function CompareCodes({ shop, member, digits, confirmed }: Extract<JoinState, { 
   const { t } = useTranslator();
   return (
     <>
-      <h2 className="truncate">{shop}</h2>
+      <h2>{shop}</h2>
       <p
         className="onboarding-digits"
         aria-label={t('onboarding.joining.digits', { digits: digits.split('').join(' ') })}

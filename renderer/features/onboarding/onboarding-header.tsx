@@ -13,14 +13,8 @@ import { useDesktopStore } from '../../store/desktop/desktop-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { AboutRows } from '../settings/about.tsx';
 
-type OnboardingHeaderProps = Readonly<{
-  title: string;
-  /** Whether this workstation has never been in a shop. */
-  isNew: boolean;
-}>;
-
 /** Page title and the settings available before joining a shop. Also handles their app menu items. */
-export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
+export function OnboardingHeader({ title }: Readonly<{ title: string }>) {
   const { t } = useTranslator();
   const { request, problem } = useDesktopRequest();
   const about = useDesktopStore(({ state: desktopState }) => desktopState?.about ?? null);
@@ -36,10 +30,7 @@ export function OnboardingHeader({ title, isNew }: OnboardingHeaderProps) {
     <>
       <header className="onboarding-head">
         <img src="./icon.svg" alt="" width={36} height={36} />
-        <div>
-          <h1>{title}</h1>
-          {isNew && <p className="muted">{t('onboarding.noShop')}</p>}
-        </div>
+        <h1>{title}</h1>
         <div className="onboarding-preferences">
           <LanguageMenu request={request} />
           <ThemeMenu />

@@ -8,9 +8,7 @@ import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts
 import { useMembershipAction } from '../../store/membership/membership-context.ts';
 import { FormerMember } from './former-member.tsx';
 import { OnboardingHeader } from './onboarding-header.tsx';
-import { useOnboardingDraft } from './use-onboarding-draft.ts';
-import { JoinProgress } from './join-progress.tsx';
-import { JoinOptions } from './join-options.tsx';
+import { Welcome } from './welcome.tsx';
 import { KeptRecordsNotice } from '../recovery/rejoin.tsx';
 
 type OnboardingPageProps = Readonly<{ unjoined: UnjoinedState }>;
@@ -22,15 +20,15 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
   const warnings = useReplica(({ health }) => health?.warnings) ?? [];
   const connected = useIsConnected();
   const { message } = useHealthSummary();
-  // The first-run wording would be wrong for a former member.
-  const isNew = unjoined.former === null;
-  const title = t(isNew ? 'onboarding.title' : 'onboarding.former.title');
+  const membershipAction = useMembershipAction();
+  const { former } = unjoined;
+  const title = t(former === null ? 'onboarding.title' : 'onboarding.former.title');
   useEffect(() => {
     document.title = `${title} · PrintRaft`;
   }, [title]);
   return (
     <main className="onboarding" tabIndex={-1}>
-      <OnboardingHeader title={title} isNew={isNew} />
+      <OnboardingHeader title={title} />
       {!connected && (
         <p className="onboarding-message" role="alert">
           <CircleAlert size={16} />
@@ -45,29 +43,12 @@ export function OnboardingPage({ unjoined }: OnboardingPageProps) {
             {`${message} ${help}`}
           </p>
         ))}
-      <Content unjoined={unjoined} />
+      {former === null ? (
+        <Welcome unjoined={unjoined} membershipAction={membershipAction} />
+      ) : (
+        <FormerMember former={former} membershipAction={membershipAction} />
+      )}
       <KeptRecordsNotice />
     </main>
-  );
-}
-
-function Content({ unjoined }: Readonly<{ unjoined: UnjoinedState }>) {
-  const { t } = useTranslator();
-  const membershipAction = useMembershipAction();
-  // Held here so the input survives a failed attempt, which unmounts the fields.
-  const [values, onChange] = useOnboardingDraft();
-  const { former, joining } = unjoined;
-  if (former !== null) return <FormerMember former={former} membershipAction={membershipAction} />;
-  if (joining.phase !== 'idle') return <JoinProgress joining={joining} membershipAction={membershipAction} />;
-  return (
-    <>
-      <p className="onboarding-explanation">{t('onboarding.explained')}</p>
-      <JoinOptions
-        unjoined={unjoined}
-        membershipAction={membershipAction}
-        values={values}
-        onChange={onChange}
-      />
-    </>
   );
 }

@@ -3,29 +3,22 @@ import { useCallback, useState } from 'react';
 import { openDialog, useUiStore } from '../../store/ui-store.ts';
 import { saveDraftFields, withDraftFields } from '../../store/drafts/draft-fields.ts';
 
-/** `name` is null until the user edits the default computer name. */
-export type OnboardingValues = Readonly<{
-  name: string | null;
-  shop: string;
-  invitation: string;
-  address: string;
-}>;
+export type OnboardingValues = Readonly<Record<'name' | 'shop' | 'invitation' | 'address', string>>;
 
 const FORM = { form: 'shop.enter' } as const;
-const INITIAL_VALUES = { shop: '', address: '' };
+const INITIAL_VALUES = { name: '', shop: '', address: '' };
 
 /** Returns the values and a partial setter. */
 export function useOnboardingDraft(): readonly [OnboardingValues, (more: Partial<OnboardingValues>) => void] {
   // An invitation is a secret and is never persisted. The user can paste it again.
   const [invitation, setInvitation] = useState('');
   const saved = useUiStore(({ dialog, draft }) => (dialog?.form === FORM.form ? draft?.values : undefined));
-  const update = useCallback(({ invitation: pasted, name, ...more }: Partial<OnboardingValues>) => {
+  const update = useCallback(({ invitation: pasted, ...texts }: Partial<OnboardingValues>) => {
     if (pasted !== undefined) setInvitation(pasted);
-    const texts = { ...more, ...(typeof name === 'string' && { name }) };
     if (Object.keys(texts).length === 0) return;
     // Any other open dialog belongs to a shop that this workstation has left.
     if (useUiStore.getState().dialog?.form !== FORM.form) openDialog(FORM);
     saveDraftFields(INITIAL_VALUES, texts);
   }, []);
-  return [{ name: saved?.name ?? null, ...withDraftFields(INITIAL_VALUES, saved), invitation }, update];
+  return [{ ...withDraftFields(INITIAL_VALUES, saved), invitation }, update];
 }

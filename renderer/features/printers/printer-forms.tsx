@@ -1,4 +1,7 @@
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
+import { useWatch } from 'react-hook-form';
+import type { PrinterInfo } from '#shared/contract/printer-status.ts';
+import { MANIFESTS } from '#shared/drivers/manifests.ts';
 import { PLATES } from '#shared/domain/machines/plates.ts';
 import type { ConnectionInput } from '#shared/contract/printer-control.ts';
 import type { Printer } from '#shared/domain/model.ts';
@@ -13,23 +16,38 @@ import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { clearDraftFields } from '../../store/drafts/draft-fields.ts';
 import { showMessage, useUiStore } from '../../store/ui-store.ts';
 import { ConnectionDialog } from './connect/connect-printer.tsx';
-import { readConnection, useConnectionForm } from './connect/connection-form.ts';
-import { NewConnection } from './connect/new-connection.tsx';
+import { BY_HAND, readConnection, useConnectionForm, useConnectionTest } from './connect/connection-form.ts';
+import { ConnectionFields } from './connect/connection-fields.tsx';
+import { describePrinter } from './new-printer.ts';
+import { useReplica } from '../../store/replica/replica-store.ts';
 import { ModelFields } from './model-fields.tsx';
 import { useClients } from '../../store/clients.ts';
 
+const allPrinters = () => [...useReplica.getState().tables.printers.values()];
+
+/** Asks for the brand and the address. Submitting asks the printer for the rest. */
 export function AddPrinter() {
   const { t } = useTranslator();
-  const { printerCreate, decimal } = useSchemas();
+  const { printerCreate, printerConnect, decimal } = useSchemas();
   const { ask } = useClients();
   const form = useConnectionForm();
+  const tester = useConnectionTest(form);
+  const { kind = '', brand = '', announced = '' } = useWatch({ control: form.control });
+  const isConnected = kind in MANIFESTS;
+  const hasFailed = isConnected && tester.result !== undefined && tester.result?.ok !== true;
   const connection = useRef<ConnectionInput | null>(null);
+  const info = useRef<PrinterInfo>(undefined);
   const [dialog] = useState(() => useUiStore.getState().dialog);
   const [failure, setFailure] = useState<Readonly<{ id: string; error: string }> | null>(null);
   const validate = async () => {
-    const isManual = form.getValues('kind') === '';
-    connection.current = isManual ? null : await readConnection(form);
-    return isManual || connection.current !== null;
+    connection.current = isConnected ? await readConnection(form) : null;
+    return !isConnected || connection.current !== null;
+  };
+  // A printer that is switched off can be added, once the person has seen that it does not answer.
+  const askPrinter = async () => {
+    info.current = isConnected && !hasFailed ? await tester.test() : undefined;
+    const isOpen = useUiStore.getState().dialog === dialog;
+    return isOpen && (!isConnected || hasFailed || info.current !== undefined);
   };
   const send = async (id: string) => {
     if (connection.current === null) return true;
@@ -47,18 +65,32 @@ export function AddPrinter() {
   return (
     <CommandForm
       title={t('forms.printer.add')}
-      submit={t('forms.printer.add')}
-      schema={printerCreate}
+      submit={t(hasFailed ? 'connect.addAnyway' : 'forms.printer.add')}
+      isBlocked={({ maker, model }) => kind === '' && !maker && !model}
+      schema={isConnected ? printerConnect : printerCreate}
       defaults={{ ...printerDefaults(decimal, null), id: '' }}
-      command={(body) => ({ type: 'printer.create', ...body })}
+      command={(body, changed) => {
+        const { name, nozzleUm, slots } = info.current ?? {};
+        const typed = { ...body, name: body.name || (body.id ?? '') };
+        return {
+          type: 'printer.create',
+          ...body,
+          ...describePrinter(typed, brand, { ...info.current, name: name || announced }, allPrinters()),
+          ...(nozzleUm && !changed('nozzlesUm') && { nozzlesUm: [nozzleUm] }),
+          ...(slots && !changed('slots') && { slots }),
+        };
+      }}
+      before={askPrinter}
       followUp={{ validate, send }}
     >
-      <NewConnection form={form} />
-      <ModelFields />
-      <TextField name="name" label={t('forms.fields.name')} width={3} hint={t('forms.printer.nameHint')} />
-      <TextField name="id" label={t('forms.fields.id')} width={3} hint={t('forms.printer.idHint')} />
-      <TextField name="note" label={t('forms.fields.note')} />
-      <CapabilityFields />
+      <ConnectionFields form={form} tester={tester} />
+      {kind === BY_HAND && <ModelFields />}
+      <CapabilityFields names={['name', 'id', 'note', ...(kind === BY_HAND ? [] : ['maker', 'model'])]}>
+        {kind !== BY_HAND && <ModelFields />}
+        <TextField name="name" label={t('forms.fields.name')} width={3} hint={t('forms.printer.nameHint')} />
+        <TextField name="id" label={t('forms.fields.id')} width={3} hint={t('forms.printer.idHint')} />
+        <TextField name="note" label={t('forms.fields.note')} />
+      </CapabilityFields>
     </CommandForm>
   );
 }
@@ -74,7 +106,15 @@ export function EditPrinter({ printer, expanded }: Readonly<{ printer: Printer; 
       edits
       schema={printerEdit}
       defaults={printerDefaults(decimal, printer)}
-      command={(body, changed) => ({ type: 'printer.edit', id, ...pickChanged(body, changed) })}
+      command={(body, changed) => {
+        const { name } = describePrinter(
+          body,
+          '',
+          {},
+          allPrinters().filter((other) => other.id !== id),
+        );
+        return { type: 'printer.edit', id, ...pickChanged({ ...body, name }, changed) };
+      }}
     >
       <ModelFields />
       <TextField name="name" label={t('forms.fields.name')} hint={t('forms.printer.nameHint')} />
@@ -99,12 +139,20 @@ const CAPABILITY_FIELDS = [
   ...COST_FIELDS,
 ];
 
+type CapabilityProps = Readonly<{
+  startsOpen?: boolean;
+  /** The fields in `children`, which come first. */
+  names?: readonly string[];
+  children?: ReactNode;
+}>;
+
 /** Printer capabilities, used to match jobs to printers, and its running costs. */
-function CapabilityFields({ startsOpen }: Readonly<{ startsOpen?: boolean }>) {
+function CapabilityFields({ startsOpen, names = [], children }: CapabilityProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   return (
-    <MoreFields names={CAPABILITY_FIELDS} startsOpen={startsOpen}>
+    <MoreFields names={[...names, ...CAPABILITY_FIELDS]} startsOpen={startsOpen}>
+      {children}
       <TextField name="slots" label={t('forms.fields.slots')} width={3} numeric />
       <TextField
         name="nozzlesUm"

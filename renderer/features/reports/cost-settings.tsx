@@ -1,5 +1,6 @@
 import { SlidersHorizontal } from 'lucide-react';
 import { z } from 'zod';
+import { productName } from '#shared/contract/refusal-messages.ts';
 import { Price, Watts } from '#shared/domain/quantities.ts';
 import { settingsFields } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
@@ -11,7 +12,8 @@ import { amount, blankAsNull, MONEY, type Unit, WHOLE } from '../../components/f
 import { pickChanged } from '../../components/forms/pick-changed.ts';
 import { decimalOf } from '../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useShopSettings } from '../../store/replica/replica-store.ts';
+import { useShopSettings, useTable } from '../../store/replica/replica-store.ts';
+import { asOneCommand } from '../files/queue-plates.ts';
 
 const PER_KWH: Unit = { ...MONEY, factor: 100_000 };
 
@@ -25,13 +27,20 @@ export function CostSettingsButton() {
   );
 }
 
-export function CostSettingsForm() {
+/** @param filaments the ids of filaments whose prices are asked for too */
+export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: readonly string[] }>) {
   const { t, locale } = useTranslator();
   const settings = useShopSettings();
   const decimal = decimalOf(locale);
   const names = new Intl.DisplayNames(locale, { type: 'currency' });
   const text = (value: number | null, { factor }: Unit) =>
     value === null ? '' : formatNumberInput(value, decimal, factor);
+  const table = useTable('filaments');
+  const priced = filaments.flatMap((id, index) => {
+    const filament = table.get(id);
+    return filament ? { filament, name: `price${index}` } : [];
+  });
+  const price = blankAsNull(amount(Price, MONEY, decimal));
   const rate = { width: 3, numeric: true, placeholder: t('forms.unknown') } as const;
   return (
     <CommandForm
@@ -39,20 +48,42 @@ export function CostSettingsForm() {
       title={t('reports.settings.title')}
       description={t('reports.settings.description')}
       submit={t('settings.shop.save')}
-      schema={z.object({
-        currency: settingsFields.currency.schema.unwrap(),
-        hourlyRateCents: blankAsNull(amount(Price, MONEY, decimal)),
-        powerWatts: blankAsNull(amount(Watts, WHOLE, decimal)),
-        electricityCentsPerMwh: blankAsNull(amount(Price, PER_KWH, decimal)),
-      })}
+      schema={z
+        .object({
+          currency: settingsFields.currency.schema.unwrap(),
+          hourlyRateCents: price,
+          powerWatts: blankAsNull(amount(Watts, WHOLE, decimal)),
+          electricityCentsPerMwh: blankAsNull(amount(Price, PER_KWH, decimal)),
+        })
+        .catchall(price)}
       defaults={{
         currency: settings.currency,
         hourlyRateCents: text(settings.hourlyRateCents, MONEY),
         powerWatts: text(settings.powerWatts, WHOLE),
         electricityCentsPerMwh: text(settings.electricityCentsPerMwh, PER_KWH),
+        ...Object.fromEntries(priced.map(({ filament, name }) => [name, text(filament.priceCents, MONEY)])),
       }}
-      command={(body, changed) => ({ type: 'settings.edit', ...pickChanged(body, changed) })}
+      command={(body, changed) =>
+        asOneCommand([
+          { type: 'settings.edit', ...pickChanged(body, (name) => name in settingsFields && changed(name)) },
+          ...priced
+            .filter(({ name }) => changed(name))
+            .map(
+              ({ filament: { id }, name }) =>
+                ({ type: 'filament.edit', id, priceCents: body[name] }) as const,
+            ),
+        ])
+      }
     >
+      {priced.map(({ filament, name }) => (
+        <TextField
+          {...rate}
+          key={name}
+          name={name}
+          width={6}
+          label={t('reports.settings.spoolPrice', { name: productName(filament) })}
+        />
+      ))}
       <SelectField
         name="currency"
         label={t('reports.settings.currency')}

@@ -82,27 +82,14 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   };
   await activate('Add printer');
   const dialog = dialogOf(page, 'Add printer');
-  await fill(dialog, { Name: 'Panda', ID: 'P1S-1' });
-  await activate('Enter an address');
-  await hasFocus(fieldOf(dialog, 'Connection type'));
+  await hasFocus(fieldOf(dialog, 'Brand'));
   for (const text of ['Bambu', url, 'wrong']) {
     await keyboard.type(text);
     await keyboard.press('Tab');
   }
-  await activate('Test connection');
+  await activate('Add printer');
   await expectText(dialog, 'The printer rejected');
-
-  await keyboard.press('Shift+Tab');
-  await keyboard.press('Shift+Tab');
-  await keyboard.press('Shift+Tab');
-  await keyboard.type(secret);
-  await activate('Test connection');
-  await expectText(dialog, 'The connection works');
-  expect(await valuesOf(dialog, ['Manufacturer', 'Model', 'Name'])).toEqual({
-    Manufacturer: 'Bambu Lab',
-    Model: 'P1S',
-    Name: 'Panda',
-  });
+  await fill(dialog, { Name: 'Panda', ID: 'P1S-1', 'Access code': secret });
   await activate('Add printer');
   await waitForDetached(dialog);
   await expectStatus('P1S-1', { state: 'idle' });
@@ -123,6 +110,36 @@ it('adds a connected printer by keyboard, never stores its key, and shows its ca
   await page.getByRole('button', { name: 'Tiles' }).press('Enter');
 });
 
+it('needs only a brand, an address and a key, and numbers printers of one model', async () => {
+  const page = await fixture().ui.open(1);
+  for (const name of ['P1S', 'P1S 2']) {
+    const { url, secret } = await simulate('bambu', { model: 'P1S' });
+    const dialog = await openByButton(page, 'Add printer', 'Add printer');
+    await fill(dialog, { Brand: 'bambu', Address: url, 'Access code': secret });
+    expect(await dialog.locator('input:visible, select:visible').count()).toBe(3);
+    await submit(dialog, 'Add printer');
+    await printerOf(page, name).waitFor();
+  }
+  const printers = await (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers`)).json();
+  expect(printers).toHaveProperty(
+    'items',
+    expect.arrayContaining([expect.objectContaining({ name: 'P1S 2', maker: 'Bambu Lab', model: 'P1S' })]),
+  );
+});
+
+it('asks for Klipper’s key only once the printer does', async () => {
+  const { url, secret } = await simulate('moonraker', { secret: 'open-sesame' });
+  const dialog = await openByButton(await fixture().ui.open(1), 'Add printer', 'Add printer');
+  await fill(dialog, { Brand: 'Voron (Klipper)', Address: url, ID: 'V-1' });
+  expect(await fieldOf(dialog, 'API key').count()).toBe(0);
+  await button(dialog, 'Add printer').click();
+  await fill(dialog, { 'API key': secret });
+  await submit(dialog, 'Add printer');
+  await expectStatus('V-1', { state: 'idle' });
+  const response = await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/V-1`);
+  expect(await response.json()).toMatchObject({ maker: 'Voron' });
+});
+
 it('shows a PNG camera whose password is in its address, and hides that password', async () => {
   const page = await fixture().ui.open(1);
   const png = await page.screenshot({ type: 'png' });
@@ -133,8 +150,7 @@ it('shows a PNG camera whose password is in its address, and hides that password
   const origin = `http://127.0.0.1:${(camera.address() as AddressInfo).port}`;
   const { url, secret } = await simulate('prusalink');
   const adding = await openByButton(page, 'Add printer', 'Add printer');
-  await button(adding, 'Enter an address').click();
-  await fill(adding, { 'Connection type': 'prusalink', Address: url, Password: secret });
+  await fill(adding, { Brand: 'prusalink', Address: url, Password: secret });
   await adding.getByText('Advanced connection settings').click();
   await fill(adding, { 'Camera address': origin + path, Manufacturer: 'Prusa', Model: 'MK4', ID: 'MK4-9' });
   await submit(adding, 'Add printer');
@@ -163,8 +179,7 @@ it('connects an existing printer, trusts its replacement and disconnects it', as
   const page = await fixture().ui.open(1);
   const open = (item: string) => openByMenu(printerOf(page, 'XL-1'), 'XL-1', item, 'Connection for XL-1');
   const dialog = await open('Connect');
-  await button(dialog, 'Enter an address').click();
-  await fill(dialog, { 'Connection type': 'prusalink', Address: 'not an address', Password: secret });
+  await fill(dialog, { Brand: 'prusalink', Address: 'not an address', Password: secret });
   await button(dialog, 'Save').click();
   await expectFieldError(dialog, 'Address', 'Enter an IP address or host name');
   await fill(dialog, { Address: url });
@@ -192,11 +207,10 @@ it('keeps the connection for another try if only the printer could be saved', as
   const page = await fixture().ui.open(1);
   const add = async (id: string, address: string) => {
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
-    await button(dialog, 'Enter an address').click();
-    await dialog.getByText('Advanced connection settings').click();
-    await fill(dialog, { 'Connection type': 'bambu', Address: address, 'Access code': '12345678' });
+    await fill(dialog, { Brand: 'bambu', Address: address, 'Access code': '12345678' });
     await fill(dialog, { 'Serial number': 'SAME', Manufacturer: 'Bambu Lab', Model: 'A1', ID: id });
-    await submit(dialog, 'Add printer');
+    await button(dialog, 'Add printer').click();
+    await submit(dialog, 'Add it anyway');
   };
   await add('A1-1', '127.0.0.1:1');
   await add('A1-2', '127.0.0.1:2');
@@ -213,22 +227,22 @@ it('changes start options without the key, and shows the defaults of the model',
   const { url, secret } = await simulate('bambu', { model: 'P2S' });
   const page = await fixture().ui.open(1);
   const adding = await openByButton(page, 'Add printer', 'Add printer');
-  await button(adding, 'Enter an address').click();
-  await fill(adding, { 'Connection type': 'bambu', Address: url, 'Access code': secret });
-  await fill(adding, { Manufacturer: 'Bambu Lab', Model: 'P2S', ID: 'P2S-1' });
-  await adding.getByText('Start options').click();
-  await expectText(fieldOf(adding, 'Bed levelling'), 'Default (Automatic)');
-  expect(await fieldOf(adding, 'Nozzle offset calibration').count()).toBe(0);
-  await fill(adding, { Timelapse: 'on', 'Flow calibration': 'off' });
+  await fill(adding, { Brand: 'bambu', Address: url, 'Access code': secret });
+  await fill(adding, { ID: 'P2S-1' });
   await submit(adding, 'Add printer');
   await expectStatus('P2S-1', { state: 'idle' });
 
-  const dialog = await openByMenu(
-    printerOf(page, 'P2S-1'),
-    'P2S-1',
-    'Edit connection',
-    'Connection for P2S-1',
-  );
+  const open = () => openByMenu(printerOf(page, 'P2S-1'), 'P2S-1', 'Edit connection', 'Connection for P2S-1');
+  const dialog = await open();
+  await dialog.getByText('Start options').click();
+  await expectText(fieldOf(dialog, 'Bed levelling'), 'Default (Automatic)');
+  expect(await fieldOf(dialog, 'Nozzle offset calibration').count()).toBe(0);
+  await fill(dialog, { Timelapse: 'on', 'Flow calibration': 'off' });
+  await submit(dialog, 'Save');
+  const record = async () => (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers/P2S-1`)).text();
+  await expect.poll(record, WAIT).toContain('timelapse');
+
+  await open();
   await dialog.getByText('Start options').click();
   expect(await valuesOf(dialog, ['Timelapse'])).toEqual({ Timelapse: 'on' });
   await fill(dialog, { Timelapse: '', 'Bed levelling': 'on' });
@@ -254,9 +268,8 @@ it.runIf(process.platform === 'linux')('offers a printer that announces itself',
   const dialog = await openByButton(await fixture().ui.open(1), 'Add printer', 'Add printer');
   await dialog.getByRole('button', { name: 'Attic' }).click();
   await hasFocus(fieldOf(dialog, 'Access code'));
-  expect(await valuesOf(dialog, ['Address', 'Serial number', 'Name'])).toEqual({
+  expect(await valuesOf(dialog, ['Address', 'Serial number'])).toEqual({
     Address: 'mqtts://127.0.0.9',
     'Serial number': '01P00A1',
-    Name: 'Attic',
   });
 });

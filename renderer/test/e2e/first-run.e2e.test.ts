@@ -17,13 +17,9 @@ const { ui, joiner: openJoiner, member, closeAndReopen } = setupOnboarding();
 
 it('creates a shop with one field and one click, and adds a printer without an operator prompt', async () => {
   const page = await openJoiner();
-  await expectText(page.getByRole('main'), /A shop holds your team’s printers, filament and jobs/);
-  await button(page, 'Create shop').click();
-  await expectText(page.getByRole('main'), /Shop name must not be empty/);
-
   const interactions = await countInteractions(page);
   await page.getByLabel('Shop name').fill('Southside');
-  await button(page, 'Create shop').click();
+  await button(page, 'Start a new shop').click();
   await waitUntilJoined(page);
   expect(await interactions()).toEqual({ clicks: 1, fields: 1 });
   await expect.poll(() => page.title()).toBe('Today · Southside · PrintRaft');
@@ -31,12 +27,10 @@ it('creates a shop with one field and one click, and adds a printer without an o
 });
 
 it('keeps onboarding input, except the invitation, across a crash and a new window', async () => {
-  const typed = {
-    'Workstation name': 'Cellar-PC',
-    'Shop name': 'Southside 🧵',
-    'Workstation address': '192.168.1.',
-  };
+  const typed = { 'This computer’s name': 'Cellar-PC', 'Address of one of its computers': '192.168.1.' };
   const page = await openJoiner();
+  await page.getByLabel('Shop name').fill('Southside 🧵');
+  await button(page, 'Join one').click();
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(label, { exact: true }).fill(text);
   await invitationField(page).fill('PR1-ABCDE-FGH');
   const expectRestored = async (window: Page) => {
@@ -47,7 +41,9 @@ it('keeps onboarding input, except the invitation, across a crash and a new wind
   await expectRestored(crashed);
   const opened = await closeAndReopen(page.number, crashed);
   await expectRestored(opened);
-  await button(opened, 'Create shop').click();
+  await button(opened, 'Back').click();
+  expect(await opened.getByLabel('Shop name').inputValue()).toBe('Southside 🧵');
+  await button(opened, 'Start a new shop').click();
   await waitUntilJoined(opened);
   await opened.reload();
   await waitUntilJoined(opened);
@@ -95,7 +91,7 @@ it('adds and removes sample data', async () => {
   await button(page, 'Try it with sample data').click();
   await expectText(printerOf(page, 'Demo-MK4S-1'), 'By the window', 'cable_tray_left.gcode');
   await goTo(page, 'Today');
-  await expectText(page.getByRole('main'), '0 of 3 steps done');
+  await button(page, 'Add a printer').waitFor();
   await openSettings(page, 'backups');
   await button(page, 'Remove sample data').click();
   await button(dialogOf(page, 'Remove sample data'), 'Remove sample data').click();

@@ -15,7 +15,6 @@ import {
   openByButton,
   spoolOf,
   submit,
-  waitForDetached,
   openPanel,
   dialogOf,
 } from '../support/pages.ts';
@@ -36,24 +35,16 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
 
   const office = await member();
   await goTo(office, 'Today');
-  const checklist = office.getByRole('region', { name: 'Set up your shop' });
-  const printer = await openByButton(checklist, 'Connect a printer', 'Add printer');
-  await button(printer, 'Enter an address').click();
-  await fill(printer, { 'Connection type': 'moonraker', Address: `127.0.0.1:${port}` });
-  await button(printer, 'Test connection').click();
-  await expectText(printer, 'The connection works');
-  await fill(printer, { Manufacturer: 'Voron', Model: '2.4', Name: 'Trial' });
+  const checklist = office.getByRole('region', { name: 'Your first print' });
+  const printer = await openByButton(checklist, 'Add a printer', 'Add printer');
+  await fill(printer, { Brand: 'moonraker', Address: `127.0.0.1:${port}`, Name: 'Trial' });
   await submit(printer, 'Add printer');
-  await expectText(checklist, '1 of 3');
-
   const spool = await openByButton(checklist, 'Add a spool', 'Add spool');
   await fill(spool, { Material: 'PLA', Colour: 'Red', 'Initial weight (g)': '1000' });
   await submit(spool, 'Add spool');
-  await waitForDetached(button(checklist, 'Add a spool'));
-  await expectText(checklist, '1 of 3');
 
   const chooser = office.waitForEvent('filechooser');
-  await button(checklist, 'Print a file').click();
+  await button(checklist, 'Choose a file').click();
   await (await chooser).setFiles(sample);
   await goTo(office, 'Printers');
   const card = await openPanel(office, 'Trial');
@@ -62,10 +53,8 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
     'Plate is clear and spool is loaded, start',
   );
   await goTo(office, 'Today');
-  await checklist.getByText('2 of 3').waitFor(SLOW);
+  await checklist.waitFor({ state: 'detached', ...SLOW });
 
-  await openByButton(checklist, 'Add a second computer', 'Add a workstation');
-  await office.keyboard.press('Escape');
   const pages = { Office: office, Second: await joiner('Second'), Third: await joiner('Third') };
   for (const page of [pages.Second, pages.Third]) {
     await joinWith(page, await invite(office));
@@ -77,8 +66,6 @@ it('leads through the checklist to a print that survives a crash', { timeout: 24
   await button(office, 'More actions for test').click();
   await office.getByRole('menuitem', { name: 'Print again' }).click();
   await submit(dialogOf(office, 'Print again'), 'Add to queue');
-  await goTo(office, 'Today');
-  await waitForDetached(checklist);
   await goTo(office, 'Printers');
   await openPanel(office, 'Trial');
   await button(card, 'Plate is clear, start').click();
@@ -102,5 +89,5 @@ it('keeps the checklist hidden after a reload', async () => {
   await button(page, 'Hide checklist').click();
   await page.reload();
   await waitUntilJoined(page);
-  expect(await page.getByText('Set up your shop').count()).toBe(0);
+  expect(await page.getByText('Your first print').count()).toBe(0);
 });

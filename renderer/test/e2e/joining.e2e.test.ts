@@ -6,6 +6,7 @@ import {
   addFirstPrinter,
   joinProgress,
   invitationField,
+  openJoinOptions,
   invite,
   waitUntilJoined,
   joinWith,
@@ -20,7 +21,8 @@ const { joiner, member } = setupOnboarding();
 const startBoth = () => Promise.all([member(), joiner()]);
 
 async function requestToJoin(from: Page, to: WorkstationPage): Promise<void> {
-  await from.getByLabel('Workstation address').fill(to.peerAddress);
+  await openJoinOptions(from);
+  await from.getByLabel('Address of one of its computers').fill(to.peerAddress);
   await button(from, 'Connect').click();
 }
 
@@ -58,7 +60,8 @@ describe('joining', () => {
     await button(joiner, 'Back').click();
     await joinWith(joiner, 'PR1-nonsense');
     await button(joinProgress(joiner), 'Back').click();
-    await button(joiner, 'Create shop').waitFor();
+    await button(joiner, 'Back').click();
+    await button(joiner, 'Start a new shop').waitFor();
   });
 
   it('accepts an invitation unless it was revoked', async () => {
@@ -154,6 +157,6 @@ describe('a member', () => {
     await expectText(joiner.getByRole('main'), /was removed from the shop/);
     await button(joiner, 'Start over…').click();
     await button(joiner, 'Archive and start over').click();
-    await button(joiner, 'Create shop').waitFor();
+    await button(joiner, 'Start a new shop').waitFor();
   });
 });

@@ -48,7 +48,7 @@ it('joins a discovered shop with two clicks and one approval', async () => {
   const [office, joiner] = await Promise.all([member(), openJoiner()]);
   await fakeDiscoveredShop(joiner, office.peerAddress);
   const shops = joiner.getByRole('region', { name: 'Shops on this network' });
-  await expectText(shops, 'Northside', '1 workstation found at 127.0.0.1');
+  await expectText(shops, 'Northside', '1 computer found at 127.0.0.1');
   const interactionCounts = await Promise.all([joiner, office].map(countInteractions));
   await button(shops, 'Join Northside').click();
   await button(joiner, 'Codes match').click();
@@ -92,12 +92,13 @@ it('shows join errors in German', async () => {
   const joiner = await openJoiner();
   await joiner.evaluate(() => localStorage.setItem('printraft.language', 'de'));
   await joiner.reload();
+  await button(joiner, 'Einer beitreten').click();
   await joiner.getByLabel('Einladung').fill('PR1-nonsense');
   await button(joiner, 'Einladung nutzen').click();
   const joining = joiner.getByRole('region', { name: 'Beitritt' });
   await expectText(joining, /Das Ende oder ein Teil der Einladung fehlt/);
   await button(joining, 'Zurück').click();
-  await joiner.getByLabel('Adresse eines Arbeitsplatzes').fill('127.0.0.1:1');
+  await joiner.getByLabel('Adresse eines ihrer Computer').fill('127.0.0.1:1');
   await button(joiner, 'Verbinden').click();
   await expectText(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
 });

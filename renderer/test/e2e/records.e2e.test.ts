@@ -53,13 +53,13 @@ describe('creating records', () => {
     await expectText(printerOf(otherPage, 'Voron-24'), /Voron 2\.4 350/, /Enclosed/);
   });
 
-  it('generates an id if none is entered', async () => {
+  it('names a printer after its model', async () => {
     const page = await fixture().ui.open(3);
     const dialog = await openByButton(page, 'Add printer', 'Add printer');
     await fill(dialog, { Manufacturer: 'Creality', Model: 'K1 Max' });
     await submit(dialog, 'Add printer');
     await expectText(page.getByRole('main'), /Creality K1 Max/);
-    await page.getByRole('article', { name: /^Printer PR-\d{4}$/ }).waitFor();
+    await printerOf(page, 'K1 Max').waitFor();
   });
 
   it('shows a printer’s new name on another workstation', async () => {

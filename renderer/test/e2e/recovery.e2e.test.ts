@@ -51,17 +51,16 @@ async function addPrinter(page: Page, id: string, { connected = false } = {}): P
   await button(page, 'Add printer').first().click();
   const dialog = dialogOf(page, 'Add printer');
   if (connected) {
-    await button(dialog, 'Enter an address').click();
-    await dialog.getByText('Advanced connection settings').click();
     await fill(dialog, {
-      'Connection type': 'bambu',
+      Brand: 'bambu',
       Address: '127.0.0.1:1',
       'Access code': '12345678',
       'Serial number': id,
     });
   }
   await fill(dialog, { Manufacturer: 'Bambu Lab', Model: 'A1', ID: id });
-  await submit(dialog, 'Add printer');
+  if (connected) await button(dialog, 'Add printer').click();
+  await submit(dialog, connected ? 'Add it anyway' : 'Add printer');
   await printerOf(page, id).waitFor();
 }
 

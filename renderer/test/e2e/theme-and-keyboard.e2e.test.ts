@@ -76,12 +76,16 @@ describe('keyboard navigation', () => {
     await page.keyboard.press('Enter');
     const dialog = dialogOf(page, 'Add printer');
     await dialog.waitFor();
-    for (const text of ['Prusa', 'MINI+', 'Minnie', 'MINI-1', 'By the door']) {
+    for (const text of ['Another', 'Prusa', 'MINI+']) {
       await page.keyboard.type(text);
       await page.keyboard.press('Tab');
     }
+    await page.keyboard.press('Enter');
+    for (const text of ['Minnie', 'MINI-1', 'By the door']) {
+      await page.keyboard.press('Tab');
+      await page.keyboard.type(text);
+    }
     expect(await fieldOf(dialog, 'ID').inputValue()).toBe('MINI-1');
-    await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Enter');
     await waitForDetached(dialog);
     await expectText(printerOf(page, 'Minnie'), /Prusa MINI\+/, /By the door/);

@@ -35,8 +35,9 @@ it('keeps rows under the pointer in place, and sorts them once it has left', asy
 
   await page.mouse.move(0, 0);
   await expectText(todayRow(page, /./).first(), 'Plate to clear', 'J-B.gcode');
-  await button(todayRow(page, /When is someone there/), 'Always').click();
-  await waitForDetached(todayRow(page, /When is someone there/));
+  await seedAsOwner(url, [job('J-D', { dueAt: Date.UTC(2100, 0) })]);
+  await button(todayRow(page, /Set your opening hours/), 'Always').click();
+  await waitForDetached(todayRow(page, /Set your opening hours/));
   expect(await (await fetchAsOwner(`${url}/api/v2/settings`)).json()).toMatchObject({
     staffedHoursSet: true,
   });

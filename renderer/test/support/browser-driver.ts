@@ -32,7 +32,7 @@ export async function createBrowserDriver(url: (number: number) => string): Prom
 
   /** A workstation's pages share a profile, so they open quickly, but not their session storage. */
   const contextFor = (name: string, options: OpenOptions, prepare: (context: BrowserContext) => void) => {
-    const key = `${name} ${options.colorScheme ?? ''}`;
+    const key = `${name} ${JSON.stringify(options)}`;
     const cached = contexts.get(key);
     if (cached) return cached;
     const created = browser.newContext({ viewport: { width: 1280, height: 900 }, ...options });

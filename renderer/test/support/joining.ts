@@ -35,7 +35,15 @@ export async function invite(member: Page, label = ''): Promise<string> {
 
 export const invitationField = (joiner: Page) => joiner.getByLabel('Invitation', { exact: true });
 
+/** Shows the ways to join, unless an earlier attempt has left them open. */
+export async function openJoinOptions(joiner: Page): Promise<void> {
+  const open = button(joiner, 'Join one');
+  await open.or(invitationField(joiner)).waitFor();
+  if (await open.isVisible()) await open.click();
+}
+
 export async function joinWith(joiner: Page, invitation: string): Promise<void> {
+  await openJoinOptions(joiner);
   await invitationField(joiner).fill(invitation);
   await button(joiner, 'Use invitation').click();
 }

@@ -120,7 +120,8 @@ export async function fill(dialog: Locator, values: Readonly<Record<string, stri
     const field = fieldOf(dialog, label);
     // In a dialog that is still opening, the field would appear to be collapsed.
     await field.waitFor({ state: 'attached' });
-    if (!(await field.isVisible())) await openMore(dialog);
+    if (!(await field.isVisible()))
+      await field.locator('xpath=ancestor::details[not(@open)]/summary').click();
     await setField(field, value);
   }
 }
@@ -130,12 +131,6 @@ export async function setField(field: Locator, value: string): Promise<void> {
   if (kind === 'combobox') await pick(field, value);
   else if (kind === 'SELECT') await field.selectOption(value);
   else await field.fill(value);
-}
-
-/** Expands the optional fields if they are collapsed. */
-async function openMore(dialog: Locator): Promise<void> {
-  const closed = dialog.locator('details:not([open]) > summary');
-  if ((await closed.count()) > 0) await closed.click();
 }
 
 /** Returns field values by label. */

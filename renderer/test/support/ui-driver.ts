@@ -5,7 +5,7 @@
 import type { BrowserContextOptions, Page, ViewportSize } from 'playwright-core';
 import { isFullDepth } from '#shared/testing/depth.ts';
 
-export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme'>;
+export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme' | 'locale'>;
 
 export type UiDriver = Readonly<{
   /**

@@ -9,16 +9,19 @@ type Records = Pick<Shop, 'spools' | 'filaments' | 'printers' | 'settings'>;
 
 const WATTS_PER_MEGAWATT = 1e6;
 
-/** The mean price of the spools that could supply a material, in fractional cents. */
-function centsPerKgFor({ spools, filaments }: Records, entry: JobMaterial): number | null {
-  const prices = [...spools.values()].flatMap((spool) => {
+/** The spools that could supply a material. */
+export const spoolsFor = ({ spools, filaments }: Records, entry: JobMaterial) =>
+  [...spools.values()].filter((spool) => {
+    if (entry.spool !== null) return entry.spool === spool.id;
     const filament = filaments.get(spool.filament);
-    const suits =
-      entry.spool === null
-        ? !spool.retired && filament && filamentSuits(entry, filament)
-        : entry.spool === spool.id;
-    return (suits ? centsPerKgOf(spool, filament) : null) ?? [];
+    return !spool.retired && filament && filamentSuits(entry, filament);
   });
+
+/** The mean price of the spools that could supply a material, in fractional cents. */
+export function meanCentsPerKg(shop: Records, entry: JobMaterial): number | null {
+  const prices = spoolsFor(shop, entry).flatMap(
+    (spool) => centsPerKgOf(spool, shop.filaments.get(spool.filament)) ?? [],
+  );
   return prices.length === 0 ? null : sum(prices) / prices.length;
 }
 
@@ -41,7 +44,7 @@ export function estimateCost(shop: Records, job: Job, printer?: string) {
   const rates = ratesOf(shop.printers.get(job.printer ?? printer ?? ''), settingsOf(shop));
   const hours = times(job.estimateSeconds, copies / 3_600);
   const materials = job.materials.map((entry) =>
-    times((copies * entry.weightMg) / MG_PER_KG, centsPerKgFor(shop, entry)),
+    times((copies * entry.weightMg) / MG_PER_KG, meanCentsPerKg(shop, entry)),
   );
   const machine = times(hours, rates.hourlyRateCents);
   const energy = times(

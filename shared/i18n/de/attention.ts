@@ -40,7 +40,7 @@ export const attention: Translation<typeof english> = {
     joinRequest: 'Möchte beitreten',
     controlOff: 'Druckersteuerung ist aus',
     dispatchPaused: 'Automatik pausiert',
-    staffedHours: 'Wann ist jemand da?',
+    staffedHours: 'Öffnungszeiten festlegen',
   },
   waits: {
     offline: 'Offline',

@@ -60,7 +60,6 @@ export const backups: Translation<typeof english> = {
     restore: 'Diese Sicherung wiederherstellen…',
   },
   restore: {
-    section: 'Eine Werkstatt wiederherstellen',
     open: 'Aus Sicherung wiederherstellen…',
     title: 'Aus Sicherung wiederherstellen',
     description:

@@ -213,7 +213,7 @@ export const forms: Translation<typeof english> = {
   printer: {
     add: 'Drucker hinzufügen',
     edit: 'Drucker {{printer}} bearbeiten',
-    nameHint: 'Leer lassen, um die Kennung zu verwenden.',
+    nameHint: 'Leer lassen, um ihn nach dem Modell zu benennen.',
     idHint: 'Für Skripte und Importe, später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     materialsHint: 'Etwa PLA, PETG. Leer: beliebig.',
     plateExample: 'z. B. PEI, rau',

@@ -74,8 +74,6 @@ export const jobs: Translation<typeof english> = {
     energyCost: 'Strom',
     totalCost: 'Gesamt',
     perPart: 'Pro Teil',
-    incomplete:
-      'Ein Preis, ein Satz oder eine Menge fehlt. Preise stehen beim Filament, Sätze in den Einstellungen.',
   },
   bulk: {
     start: 'Aufträge auswählen',

@@ -3,49 +3,38 @@ import type { onboarding as english } from '../en/onboarding.ts';
 
 export const onboarding: Translation<typeof english> = {
   title: 'Willkommen bei PrintRaft',
-  noShop: 'PrintRaft auf diesem Computer gehört noch zu keiner Werkstatt.',
-  explained:
-    'Eine Werkstatt sind die Drucker, das Filament und die Aufträge, um die man sich gemeinsam kümmert. Jeder Arbeitsplatz darin zeigt alles und kann alles ändern, und die Werkstatt läuft weiter, wenn einer von dreien ausgeschaltet ist.',
   name: {
-    label: 'Name dieses Arbeitsplatzes',
-    hint: 'Der Name, den andere Computer sehen. Er lässt sich später ändern.',
-    empty: 'Der Name darf nicht leer sein.',
-    long: 'Der Name darf höchstens 80 Zeichen haben.',
-    controls: 'Der Name darf keine Steuerzeichen enthalten.',
+    label: 'Name dieses Computers',
+    hint: 'So nennen ihn die anderen Computer. Er lässt sich später ändern.',
+    invalid: 'Bis zu 80 Buchstaben, Ziffern oder Symbole verwenden.',
   },
   discovered: {
     title: 'Werkstätten in diesem Netz',
-    searching:
-      'Suche läuft. Bisher ist keine Werkstatt zu sehen. Auf dem ersten Computer unten eine neue anlegen. Sonst prüfen, ob PrintRaft auf einem anderen Arbeitsplatz im selben Netz läuft.',
+    searching: 'Suche läuft. PrintRaft muss auf einem anderen Computer in diesem Netz laufen.',
     join: 'Beitreten',
     joinShop: '{{shop}} beitreten',
     more: '{{names}} und {{count}} weitere',
-    from_one: '1 Arbeitsplatz unter {{host}} gefunden',
-    from_other: '{{count}} Arbeitsplätze gefunden, einer unter {{host}}',
+    from_one: '1 Computer unter {{host}} gefunden',
+    from_other: '{{count}} Computer gefunden, einer unter {{host}}',
   },
   create: {
-    title: 'Neue Werkstatt gründen',
     label: 'Name der Werkstatt',
-    hint: 'Sie beginnt leer, mit diesem Arbeitsplatz. Andere können ihr beitreten.',
-    placeholder: 'z. B. Druckerei Nord',
-    submit: 'Gründen',
-    empty: 'Der Name der neuen Werkstatt darf nicht leer sein.',
-    long: 'Der Name der neuen Werkstatt darf höchstens 80 Zeichen haben.',
-    controls: 'Der Name der neuen Werkstatt darf keine Steuerzeichen enthalten.',
+    hint: 'Ein Computer genügt. Weitere können später beitreten.',
+    unnamed: 'Meine Werkstatt',
+    submit: 'Werkstatt gründen',
   },
-  others: 'Weitere Möglichkeiten',
+  join: { question: 'Gibt es schon eine Werkstatt auf einem anderen Computer?', open: 'Einer beitreten' },
   invitation: {
     label: 'Einladung',
-    hint: 'Ein Mitglied erstellt sie unter Werkstatt, Arbeitsplatz hinzufügen. Auch die ganze Nachricht lässt sich einfügen.',
+    hint: 'Sie wird in der Werkstatt unter Einstellungen > Computer erstellt. Auch die ganze Nachricht lässt sich einfügen.',
     submit: 'Einladung nutzen',
-    empty: 'Die Einladung darf nicht leer sein.',
     none: 'In diesem Text steht keine Einladung: sie beginnt mit „PR1-“.',
     received: 'Einladung erhalten. Zum Beitreten „Einladung nutzen“ wählen.',
     missingFromLink: 'Der Link enthält keine Einladung. Einladungen beginnen mit „PR1-“.',
   },
   address: {
-    label: 'Adresse eines Arbeitsplatzes',
-    hint: 'Werkstatt nicht aufgeführt? Die IP-Adresse von ihrer Seite „Computer“ eingeben.',
+    label: 'Adresse eines ihrer Computer',
+    hint: 'Werkstatt nicht aufgeführt? Die Adressen stehen unter Einstellungen > Computer.',
     submit: 'Verbinden',
     invalid: 'Die Adresse muss aussehen wie 192.168.1.7 oder cnc-pc:7100.',
   },
@@ -62,11 +51,11 @@ export const onboarding: Translation<typeof english> = {
   former: {
     title: 'Nicht mehr in der Werkstatt',
     shopContinues:
-      'Die Werkstatt läuft ohne diesen Arbeitsplatz weiter. Seine lokalen Daten werden beim Neuanfang archiviert.',
+      'Die Werkstatt läuft ohne diesen Computer weiter. Seine lokalen Daten werden beim Neuanfang archiviert.',
     ask: 'Neu anfangen …',
     startOver: 'Neu anfangen',
     description:
-      'Die Daten der früheren Werkstatt kommen in einen eigenen Ordner neben den neuen. Nichts wird gelöscht. Danach kann dieser Arbeitsplatz einer Werkstatt beitreten oder eine gründen.',
+      'Die Daten der früheren Werkstatt kommen in einen eigenen Ordner neben den neuen. Nichts wird gelöscht. Danach kann dieser Computer einer Werkstatt beitreten oder eine gründen.',
     submit: 'Archivieren und neu anfangen',
   },
 };

@@ -55,6 +55,20 @@ export const reports: Translation<typeof english> = {
     machineCost: 'Der Stundensatz oder eine Druckzeit fehlt.',
     energyCost: 'Die Leistung, der Strompreis oder eine Druckzeit fehlt.',
   },
+  gaps: {
+    prices: 'Für die Kosten noch nötig: {{prices}}.',
+    price: 'der Preis von {{name}}',
+    hourlyRateCents: 'der Stundensatz',
+    powerWatts: 'die Leistung des Druckers',
+    electricityCentsPerMwh: 'der Strompreis',
+    fill: 'Eintragen …',
+    unstocked: '{{material}} hat keinen Preis, weil keine Spule davon erfasst ist.',
+    untimed: '{{job}} hat keine Druckzeit.',
+    enterTime: 'Zeit eingeben …',
+    unmeasured: 'Bei einem Druck ist die Spule, das Gewicht oder die Zeit unbekannt.',
+    check: 'Druck korrigieren …',
+    archived: 'Bei einem archivierten Druck fehlte ein Preis oder eine Menge.',
+  },
   per: {
     day: 'Nach Tag',
     month: 'Nach Monat',
@@ -84,6 +98,7 @@ export const reports: Translation<typeof english> = {
     rateHint: 'Mit 0 kostet die Druckzeit nichts.',
     powerHint: 'Der Durchschnitt beim Drucken.',
     electricity: 'Strompreis pro kWh',
+    spoolPrice: 'Preis einer Spule {{name}}',
     inherited: 'Wie in den Kostensätzen',
   },
 };

@@ -38,7 +38,7 @@ export const attention = {
     joinRequest: 'Wants to join',
     controlOff: 'Printer control is off',
     dispatchPaused: 'Auto-start is paused',
-    staffedHours: 'When is someone there?',
+    staffedHours: 'Set your opening hours',
   },
   /** Titles by the cause of a wait. */
   waits: {

@@ -53,7 +53,6 @@ export const backups = {
     restore: 'Restore this backup…',
   },
   restore: {
-    section: 'Restore a shop',
     open: 'Restore from a backup…',
     title: 'Restore from a backup',
     description:

@@ -1,21 +1,18 @@
 /** The setup checklist of a new shop. */
 export const checklist = {
-  title: 'Set up your shop',
-  progress: '{{done}} of {{total}} steps done',
+  title: 'Your first print',
   done: 'Done',
   hide: 'Hide checklist',
-  steps: {
-    printer: 'Connect a printer',
-    spool: 'Add a spool',
-    print: 'Print a file',
-    computer: 'Add a second computer',
-  },
+  steps: { printer: 'Add a printer', file: 'Choose a file', print: 'Print it' },
   help: {
-    printer: '{{kinds}}. Track any other printer by hand.',
-    spool: 'Optional. PrintRaft then deducts the filament that each print uses.',
-    print: 'Choose a sliced file, or drop one on this window.',
-    start: 'Start a job. This step is done when the print finishes.',
-    computer:
-      'Two computers keep two copies of your data. It takes three to keep working when any one fails.',
+    printer: 'PrintRaft looks for it on your network.',
+    file: 'Pick a sliced file, or drop one on this window.',
+    print: 'Start it from the list above, with the filament that is loaded.',
+  },
+  optional: 'Optional:',
+  extras: {
+    spool: 'Add a spool',
+    import: 'Import printers and spools from CSV',
+    hours: 'Set your opening hours',
   },
 } as const;

@@ -215,7 +215,7 @@ export const forms = {
   printer: {
     add: 'Add printer',
     edit: 'Edit printer {{printer}}',
-    nameHint: 'Leave blank to use the ID.',
+    nameHint: 'Leave blank to name it after its model.',
     idHint: 'For scripts and imports. Cannot be changed later. Leave blank to assign one automatically.',
     materialsHint: 'For example PLA, PETG. Leave blank to allow any.',
     plateExample: 'e.g. Textured PEI',

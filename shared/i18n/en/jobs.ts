@@ -67,7 +67,6 @@ export const jobs = {
     energyCost: 'Electricity',
     totalCost: 'Total',
     perPart: 'Per part',
-    incomplete: 'A price, a rate or an amount is missing. Set prices on the filament, and rates in Settings.',
   },
   bulk: {
     start: 'Select jobs',

@@ -53,6 +53,20 @@ export const reports = {
     machineCost: 'The machine rate or a print time is missing.',
     energyCost: 'The power, the electricity price or a print time is missing.',
   },
+  gaps: {
+    prices: 'The cost needs {{prices}}.',
+    price: 'the price of {{name}}',
+    hourlyRateCents: 'the machine rate',
+    powerWatts: 'the printer’s power',
+    electricityCentsPerMwh: 'the electricity price',
+    fill: 'Fill in…',
+    unstocked: '{{material}} has no price, because there is no spool of it on record.',
+    untimed: '{{job}} has no print time.',
+    enterTime: 'Enter it…',
+    unmeasured: 'A print’s spool, weight or time is not known.',
+    check: 'Correct the print…',
+    archived: 'An archived print had no price or no known amount.',
+  },
   per: {
     day: 'By day',
     month: 'By month',
@@ -82,6 +96,7 @@ export const reports = {
     rateHint: 'Enter 0 to leave out machine time.',
     powerHint: 'The average while printing.',
     electricity: 'Electricity price per kWh',
+    spoolPrice: 'Price of a spool of {{name}}',
     inherited: 'As in cost settings',
   },
 } as const;

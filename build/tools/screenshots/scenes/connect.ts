@@ -1,6 +1,4 @@
 /** Finding and connecting printers. The search is stubbed, so that scenes do not depend on the network. */
-import type { ConnectionTest } from '#shared/contract/printer-control.ts';
-import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { stubRequests } from './intercept.ts';
 import { menu, type Scene } from './scene.ts';
@@ -22,21 +20,6 @@ const discover = {
 } as const;
 
 export const withFoundPrinters = stubRequests({ discover });
-
-const PASSED: ConnectionTest = {
-  ok: true,
-  info: {
-    identity: null,
-    fingerprint: null,
-    name: null,
-    maker: 'Bambu Lab',
-    model: 'P1S',
-    version: '01.08.02.00',
-    nozzleUm: 400,
-    slots: 5,
-  },
-  report: { ...OFFLINE_REPORT, state: 'idle' },
-};
 
 const RELAYS = [
   { channel: '1', on: true, watts: 11 },
@@ -122,12 +105,11 @@ export const CONNECT: readonly Scene[] = [
     name: 'dialog-connect-new',
     stage: 'busy',
     screen: 'printers',
-    before: stubRequests({ discover, testConnection: PASSED }),
+    before: withFoundPrinters,
     async act(driver) {
       await driver.press('Add printer');
       await driver.dialog().getByText('P1S-Nord').click();
       await driver.field('Access code').fill('12345678');
-      await runTest(driver);
     },
   },
   {

@@ -213,7 +213,8 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     stage: 'shopless',
     screen: 'printers',
     async act({ page, translate, press, see }) {
-      await page.getByLabel(translate('Workstation address')).fill('Laser-PC:');
+      await press('Join one');
+      await page.getByLabel(translate('Address of one of its computers')).fill('Laser-PC:');
       await press('Connect');
       await see('.field-error');
     },

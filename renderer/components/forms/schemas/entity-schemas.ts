@@ -9,7 +9,7 @@ import { fieldNames, omitFields } from '#shared/domain/fields.ts';
 import { editableFilamentFields, filamentFields } from '#shared/domain/filaments/schema.ts';
 import { printerFields } from '#shared/domain/printers/schema.ts';
 import { editableSpoolFields } from '#shared/domain/spools/schema.ts';
-import { Id } from '#shared/domain/text.ts';
+import { Id, line } from '#shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
 
@@ -21,7 +21,10 @@ export const printerFormFields = omitFields(printerFields, ...fieldNames(printer
 
 export function printerSchemas(decimal: DecimalSeparator) {
   const printerEdit = formSchema(printerFormFields, decimal);
-  return { printerEdit, printerCreate: printerEdit.extend({ id: optionalId }) };
+  const printerCreate = printerEdit.extend({ id: optionalId });
+  /** A connected printer tells its maker and model. */
+  const printerConnect = printerCreate.extend({ maker: line(80), model: line(80) });
+  return { printerEdit, printerCreate, printerConnect };
 }
 
 export function filamentSchemas(decimal: DecimalSeparator) {

@@ -7,6 +7,8 @@ import type { LibraryFile } from '#shared/domain/model.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { learnModel } from '../../printers/new-printer.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 
 /**
@@ -56,9 +58,10 @@ type UploaderOptions = Readonly<{
   replica: Pick<StoreApi<Pick<Replica, 'tables'>>, 'getState' | 'subscribe'>;
   /** Runs a command and shows any failure. Resolves with whether it was accepted. */
   run: (command: CommandInput) => Promise<boolean>;
+  mayEditPrinters?: () => boolean;
 }>;
 
-export function createUploader({ upload, replica, run }: UploaderOptions): Uploader {
+export function createUploader({ upload, replica, run, mayEditPrinters }: UploaderOptions): Uploader {
   const store: Uploader['store'] = createStore(() => ({ uploads: [] as readonly Upload[] }));
   let nextKey = 0;
   let sending: Readonly<{ key: number; controller: AbortController }> | null = null;
@@ -100,6 +103,14 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
   };
 
+  /** Files for several models leave it open which one a new printer is. */
+  const completePrinter = async (uploads: readonly Upload[]) => {
+    const printers = [...replica.getState().tables.printers.values()];
+    const models = uploads.flatMap(({ status }) => ('record' in status && status.record.printerModel) || []);
+    const [edit, another] = distinct(models).flatMap((model) => learnModel(printers, model) ?? []);
+    if (edit && !another && mayEditPrinters?.()) await run(edit);
+  };
+
   /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
   const addPlates = async (id: string, uploads: readonly Upload[]) => {
     const plateIndex = replica.getState().tables.parts.get(id)?.plates[0]?.plateIndex;
@@ -129,6 +140,7 @@ export function createUploader({ upload, replica, run }: UploaderOptions): Uploa
       store.setState(({ uploads }) => ({ uploads: [...uploads, ...added] }));
       const done = previous.then(async () => {
         for (const entry of added) await send(entry);
+        await completePrinter(added.flatMap(({ key }) => find(key) ?? []));
         await queueUploaded(printerOf(target));
         const uploads = added.flatMap(({ key }) => find(key) ?? []);
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));

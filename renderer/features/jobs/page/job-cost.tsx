@@ -8,6 +8,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useShopSettings, useTable } from '../../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../../store/replica/use-deep-selector.ts';
 import { useOutlook } from '../../dispatch/plan-store.ts';
+import { CostGaps } from '../../reports/cost-gaps.tsx';
 import { useReportFormats } from '../../reports/formats.ts';
 import { useReport } from '../../reports/use-report.ts';
 import { partsOf } from '../list-selectors.ts';
@@ -81,7 +82,7 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
           )}
         </tbody>
       </table>
-      {total?.complete === false && <p className="hint">{t('jobs.cost.incomplete')}</p>}
+      {total?.complete === false && <CostGaps jobs={[job.id]} printer={printer} />}
     </section>
   );
 }

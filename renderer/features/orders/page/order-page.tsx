@@ -11,6 +11,7 @@ import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
+import { CostGaps } from '../../reports/cost-gaps.tsx';
 import { Money, OrderBadge, PartsBar } from '../figures.tsx';
 import { OrderButtons } from '../order-actions.tsx';
 import { OrderFinish } from '../order-times.tsx';
@@ -133,7 +134,8 @@ function CostGap({ order, summary }: OrderProps & Readonly<{ summary: OrderSumma
   if (summary.unknownSkus.length > 0 || summary.missing > 0)
     return <p className="hint">{t('orderScreens.page.unqueuedCost')}</p>;
   const isFromStock = order.items.some(({ stockCost }) => stockCost.gaps > 0);
-  return <p className="hint">{t(isFromStock ? 'orderScreens.page.stockCost' : 'jobs.cost.incomplete')}</p>;
+  if (isFromStock) return <p className="hint">{t('orderScreens.page.stockCost')}</p>;
+  return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} />;
 }
 
 function Jobs({ order }: OrderProps) {

@@ -9,7 +9,12 @@ import { CloseButton, Modal } from '../../../components/modal.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { closeDialog, openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { ConnectionFields } from './connection-fields.tsx';
-import { type ConnectionForm, readConnection, useConnectionForm } from './connection-form.ts';
+import {
+  type ConnectionForm,
+  readConnection,
+  useConnectionForm,
+  useConnectionTest,
+} from './connection-form.ts';
 import { useRecord } from '../../../store/replica/replica-store.ts';
 import { useClients } from '../../../store/clients.ts';
 
@@ -23,6 +28,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
   const { t } = useTranslator();
   const { ask } = useClients();
   const printer = useRecord('printers', id);
+  const tester = useConnectionTest(form, id);
   const [busy, setBusy] = useState(false);
   const [message, setMessage] = useState(error ?? null);
   const hasChosen = useWatch({ control: form.control, name: 'kind' }) in MANIFESTS;
@@ -51,7 +57,7 @@ export function ConnectionDialog({ id, form, error }: ConnectionDialogProps) {
         }}
       >
         <fieldset className="fields">
-          <ConnectionFields form={form} printer={printer} model={printer?.model ?? ''} />
+          <ConnectionFields form={form} tester={tester} printer={printer} />
         </fieldset>
         <FormError message={message} />
         <footer className="modal-foot">

@@ -4,123 +4,84 @@ import { flushSync } from 'react-dom';
 import { FormProvider, useWatch } from 'react-hook-form';
 import type { ConnectionTest } from '#shared/contract/printer-control.ts';
 import { formatPrinterProblem, formatReportedProblems } from '#shared/contract/printer-messages.ts';
-import type { PrinterInfo } from '#shared/contract/printer-status.ts';
+import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
-import { DEFAULT_KIND, DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
+import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { CheckboxField, CredentialField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
-import type { Values } from '../../../components/forms/resolver.ts';
 import { useLive } from '../../../store/live/live-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { type ConnectionForm, keptValues, readConnection } from './connection-form.ts';
+import { type ConnectionForm, keptValues, type useConnectionTest } from './connection-form.ts';
 import { FoundPrinters } from './found-printers.tsx';
 import { KindField, KindNotes } from './kind-field.tsx';
 import { StartOptionFields } from './start-option-fields.tsx';
-import { useClients } from '../../../store/clients.ts';
 
 type ConnectionFieldsProps = Readonly<{
   form: ConnectionForm;
+  tester: ReturnType<typeof useConnectionTest>;
+  /** Undefined for a new printer, which is asked only for what connecting needs. */
   printer?: Printer;
-  /** Selects the defaults of the start options. */
-  model: string;
-  /** Receives the name of the chosen printer, or an empty one if the user chose none. */
-  onPick?: (name: string) => void;
-  /** Receives what the printer says about itself in a test. */
-  onInfo?: (info: PrinterInfo) => void;
 }>;
 
-/** Lists the printers on the network, and then asks for the address and key. */
+/** Lists the printers on the network, and asks for the brand, address and key. */
 export function ConnectionFields(props: ConnectionFieldsProps) {
-  const { form, onPick } = props;
-  const { t } = useTranslator();
+  const { form, printer } = props;
   const element = useRef<HTMLDivElement>(null);
-  const value = useWatch({ control: form.control, name: 'kind' });
+  const [isSearching, setSearching] = useState(!printer?.connection);
+  const [value, url] = useWatch({ control: form.control, name: ['kind', 'url'] });
   const kind = DRIVER_KINDS.find((candidate) => candidate === value);
   /** Also clears the key, which belongs to the previous choice. */
-  const choose = (values: Values, name: string, focus: string) => {
-    flushSync(() => form.reset({ ...keptValues(props.printer), ...values }));
-    onPick?.(name);
-    element.current?.querySelector<HTMLElement>(focus)?.focus();
+  const pick = ({ name, serial, kind, url }: DiscoveredPrinter) => {
+    const found = { kind, url, brand: MANIFESTS[kind].name, announced: name, serial: serial ?? '' };
+    flushSync(() => form.reset({ ...keptValues(printer), ...found }));
+    element.current?.closest('form')?.querySelector<HTMLElement>('[name=secret], [type=submit]')?.focus();
   };
   return (
     <div ref={element} className="connection-fields">
-      {kind === undefined ? (
-        <>
-          {value !== '' && (
-            <TestResult result={{ ok: false, problem: { code: 'noDriver', detail: value } }} />
-          )}
-          <FoundPrinters
-            onPick={({ name, serial, ...found }) =>
-              choose(
-                { ...found, serial: serial ?? '' },
-                name,
-                MANIFESTS[found.kind].fields.secret ? '[name=secret]' : '[name=url]',
-              )
-            }
-          />
-          <button
-            type="button"
-            className="button"
-            onClick={() => choose({ kind: DEFAULT_KIND }, '', 'select')}
-          >
-            {t('connect.enterAddress')}
-          </button>
-        </>
-      ) : (
-        <FormProvider {...form}>
-          <AddressFields {...props} kind={kind} onBack={() => choose({}, '', 'button')} />
-        </FormProvider>
+      {isSearching && <FoundPrinters picked={url} onPick={pick} />}
+      <FormProvider {...form}>
+        <KindField isNew={!printer} />
+        {kind !== undefined && (
+          <AddressFields {...props} kind={kind} onSearch={isSearching ? null : () => setSearching(true)} />
+        )}
+      </FormProvider>
+      {kind === undefined && printer && value !== '' && (
+        <TestResult result={{ ok: false, problem: { code: 'noDriver', detail: value } }} />
       )}
     </div>
   );
 }
 
-type AddressFieldsProps = ConnectionFieldsProps & Readonly<{ kind: DriverKind; onBack: () => void }>;
+type AddressFieldsProps = ConnectionFieldsProps &
+  Readonly<{ kind: DriverKind; onSearch: (() => void) | null }>;
 
-function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFieldsProps) {
+function AddressFields({ form, tester, printer, kind, onSearch }: AddressFieldsProps) {
   const { t, language } = useTranslator();
   const { address, fields } = MANIFESTS[kind];
-  const { request } = useClients();
-  const { url = '', retrust } = useWatch({ control: form.control });
-  const [busy, setBusy] = useState(false);
-  const [tested, setTested] = useState<Readonly<{ input: string; result: ConnectionTest | null }>>();
-  const currentInput = () => JSON.stringify(form.getValues());
-  // A result applies only to the input that was tested.
-  const result = tested?.input === currentInput() ? tested.result : undefined;
-  const test = async () => {
-    const connection = await readConnection(form);
-    if (connection === null) return;
-    const input = currentInput();
-    setTested(undefined);
-    setBusy(true);
-    const answer = await request('testConnection', { printer: printer?.id, connection }).catch(() => null);
-    setBusy(false);
-    setTested({ input, result: answer });
-    if (answer?.ok === true && input === currentInput()) onInfo?.(answer.info);
-  };
-
+  const { url = '', secret, retrust } = useWatch({ control: form.control });
+  const { busy, result, lastProblem, test } = tester;
+  const wantsKey = lastProblem === 'wrongKey' || lastProblem === 'keyMissing';
   const saved = printer?.connection ?? null;
   const hasKey = saved !== null && saved.secretName !== null;
   const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
   // The workstation checks the pinned certificate before it sends the key.
   const losesKey = hasMoved && (saved?.kind !== kind || saved.fingerprint === null);
   const liveProblem = useLive(({ statuses }) => statuses.get(printer?.id ?? '')?.problem?.code);
-  const isReplaced = [liveProblem, tested?.result?.ok === false && tested.result.problem.code].some(
+  const isReplaced = [liveProblem, lastProblem].some(
     (code) => code === 'identityChanged' || code === 'certificateChanged',
   );
   return (
     <>
       <div className="fields">
-        <KindField kind={kind} />
         <TextField
           name="url"
           label={t('connect.address')}
           placeholder={t('forms.example', { example: address.example })}
         />
-        {fields.secret && (
+        {fields.secret && (!fields.secret.isRare || printer || wantsKey || secret) && (
           <CredentialField
             kind="deviceKey"
             name="secret"
@@ -167,15 +128,21 @@ function AddressFields({ form, printer, model, kind, onInfo, onBack }: AddressFi
           placeholder={saved?.cameraSecretName ? t('connect.keyKept') : undefined}
         />
       </MoreFields>
-      <StartOptionFields kind={kind} model={model} />
-      <div className="connection-actions">
-        <BusyButton busy={busy} onClick={() => void test()}>
-          {t('connect.test')}
-        </BusyButton>
-        <button type="button" className="button quiet" onClick={onBack}>
-          {t(saved === null ? 'connect.back' : 'connect.search')}
-        </button>
-      </div>
+      {printer && (
+        <>
+          <StartOptionFields kind={kind} model={printer.model} />
+          <div className="connection-actions">
+            <BusyButton busy={busy} onClick={() => void test()}>
+              {t('connect.test')}
+            </BusyButton>
+            {onSearch && (
+              <button type="button" className="button quiet" onClick={onSearch}>
+                {t('connect.search')}
+              </button>
+            )}
+          </div>
+        </>
+      )}
       <div role="status">{result !== undefined && <TestResult result={result} />}</div>
     </>
   );

@@ -1,19 +1,26 @@
 /** The state of the connection fields. It contains a key, so it stays in memory and never becomes a draft. */
-import { useForm, type UseFormReturn } from 'react-hook-form';
+import { useState } from 'react';
+import { useForm, type UseFormReturn, useWatch } from 'react-hook-form';
 import { z } from 'zod';
-import { ConnectionInput } from '#shared/contract/printer-control.ts';
+import { ConnectionInput, type ConnectionTest } from '#shared/contract/printer-control.ts';
 import { isSameEndpoint } from '#shared/domain/printers/identity.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { createResolver, type Values } from '../../../components/forms/resolver.ts';
+import { useClients } from '../../../store/clients.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 
 export type ConnectionForm = UseFormReturn<Values, unknown, ConnectionInput>;
 
-/** An empty `kind` means that no connection has been chosen. */
+/** The `kind` of a new printer whose prints are recorded by hand. */
+export const BY_HAND = 'byHand';
+
+/** An empty `kind` means that nothing has been chosen. `brand` and `announced` only help to name a new printer. */
 const NO_CONNECTION = {
   kind: '',
+  brand: '',
+  announced: '',
   url: '',
   secret: '',
   serial: '',
@@ -109,3 +116,26 @@ export function useConnectionForm(printer?: Printer, offered?: string): Connecti
 /** Returns the entered connection, or shows what is wrong with it and returns null. */
 export const readConnection = (form: ConnectionForm): Promise<ConnectionInput | null> =>
   new Promise((resolve) => void form.handleSubmit(resolve, () => resolve(null))());
+
+/** Tries the entered connection. `result` is null if this workstation did not answer, and undefined once the input changes. */
+export function useConnectionTest(form: ConnectionForm, printer?: string) {
+  const { request } = useClients();
+  const [busy, setBusy] = useState(false);
+  const [tested, setTested] = useState<Readonly<{ input: string; result: ConnectionTest | null }>>();
+  useWatch({ control: form.control });
+  const currentInput = () => JSON.stringify(form.getValues());
+  /** Resolves with what the printer says about itself, if the connection works. */
+  const test = async () => {
+    const connection = await readConnection(form);
+    if (connection === null) return undefined;
+    const input = currentInput();
+    setBusy(true);
+    const result = await request('testConnection', { printer, connection }).catch(() => null);
+    setBusy(false);
+    setTested({ input, result });
+    return result?.ok ? result.info : undefined;
+  };
+  const result = !busy && tested?.input === currentInput() ? tested.result : undefined;
+  const lastProblem = tested?.result?.ok === false ? tested.result.problem.code : undefined;
+  return { busy, result, lastProblem, test };
+}

@@ -10,8 +10,14 @@ import { useClients } from '../../../store/clients.ts';
 
 const SEARCH_INTERVAL_MS = 2_000;
 
+type FoundProps = Readonly<{
+  /** The address in the form. */
+  picked: string;
+  onPick: (printer: DiscoveredPrinter) => void;
+}>;
+
 /** Searches while it is shown, and lists the printers that are not connected yet. */
-export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: DiscoveredPrinter) => void }>) {
+export function FoundPrinters({ picked, onPick }: FoundProps) {
   const { t } = useTranslator();
   const { request } = useClients();
   const printers = [...useTable('printers').values()];
@@ -36,7 +42,7 @@ export function FoundPrinters({ onPick }: Readonly<{ onPick: (printer: Discovere
         <ul className="found-printers">
           {choices.map((printer) => (
             <li key={printer.url}>
-              <button type="button" onClick={() => onPick(printer)}>
+              <button type="button" aria-pressed={printer.url === picked} onClick={() => onPick(printer)}>
                 <span>
                   <bdi>{printer.name || MANIFESTS[printer.kind].name}</bdi>
                   {MANIFESTS[printer.kind].traits.experimental && (

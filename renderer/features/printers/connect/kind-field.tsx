@@ -1,5 +1,4 @@
 import { FlaskConical, Info, LockOpen } from 'lucide-react';
-import { useState } from 'react';
 import { useController } from 'react-hook-form';
 import type { Printer } from '#shared/domain/model.ts';
 import { lacks } from '#shared/drivers/manifest.ts';
@@ -7,6 +6,7 @@ import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manife
 import { Field } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { BY_HAND } from './connection-form.ts';
 import { RecordButton } from './experimental.tsx';
 
 /** Sorted, so that a brand's printers are together whichever protocol they speak. */
@@ -16,14 +16,14 @@ const CHOICES = DRIVER_KINDS.flatMap((kind) => {
 }).sort((a, b) => a.label.localeCompare(b.label, 'en'));
 
 /** Chooses a driver by its name, or by that of a printer which uses it. */
-export function KindField({ kind }: Readonly<{ kind: DriverKind }>) {
+export function KindField({ isNew }: Readonly<{ isNew: boolean }>) {
   const { t } = useTranslator();
-  const { field } = useController<Values>({ name: 'kind' });
-  const [picked, setPicked] = useState<(typeof CHOICES)[number]>();
+  const { field: kind } = useController<Values>({ name: 'kind' });
+  const { field: brand } = useController<Values>({ name: 'brand' });
   const pick = (value: string) => {
     const choice = CHOICES.find((one) => one.value === value);
-    setPicked(choice);
-    field.onChange(choice?.kind);
+    kind.onChange(choice?.kind ?? value);
+    brand.onChange(choice?.label ?? '');
   };
   return (
     <Field name="kind" label={t('connect.kind')}>
@@ -31,14 +31,18 @@ export function KindField({ kind }: Readonly<{ kind: DriverKind }>) {
         <select
           {...control}
           name="kind"
-          value={picked?.kind === kind ? picked.value : kind}
+          value={CHOICES.find(({ label }) => label === brand.value)?.value ?? kind.value}
           onChange={(event) => pick(event.target.value)}
         >
+          <option value="" hidden>
+            {t('connect.choose')}
+          </option>
           {CHOICES.map(({ value, label }) => (
             <option key={value} value={value}>
               {label}
             </option>
           ))}
+          {isNew && <option value={BY_HAND}>{t('connect.byHand')}</option>}
         </select>
       )}
     </Field>
