@@ -14,7 +14,7 @@ import { useRef } from 'react';
 import { MenuContent } from '../components/menu-content.tsx';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { jobCounts } from '../features/jobs/selectors.ts';
-import { useAttention, useIsAttentionComplete } from '../features/today/attention-store.ts';
+import { useRowCounts } from '../features/today/attention-store.ts';
 import { useReplica } from '../store/replica/replica-store.ts';
 import { routeHref, type Screen, type Section, sectionOf, SECTIONS } from './route.ts';
 
@@ -100,18 +100,20 @@ function MoreMenu({ section, targets }: Readonly<{ section: Section; targets: re
   );
 }
 
-/** Trouble is counted apart, so that routine tasks do not hide it. */
+/** Trouble is counted apart, so that routine tasks do not hide it. What can wait is not counted. */
 function AttentionCount() {
   const { t, number } = useTranslator();
-  const isComplete = useIsAttentionComplete();
-  const items = useAttention().filter(({ severity }) => isComplete || severity === 'trouble');
-  const others = items.filter(({ severity }) => severity !== 'trouble');
-  const trouble = items.length - others.length;
-  if (items.length === 0) return null;
+  const counts = useRowCounts();
+  const shown = (['trouble', 'task'] as const).filter((severity) => counts[severity] > 0);
+  const label = shown.map((severity) => t(`today.counts.${severity}`, { count: counts[severity] }));
+  if (shown.length === 0) return null;
   return (
-    <span role="img" className="nav-badges" aria-label={t('attention.needYou', { count: items.length })}>
-      {trouble > 0 && <span data-severity="trouble">{number(trouble)}</span>}
-      {others[0] && <span data-severity={others[0].severity}>{number(others.length)}</span>}
+    <span role="img" className="nav-badges" aria-label={label.join(', ')}>
+      {shown.map((severity) => (
+        <span key={severity} data-severity={severity}>
+          {number(counts[severity])}
+        </span>
+      ))}
     </span>
   );
 }

@@ -234,6 +234,7 @@ export const ITEM_SCHEMAS = [
   item('quantity', ['setQuantity'], "An order or a product relies on a guess of a plate's quantity.", {
     source: Named,
     plateIndex: z.int(),
+    model: z.string().nullable().meta({ description: 'The printer model that it is sliced for.' }),
   }),
   item('missingParts', ['requeue'], 'An order lacks parts that no job is going to print.', {
     count: z.int(),

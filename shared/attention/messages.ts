@@ -151,9 +151,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
           item.reason && translator.isolate(item.reason),
           item.noFilament && t('attention.noFilament'),
           item.substitute ? t('jobs.substitute.mark') : item.print && translator.isolate(item.print.customer),
-          item.spoolFirst
-            ? t('attention.spoolFirst')
-            : item.next && t('attention.next', { file: item.next.name }),
+          item.spoolFirst && t('attention.spoolFirst'),
         ]
           .filter(Boolean)
           .join(' · '),
@@ -201,7 +199,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'samePart':
       return formatSuggestion(translator, item);
     case 'quantity':
-      return [t('attention.titles.quantity')];
+      return [
+        t('attention.titles.quantity'),
+        item.model ? t('attention.slicedFor', { model: translator.modelName(item.model) }) : '',
+      ];
     case 'unreachable':
       return [
         t('attention.unreachable', { count: item.printers.length }),

@@ -33,7 +33,13 @@ function quantityItems(shop: Shop): AttentionItem[] {
     if (guessed === undefined) return [];
     const { file, plateIndex } = guessed;
     const source = { id: file.id, name: file.name };
-    return { ...about('quantity', 'task', subjectOf(part)), action: 'setQuantity', source, plateIndex };
+    return {
+      ...about('quantity', 'task', subjectOf(part)),
+      action: 'setQuantity',
+      source,
+      plateIndex,
+      model: file.printerModel,
+    };
   });
 }
 

@@ -251,6 +251,9 @@ export const PrinterStatus = PrinterReport.extend({
   owner: Text.nullable().meta({ description: 'The id of the workstation that owns the connection.' }),
   updatedAt: z.number().nullable().meta({ description: "Epoch milliseconds on this workstation's clock." }),
   stale: z.boolean().meta({ description: 'The values are the last known ones, and may be out of date.' }),
+  stateSince: z.number().optional().meta({
+    description: 'When this workstation saw `state` change, in epoch milliseconds. Absent if it has not.',
+  }),
   stalled: z.boolean().optional().meta({
     description: 'Something that it reports, or its silence, has stood in the way of a next print for 20 s.',
   }),

@@ -32,7 +32,7 @@ describe('trayView', () => {
     expect(view.menu).toEqual([
       { kind: 'text', label: 'The shop keeps running if any one workstation goes offline.' },
       { kind: 'separator' },
-      { kind: 'text', label: '2 printing, 5 queued' },
+      { kind: 'text', label: 'Jobs: 2 in progress, 5 queued' },
       { kind: 'separator' },
       { kind: 'action', action: 'show', label: 'Show PrintRaft' },
       { kind: 'action', action: 'newJob', label: 'New job…' },
@@ -45,7 +45,7 @@ describe('trayView', () => {
     expect(labels(viewOf({ mode: 'degraded', mayFail: 0, members: members('Laser-PC') }))).toEqual([
       'To save changes, Office and Workshop must stay on until Laser-PC can be reached again.',
       'To fix this, turn on Laser-PC or check the network.',
-      'No jobs printing or queued',
+      'No jobs in progress or queued',
       'Show PrintRaft',
       'New job…',
       'Wall display',
@@ -103,7 +103,7 @@ describe('trayView', () => {
     expect(labels(view)).toEqual([
       'Änderungen brauchen Office und Workshop bis zur Rückkehr von Laser-PC.',
       'Abhilfe: Laser-PC einschalten oder das Netzwerk prüfen.',
-      'Keine Aufträge im Druck oder wartend',
+      'Keine Aufträge in Arbeit oder wartend',
       'PrintRaft zeigen',
       'Neuer Auftrag …',
       'Wandanzeige',

@@ -1,5 +1,6 @@
 /** The tray's view model, a pure function of health, job counts and what needs a person. */
 import type { AttentionItem } from '#shared/attention/item.ts';
+import { leadingItems } from '#shared/attention/rows.ts';
 import { requirementOf, type TrayActionId } from '#shared/contract/actions.ts';
 import type { Health, Mode } from '#shared/contract/health.ts';
 import {
@@ -76,7 +77,7 @@ export function trayView(
   const names = formatNeededWorkstations(translator, health);
   const requests = allows('workstations.manage') ? (health.membership?.requests ?? []) : [];
   // A workstation's warnings give away nothing of the shop's work, so they also show while the window is locked.
-  const pressing = items.filter(
+  const pressing = leadingItems(items).filter(
     ({ kind, severity }) =>
       severity !== 'notice' && !IN_HEALTH.includes(kind) && (kind === 'warning' || allows('shop.view')),
   );

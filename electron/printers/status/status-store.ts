@@ -22,6 +22,12 @@ const isUrgent = (before: PrinterStatus | undefined, after: PrinterStatus | unde
   before?.problem?.code !== after?.problem?.code ||
   before?.faults.length !== after?.faults.length;
 
+/** The first report does not tell how long its state has lasted. */
+function stateSince(before: PrinterStatus | undefined, state: PrinterStatus['state']) {
+  const at = before?.updatedAt && before.state !== state ? Date.now() : before?.stateSince;
+  return at === undefined ? {} : { stateSince: at };
+}
+
 export class StatusStore {
   readonly #statuses = new Map<string, PrinterStatus>();
   /** Each printer's temperature samples, oldest first. */
@@ -53,6 +59,7 @@ export class StatusStore {
         owner,
         ...report,
         ...rest,
+        ...stateSince(before, report.state),
         updatedAt: Date.now(),
         stale: false,
         stalled: this.#stalls.isStalled(printer),
@@ -62,7 +69,11 @@ export class StatusStore {
       const last = before ?? NEVER_SEEN;
       const status: PrinterStatus = {
         ...last,
-        ...(reading?.connected === false && { state: 'offline', problem: reading.report.problem }),
+        ...(reading?.connected === false && {
+          state: 'offline',
+          problem: reading.report.problem,
+          ...stateSince(before, 'offline'),
+        }),
         camera: reading?.camera === true || last.camera,
         newAddress: reading?.newAddress ?? null,
         plug: reading?.plug ?? null,

@@ -68,7 +68,7 @@ describe('tray icon in a shop of three', () => {
     expect(snapshot.menu).toEqual([
       expect.any(String),
       '-',
-      'No jobs printing or queued',
+      'No jobs in progress or queued',
       '-',
       'Show PrintRaft',
       'New job…',

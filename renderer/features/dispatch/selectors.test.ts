@@ -3,7 +3,7 @@ import { OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-sta
 import { printerWait } from '#shared/dispatch/waits.ts';
 import { automaticShop } from '#shared/domain/testing/dispatch.ts';
 import { livePrinter } from '../../store/live/live-state.ts';
-import { clearCommand, isReadyAfter, printOnPlate, startsAfter, toPlanInput } from './selectors.ts';
+import { clearCommand, isReadyAfter, printOnPlate, toPlanInput } from './selectors.ts';
 
 const statuses = new Map([['P1', { ...OFFLINE_REPORT, state: 'idle', stale: false } as PrinterStatus]]);
 
@@ -52,11 +52,4 @@ it('finds the outside print on the plate, although an earlier one is recorded af
   shop.do({ type: 'printer.pastRun', printer: 'P1', historyKey: '1', outcome: 'failed', ...missed });
   expect(shop.prints.size).toBe(2);
   expect(printOnPlate(shop, shop.printer('P1'))?.outside?.file).toBe(file);
-});
-
-it('announces a start until the plan shows that there is none, but only on an automatic printer', () => {
-  const shop = automaticShop('P1');
-  const starts = (hasJob: boolean | null, id = 'P1') =>
-    startsAfter('clear', livePrinter({ tables: shop, statuses }, shop.printer(id)), shop, hasJob);
-  expect([starts(null), starts(true), starts(false), starts(null, 'P2')]).toEqual([true, true, false, false]);
 });

@@ -87,14 +87,3 @@ export function isReadyAfter(
     statusBlockers(changed, status).every((blocker) => step === 'clear' && needsConsent(blocker))
   );
 }
-
-/**
- * Whether a person's next step starts a print at once.
- * @param hasJob null until the plan has been computed, when a start must be expected
- */
-export const startsAfter = (
-  step: 'clear' | 'release',
-  live: LivePrinter,
-  shop: Shop,
-  hasJob: boolean | null,
-): boolean => hasJob !== false && isReadyAfter(step, live, shop);

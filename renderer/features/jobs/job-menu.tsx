@@ -223,7 +223,7 @@ function printActions({ t }: Translator, job: Job): readonly MenuAction[] {
         label: several ? t('jobs.failOn', { printer }) : t('jobs.fail'),
         icon: <TriangleAlert size={ICON_SIZE} />,
         needs: 'job.fail',
-        run: () => openDialog({ form: 'job.fail', id: job.id, print }),
+        run: () => openDialog({ form: 'print.fail', id: print }),
       },
     ];
     return [

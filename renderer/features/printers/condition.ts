@@ -18,7 +18,17 @@ import { formatRunName, formatTask } from './live/format-live.ts';
 type Items = readonly AttentionItem[];
 
 /** What printers are counted, filtered and coloured by, most urgent first. */
-const TONES = ['trouble', 'task', 'printing', 'free', 'offline', 'off', 'maintenance', 'retired'] as const;
+const TONES = [
+  'trouble',
+  'task',
+  'printing',
+  'busy',
+  'free',
+  'offline',
+  'off',
+  'maintenance',
+  'retired',
+] as const;
 export type Tone = (typeof TONES)[number];
 
 /** A printer's state and tone. `item` is its most urgent need, if any, which then decides the word and tone shown. */
@@ -31,11 +41,11 @@ const STATE_TONES: Readonly<Record<LiveState, Tone>> = {
   plate: 'task',
   ended: 'task',
   printing: 'printing',
-  busy: 'printing',
-  uploading: 'printing',
-  starting: 'printing',
-  ejecting: 'printing',
-  stopping: 'printing',
+  busy: 'busy',
+  uploading: 'busy',
+  starting: 'busy',
+  ejecting: 'busy',
+  stopping: 'busy',
   connecting: 'offline',
   off: 'off',
   offline: 'offline',

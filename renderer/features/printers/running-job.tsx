@@ -130,10 +130,7 @@ export function EndButtons({ print, brief = false }: Readonly<{ print: Print; br
         >
           {t(attempt === null ? 'printers.actions.finish' : 'live.outcome.done')}
         </BusyButton>
-        <BusyButton
-          busy={pending === 'job.fail'}
-          onClick={() => openDialog({ form: 'job.fail', id: job, print: id })}
-        >
+        <BusyButton busy={pending === 'job.fail'} onClick={() => openDialog({ form: 'print.fail', id })}>
           {t('printers.actions.failed')}
         </BusyButton>
         {attempt === null && !brief && (

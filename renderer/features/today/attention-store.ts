@@ -3,6 +3,7 @@ import { useSyncExternalStore } from 'react';
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { attentionItems } from '#shared/attention/items.ts';
 import { lowStock } from '#shared/attention/plan.ts';
+import { countRows } from '#shared/attention/rows.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { allowsFor } from '#shared/contract/requirements.ts';
 import { groupBy } from '#shared/lib/maps.ts';
@@ -109,6 +110,12 @@ const useIsComputed = (store: SlicedStore<unknown>) =>
 export const useIsAttentionComplete = (): boolean =>
   [useIsComputed(agendaStore), useIsComputed(forecastStore), useIsComputed(stockStore)].every(Boolean);
 
+/** The number of Today's rows of each severity. */
+export function useRowCounts() {
+  const isComplete = useIsAttentionComplete();
+  return countRows(useAttention().filter(({ severity }) => isComplete || severity === 'trouble'));
+}
+
 /** One printer's items, worst first. Re-renders only when they change. */
-export const usePrinterAttention = (printer: string): Items =>
-  useSyncExternalStore(subscribe, () => byPrinter.get(printer) ?? NONE);
+export const usePrinterAttention = (printer: string | null): Items =>
+  useSyncExternalStore(subscribe, () => (printer && byPrinter.get(printer)) || NONE);

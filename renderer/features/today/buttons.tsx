@@ -16,12 +16,19 @@ export function Open({ href, onClick }: Readonly<{ href: string; onClick?: () =>
   );
 }
 
-export function Runs({
-  needs,
-  command,
-  printer,
-  children,
-}: Readonly<{ needs: Requirement; children: ReactNode; command: CommandInput; printer?: string }>) {
+type RunsProps = Readonly<{
+  needs: Requirement;
+  command: CommandInput;
+  printer?: string;
+  icon?: ReactNode;
+  /** The job that the command starts. */
+  job?: string | undefined;
+  /** Whether the command is not known in full yet. */
+  waits?: boolean;
+  children: ReactNode;
+}>;
+
+export function Runs({ needs, command, printer, icon, job = '', waits = false, children }: RunsProps) {
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>
@@ -30,7 +37,10 @@ export function Runs({
   return (
     <Allowed needs={needs}>
       <BusyButton
-        busy={busy}
+        busy={busy || waits}
+        icon={icon}
+        data-job={job}
+        // By the second click of a double click, another button may have moved here.
         onClick={({ detail }) =>
           detail > 1 || runCommand(command, printer === undefined ? 'page' : `printer:${printer}`)
         }

@@ -11,17 +11,18 @@ import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useSender } from '../printers/controls/use-sender.ts';
 import { Open, Runs } from './buttons.tsx';
+import { useDirectStart } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
 
 /** The items whose every action is one of the planner's cures. */
 type Curable = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
 
-export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
+export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean }>): ReactNode {
   const { t } = useTranslator();
   const { id } = item.subject;
   switch (item.action) {
     case 'clearPlate':
-      return <ClearPlate printer={id} />;
+      return <ClearPlate printer={id} roomy={roomy} />;
     case 'coolDown':
       return (
         <>
@@ -48,14 +49,9 @@ export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
         </DialogButton>
       );
     case 'loadFilament':
+      return <ReviewStart job={item.job.id} printer={id} label={t('tasks.actions.startAnyway')} />;
     case 'start':
-      // Always through the form, since rows move and a tap may hit the wrong one.
-      return (
-        <DialogButton needs="job.start" dialog={{ form: 'job.start', id: item.job.id, printer: id }}>
-          <Play aria-hidden size={15} />
-          {t(item.action === 'start' ? 'tasks.actions.start' : 'tasks.actions.startAnyway')}
-        </DialogButton>
-      );
+      return <StartJob job={item.job.id} printer={id} />;
     case 'acceptFile': {
       const fileId =
         nearestOf(item.wait)?.blockers.find((blocker) => blocker.code === 'mayBeCut')?.fileId ?? '';
@@ -84,6 +80,31 @@ export function Cure({ item }: Readonly<{ item: Curable }>): ReactNode {
     case 'openShop':
       return <Open href={settingsHref('computers')} />;
   }
+}
+
+type StartProps = Readonly<{ job: string; printer: string }>;
+
+/** Starts in one click, unless there is something to check. */
+function StartJob({ job, printer }: StartProps) {
+  const { t } = useTranslator();
+  const start = useDirectStart(printer, job);
+  // This button does not say that the plate is clear.
+  if (start === null || start.command.cleared)
+    return <ReviewStart job={job} printer={printer} label={t('tasks.actions.start')} />;
+  return (
+    <Runs needs="job.start" command={start.command} printer={printer} icon={<Play size={15} />} job={job}>
+      {t('tasks.actions.startJob', { name: start.name })}
+    </Runs>
+  );
+}
+
+function ReviewStart({ job, printer, label }: StartProps & Readonly<{ label: string }>) {
+  return (
+    <DialogButton needs="job.start" dialog={{ form: 'job.start', id: job, printer }}>
+      <Play size={15} />
+      {label}
+    </DialogButton>
+  );
 }
 
 type SendsProps = Readonly<{

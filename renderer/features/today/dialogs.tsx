@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx';
-import { FailureDialog, ReleaseDialog } from './failure.tsx';
+import { FailureDialog, FaultDialog } from './failure.tsx';
 import { PlateDialog } from './plate.tsx';
 import { RepeatJob } from './repeat-job.tsx';
 import { ChangeSpool, LinkSpool, Load, LoadSpools } from './spool-dialogs.tsx';
@@ -14,7 +14,7 @@ export const TASK_DIALOGS = {
   }),
   'printer.loadSpools': recordDialog('printer', LoadSpools, { loads: z.array(Load).readonly() }),
   'printer.linkSpool': recordDialog('printer', LinkSpool, { slot: z.int() }),
-  'printer.release': recordDialog('printer', ReleaseDialog),
+  'printer.release': recordDialog('printer', FaultDialog),
   'print.fail': dialog(FailureDialog, BY_ID),
   'sku.choose': dialog(ChooseProduct, { sku: z.string() }),
   'sku.remove': dialog(RemoveSku, { sku: z.string() }),

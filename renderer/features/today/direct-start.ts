@@ -1,32 +1,72 @@
+/** The starts that a button makes. Each names its job, so a change of plan cannot start another in its place. */
 import { useMemo } from 'react';
+import type { Preview } from '#shared/dispatch/preview.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import { isAutomatic } from '#shared/domain/machines/confirmation.ts';
+import { shutdownOf } from '#shared/domain/machines/power.ts';
+import type { Printer, Shop } from '#shared/domain/model.ts';
 import { isHeld } from '#shared/domain/preflight/automatic.ts';
 import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import { settingsOf } from '#shared/domain/settings/schema.ts';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useAgenda, usePlan } from '../dispatch/plan-store.ts';
+import { isReadyAfter } from '../dispatch/selectors.ts';
 import { useQueueShop } from '../jobs/queue-store.ts';
-import { planStart } from '../jobs/start-plan.ts';
+import { planStart, type QueueShop } from '../jobs/start-plan.ts';
+
+export type Start = Readonly<{ name: string; command: Extract<SingleInput, { type: 'job.start' }> }>;
 
 /** One command that does all of these or nothing. */
-export function allOf(...steps: readonly (SingleInput | false | null)[]): CommandInput {
+export function allOf(...steps: readonly (SingleInput | false | null | undefined)[]): CommandInput {
   const commands = steps.flatMap((step) => step || []);
   const [only, another] = commands;
   return only && !another ? only : { type: 'batch', commands };
 }
 
-/**
- * The command that starts a job once the plate is clear. Null if there is anything for a person
- * to load, accept or release first.
- */
-export function useDirectStart(printerId: string, jobId: string | null | undefined): SingleInput | null {
-  const { tables } = useQueueShop();
-  return useMemo(() => {
-    const job = tables.jobs.get(jobId ?? '');
-    const printer = tables.printers.get(printerId);
-    if (!job || !printer || job.completedAt !== null || waitingCopies(job) === 0) return null;
-    if (isHeld(printer, settingsOf(tables)) || (job.printer ?? printerId) !== printerId) return null;
-    const plan = planStart(tables, job, { printer: printerId });
-    if (!plan?.canStart) return null;
-    const { command, warnings, loads } = plan.shown;
-    return command.type === 'job.start' && warnings.length === 0 && loads === 0 ? command : null;
-  }, [tables, jobId, printerId]);
+/** Starts a job by hand once the plate is clear. Null if there is anything for a person to load, accept or release first. */
+export function directStart(
+  shop: QueueShop,
+  printerId: string,
+  jobId: string | null | undefined,
+): Start | null {
+  const job = shop.jobs.get(jobId ?? '');
+  const printer = shop.printers.get(printerId);
+  if (!job || !printer || job.completedAt !== null || waitingCopies(job) === 0) return null;
+  if (isHeld(printer, settingsOf(shop)) || (job.printer ?? printerId) !== printerId) return null;
+  const plan = planStart(shop, job, { printer: printerId });
+  if (!plan?.canStart) return null;
+  const { command, warnings, loads, mapping } = plan.shown;
+  const needsReview = warnings.length > 0 || loads > 0 || mapping.some(({ byHand }) => byHand);
+  return command.type === 'job.start' && !needsReview ? { name: job.name, command } : null;
+}
+
+export function useDirectStart(printer: string, job: string | null | undefined): Start | null {
+  const shop = useQueueShop(({ tables }) => (job ? tables : null));
+  return useMemo(() => shop && directStart(shop, printer, job), [shop, job, printer]);
+}
+
+/** The start that dispatch would make. A printer that is switched off is left to dispatch, which wakes it first. */
+export function plannedStart({ jobs }: Shop, printer: Printer, preview: Preview | undefined): Start | null {
+  const job = jobs.get(preview?.job ?? '');
+  if (!preview || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
+  const { decision } = preview;
+  return { name: job.name, command: { type: 'job.start', id: job.id, printer: printer.id, decision } };
+}
+
+/** What an automatic printer starts at once after a person's step. Undefined until the plan has caught up with it. */
+export function usePlannedStart(printer: string, step: 'clear' | 'release'): Start | null | undefined {
+  const plan = usePlan(({ previews, printers, delay }) =>
+    printers.get(printer)?.code === 'busy' ? null : { preview: delay ? undefined : previews.get(printer) },
+  );
+  return useLivePrinter(printer, (live, tables) => {
+    if (!isReadyAfter(step, live, tables)) return null;
+    return plan === null ? undefined : plannedStart(tables, live.printer, plan.preview);
+  });
+}
+
+/** The next job of a printer that is started by hand. */
+export function useStartByHand(printer: string): Start | null {
+  const isByHand = useLivePrinter(printer, (live) => !isAutomatic(live.printer));
+  const next = useAgenda((agenda) => agenda.next.get(printer));
+  return useDirectStart(printer, isByHand && next?.chosen.length === 0 ? next.job : null);
 }

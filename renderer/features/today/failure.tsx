@@ -1,25 +1,32 @@
-/** Asks why a print is cancelled or has stopped, and whether to print it again. */
+/** The one dialog for a print that has gone wrong: why, whether to print it again, and whether its plate is clear. */
 import { useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
 import type { SingleInput } from '#shared/domain/commands.ts';
+import { waitingCopies } from '#shared/domain/jobs/schema.ts';
 import type { Print, Printer } from '#shared/domain/model.ts';
-import { formatPrinterFault } from '#shared/contract/printer-messages.ts';
+import { isUnresolved } from '#shared/domain/prints/resolution.ts';
+import { line } from '#shared/domain/text.ts';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
+import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useClients } from '../../store/clients.ts';
 import { controlTargetOf } from '../../store/live/live-state.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { endsByHand } from '../../store/replica/printer-selectors.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
-import { line } from '#shared/domain/text.ts';
-import { clearCommand, isReadyAfter, printOnPlate } from '../dispatch/selectors.ts';
-import { useStartsPrint } from '../dispatch/use-starts-print.ts';
+import { clearCommand, printOnPlate } from '../dispatch/selectors.ts';
+import { UsageFields, useEndingUsage } from '../jobs/forms/print-forms.tsx';
+import { usageCheck } from '../jobs/forms/usage-checked.ts';
+import { mayBeWhole } from '../prints/extent.ts';
+import { useStartsAfterFailure } from './after-failure.ts';
 import { AlreadyDone } from './already-done.tsx';
-import { allOf, useDirectStart } from './direct-start.ts';
+import { allOf, usePlannedStart } from './direct-start.ts';
+import { FaultSteps, formatFault, releaseCommand, useNeedsRestart } from './fault-steps.tsx';
 import { PrintSummary } from './print-summary.tsx';
 
 const FAILURES = ['spaghetti', 'detached', 'clog', 'layerShift', 'warped', 'other'] as const;
@@ -28,6 +35,20 @@ const CHANGES_OF_MIND = ['wrongFile', 'notNeeded'] as const;
 
 /** The answer that a print which has ended made its parts after all. */
 const GOOD = 'good';
+
+const Answer = z.object({
+  // A radio group without a choice gives null.
+  reason: z.preprocess(
+    (value) => value ?? '',
+    z
+      .string()
+      .min(1)
+      .pipe(z.enum([...FAILURES, ...CHANGES_OF_MIND, GOOD])),
+  ),
+  note: line(120),
+  retry: z.string(),
+  cleared: z.string(),
+});
 
 export function FailureDialog({ id }: Readonly<{ id: string }>) {
   const print = useRecord('prints', id);
@@ -39,29 +60,88 @@ export function FailureDialog({ id }: Readonly<{ id: string }>) {
   );
 }
 
-function Failure({ print, printer }: Readonly<{ print: Print; printer: Printer }>) {
-  const { t } = useTranslator();
+/** Leads through a fault, and asks about the print that it has ended. */
+export function FaultDialog({ printer }: Readonly<{ printer: Printer }>) {
+  const [id] = useState(() => {
+    const print = printOnPlate(useReplica.getState().tables, printer);
+    return print && isUnresolved(print) ? print.id : '';
+  });
+  const print = useRecord('prints', id);
+  return print ? <Failure print={print} printer={printer} releases /> : <Release printer={printer} />;
+}
+
+function Release({ printer }: Readonly<{ printer: Printer }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const [seen] = useState(printer);
+  const start = usePlannedStart(seen.id, 'release');
+  const needsRestart = useNeedsRestart(seen.id);
+  return (
+    <CommandForm
+      title={t('tasks.release.title', { printer: seen.id })}
+      description={formatFault(translator, seen)}
+      submit={start ? t('tasks.release.submitStart', { name: start.name }) : t('tasks.release.submit')}
+      isBlocked={() => needsRestart || start === undefined}
+      schema={z.object({})}
+      defaults={{}}
+      command={() => allOf(releaseCommand(seen), start?.command)}
+    >
+      <FaultSteps printer={seen.id} />
+    </CommandForm>
+  );
+}
+
+type FailureProps = Readonly<{ print: Print; printer: Printer; releases?: boolean }>;
+
+function Failure({ print, printer, releases = false }: FailureProps) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { jobFail } = useSchemas();
   const client = useClients().printers;
   const { id } = print;
-  const [{ outcome }] = useState(print);
-  const isCancelling = outcome === 'running';
-  const target = useLivePrinter(printer.id, controlTargetOf);
-  // The plate that is confirmed is the one that the person saw.
+  const job = useRecord('jobs', print.job ?? '');
+  // The command names what the person saw, so that it is refused if someone else was quicker.
+  const [seen] = useState(printer);
+  const [stage] = useState((): keyof typeof STAGES => {
+    if (print.outcome !== 'running') return print.outcome === 'failed' ? 'failed' : 'stopped';
+    return endsByHand(useReplica.getState().tables, print) ? 'byHand' : 'running';
+  });
   const [plate] = useState(
-    useLivePrinter(printer.id, (live, tables) =>
-      printOnPlate(tables, live.printer)?.id === id ? clearCommand(live, tables) : null,
-    ),
+    useLivePrinter(printer.id, (live, tables) => {
+      if (stage === 'byHand') return { after: id };
+      return printOnPlate(tables, live.printer)?.id === id ? clearCommand(live, tables) : null;
+    }),
   );
-  const canClear = !isCancelling && Boolean(plate);
-  const hasJob = useReplica(({ tables }) => tables.jobs.get(print.job ?? '')?.completedAt === null);
+  const target = useLivePrinter(printer.id, controlTargetOf);
+  const needsRestart = useNeedsRestart(printer.id);
   const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId ?? ''));
-  const start = useDirectStart(printer.id, canClear ? print.job : null);
-  const reasons: readonly Reason[] = [
-    ...FAILURES,
-    ...(outcome === 'failed' ? [] : CHANGES_OF_MIND),
-    ...(isCancelling ? [] : ([GOOD] as const)),
-  ];
+  const canRetry = job?.completedAt === null || hasFile;
+  const usage = useEndingUsage(job, false);
+  const estimates = stage === 'byHand' ? usage.values(print) : {};
+  const { again, other } = useStartsAfterFailure(print, releases);
   const scope = `print:${id}`;
+
+  /** What the answer does besides recording why. */
+  const planOf = (values: Partial<Values>) => {
+    const isGood = values.reason === GOOD;
+    const retry = canRetry && !isGood && values.retry === 'yes';
+    const cleared = Boolean(plate) && values.cleared === 'yes';
+    const repeats = isGood ? job && waitingCopies(job) > 1 && other !== null : retry;
+    return { retry, cleared, start: cleared ? (repeats && again) || other : null };
+  };
+
+  const labelOf = (values: Partial<Values>) => {
+    const { retry, cleared, start } = planOf(values);
+    if (stage === 'running') return t('live.actions.cancel');
+    if (releases)
+      return start ? t('tasks.release.submitStart', { name: start.name }) : t('tasks.release.submit');
+    if (start)
+      return start === again
+        ? t('tasks.failure.clearStart')
+        : t('schedule.plate.start', { name: start.name });
+    if (cleared) return t(retry ? 'tasks.failure.clearQueue' : 'printers.actions.clear');
+    return t(retry ? 'tasks.failure.queue' : 'tasks.failure.save');
+  };
 
   // Stopping needs no majority, so it goes first. If the answer cannot be saved, it is asked for again later.
   const stop = async ({ retry }: Readonly<{ retry: string }>) => {
@@ -71,68 +151,58 @@ function Failure({ print, printer }: Readonly<{ print: Print; printer: Printer }
     return client.control(target, { action: 'cancel' }, scope);
   };
 
+  const { title, reasons } = STAGES[stage];
   return (
     <CommandForm
-      title={t(
-        `tasks.failure.${isCancelling ? 'cancelTitle' : outcome === 'failed' ? 'title' : 'stoppedTitle'}`,
-        {
-          printer: printer.id,
-        },
-      )}
-      submit={
-        isCancelling ? (
-          t('live.actions.cancel')
-        ) : (
-          <FailureLabel
-            printer={printer.id}
-            canClear={canClear}
-            canRetry={hasJob || hasFile}
-            canStart={start !== null}
-          />
-        )
-      }
-      danger={isCancelling}
-      schema={z.object({
-        // A radio group without a choice gives null.
-        reason: z.preprocess(
-          (value) => value ?? '',
-          z
-            .string()
-            .min(1)
-            .pipe(z.enum([...FAILURES, ...CHANGES_OF_MIND, GOOD])),
-        ),
-        note: line(120),
-        retry: z.string(),
-        cleared: z.string(),
-      })}
-      defaults={{ reason: outcome === 'failed' ? 'other' : '', note: '', retry: 'yes', cleared: 'yes' }}
-      command={({ reason, note, ...chosen }) => {
-        const retry = chosen.retry === 'yes';
-        const cleared = canClear && chosen.cleared === 'yes';
+      title={t(releases ? 'tasks.release.title' : title, { printer: printer.id })}
+      {...(stage === 'byHand' && { description: t('tasks.failure.stopFirst') })}
+      {...(releases && { description: formatFault(translator, seen) })}
+      submit={<Label of={labelOf} />}
+      isBlocked={(values) => (releases && needsRestart) || planOf(values).start === undefined}
+      danger={stage === 'running'}
+      schema={Answer.and(jobFail(stage === 'byHand' ? print.materials : []))}
+      defaults={{
+        ...estimates,
+        reason: releases || stage === 'failed' || stage === 'byHand' ? 'other' : '',
+        note: '',
+        retry: 'yes',
+        // A printer that has had a fault heats again only if the person asks for it.
+        cleared: releases ? '' : 'yes',
+      }}
+      command={({ materials, ...values }, changed) => {
+        const { retry, cleared, start } = planOf(values);
+        const answer = (): (SingleInput | false | null)[] => {
+          if (values.reason === GOOD) return [{ type: 'print.correct', id, outcome: 'done' }];
+          const reason = values.reason === 'other' ? values.note : t(`parts.reasons.${values.reason}`);
+          if (stage === 'byHand' && job) {
+            const used = usage.stated(print, materials, changed);
+            return [
+              { type: 'job.fail', id: job.id, print: id, reason, materials: used },
+              usageCheck(print),
+              !retry && { type: 'job.hold', id: job.id, held: true },
+            ];
+          }
+          const isFailure = FAILURES.some((one) => one === values.reason);
+          const { fileId, plateIndex } = print;
+          return [
+            { type: isFailure ? 'print.fail' : 'print.cancel', id, reason, retry: values.retry === 'yes' },
+            retry && hasFile && { type: 'job.create', fileId, plateIndex, printer: printer.id },
+          ];
+        };
         // A hold after repeated failures has its own button.
         const clear = cleared && ({ type: 'printer.clear', id: printer.id, after: plate?.after } as const);
-        if (reason === GOOD) return allOf({ type: 'print.correct', id, outcome: 'done' }, clear);
-        const isFailure = FAILURES.some((one) => one === reason);
-        const answer: SingleInput = {
-          type: isFailure ? 'print.fail' : 'print.cancel',
-          id,
-          retry,
-          reason: reason === 'other' ? note : t(`parts.reasons.${reason}`),
-        };
-        const { fileId, plateIndex } = print;
-        return allOf(
-          answer,
-          retry && hasFile && { type: 'job.create', fileId, plateIndex, printer: printer.id },
-          clear,
-          cleared && retry && start,
-        );
+        return allOf(...answer(), releases && releaseCommand(seen), clear, start?.command);
       }}
-      before={isCancelling ? stop : undefined}
+      before={stage === 'running' ? stop : undefined}
     >
-      <AlreadyDone when={print.resolution !== null || (!isCancelling && print.outcome === 'done')} />
+      <AlreadyDone when={print.resolution !== null || (stage !== 'running' && print.outcome === 'done')} />
+      {releases && <FaultSteps printer={seen.id} />}
       <PrintSummary print={print} />
-      <ReasonFields reasons={reasons} canRetry={hasJob || hasFile} />
-      {canClear && <CheckboxField name="cleared" label={t('printers.actions.clear')} />}
+      {/* A fault is the reason, unless it came when the parts were nearly done. */}
+      {(!releases || mayBeWhole(print)) && <ReasonFields reasons={reasons} />}
+      {stage === 'byHand' && <UsageFields print={print} defaults={estimates} hint={usage.hint(print)} />}
+      {canRetry && <RetryField />}
+      {plate && <CheckboxField name="cleared" label={t('printers.actions.clear')} />}
       <div className="task-done">
         <InlineNotice scope={scope} />
       </div>
@@ -140,9 +210,26 @@ function Failure({ print, printer }: Readonly<{ print: Print; printer: Printer }
   );
 }
 
+/** How far the print had got when the dialog opened. With `byHand`, only a person can say that it has ended. */
+const STAGES = {
+  running: { title: 'tasks.failure.cancelTitle', reasons: [...FAILURES, ...CHANGES_OF_MIND] },
+  byHand: { title: 'tasks.failure.title', reasons: FAILURES },
+  failed: { title: 'tasks.failure.title', reasons: [...FAILURES, GOOD] },
+  stopped: { title: 'tasks.failure.stoppedTitle', reasons: [...FAILURES, ...CHANGES_OF_MIND, GOOD] },
+} as const;
+
+const Label = ({ of }: Readonly<{ of: (values: Partial<Values>) => string }>) => of(useWatch<Values>());
+
+function RetryField() {
+  const { t } = useTranslator();
+  return (
+    useWatch<Values>({ name: 'reason' }) !== GOOD && <CheckboxField name="retry" label={t('jobs.again')} />
+  );
+}
+
 type Reason = (typeof FAILURES)[number] | (typeof CHANGES_OF_MIND)[number] | typeof GOOD;
 
-function ReasonFields({ reasons, canRetry }: Readonly<{ reasons: readonly Reason[]; canRetry: boolean }>) {
+function ReasonFields({ reasons }: Readonly<{ reasons: readonly Reason[] }>) {
   const { t } = useTranslator();
   const { setValue } = useFormContext<Values>();
   const reason = useWatch<Values>({ name: 'reason' });
@@ -162,47 +249,6 @@ function ReasonFields({ reasons, canRetry }: Readonly<{ reasons: readonly Reason
       {reason === 'other' && (
         <TextField name="note" label={t('tasks.failure.note')} placeholder={t('parts.optional')} />
       )}
-      {canRetry && reason !== GOOD && <CheckboxField name="retry" label={t('jobs.again')} />}
     </>
-  );
-}
-
-type LabelProps = Readonly<{ printer: string; canClear: boolean; canRetry: boolean; canStart: boolean }>;
-
-function FailureLabel({ printer, canClear, canRetry, canStart }: LabelProps) {
-  const { t } = useTranslator();
-  const values = useWatch<Values>();
-  const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
-  const isHeld = useLivePrinter(printer, clearCommand)?.resume;
-  const startsNext = useStartsPrint(printer, 'clear');
-  const retry = canRetry && values.retry === 'yes';
-  if (!canClear || values.cleared !== 'yes') return t(retry ? 'tasks.failure.queue' : 'tasks.failure.save');
-  if (retry && canStart) return t('tasks.failure.clearStart');
-  if (!isHeld && (startsNext || (retry && isReady))) return t('schedule.plate.start');
-  return t(retry ? 'tasks.failure.clearQueue' : 'printers.actions.clear');
-}
-
-/** Releases a printer that a fault holds. No other task does that. */
-export function ReleaseDialog({ printer }: Readonly<{ printer: Printer }>) {
-  const translator = useTranslator();
-  const { t } = translator;
-  const { id } = printer;
-  const [{ fault, connection }] = useState(printer);
-  return (
-    <CommandForm
-      title={t('tasks.release.title', { printer: id })}
-      description={[fault && formatPrinterFault(translator, fault), t('tasks.release.check')]
-        .filter(Boolean)
-        .join(' ')}
-      submit={t(useStartsPrint(id, 'release') ? 'live.releaseStart' : 'live.release')}
-      schema={z.object({})}
-      defaults={{}}
-      command={() => ({
-        type: 'printer.release',
-        id,
-        fault: fault ?? undefined,
-        after: connection?.lastPrint,
-      })}
-    />
   );
 }

@@ -1,7 +1,7 @@
 import { nameOfPrint, runName } from '#shared/domain/prints/names.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { JobThumbnail } from '../files/thumbnail.tsx';
-import { OneLine } from '../../components/one-line.tsx';
+import { FileName } from '../../components/file-name.tsx';
 import { Timestamp } from '../../components/time.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useLiveShop } from '../../store/live/use-live-shop.ts';
@@ -44,17 +44,19 @@ export function FinishingNext() {
       <ol className="card today-list">
         {prints.map(({ id, name, endAt, ...plate }) => (
           <li key={id} className="today-row">
-            <a className="today-name truncate" href={routeHref('printers', id)}>
-              {printerName(id)}
-            </a>
-            <p className="today-state">
-              {endAt - forecast.now < MINUTE_MS
-                ? t('today.soon')
-                : t('today.left', { duration: duration(endAt - forecast.now) })}
-            </p>
+            <div className="today-who">
+              <a className="today-name" href={routeHref('printers', id)}>
+                <FileName file={printerName(id)} />
+              </a>
+              <p className="today-state">
+                {endAt - forecast.now < MINUTE_MS
+                  ? t('today.soon')
+                  : t('today.left', { duration: duration(endAt - forecast.now) })}
+              </p>
+            </div>
             <div className="today-what">
               <JobThumbnail job={plate} />
-              <OneLine text={name} />
+              <FileName file={name} />
             </div>
             <p className="today-action muted">
               <Timestamp at={endAt} />

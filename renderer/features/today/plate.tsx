@@ -10,30 +10,26 @@ import type { Print, Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import { Allowed } from '../../components/allowed.tsx';
-import { BusyButton } from '../../components/busy-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { amount, WHOLE } from '../../components/forms/parse-input.ts';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
-import { useRunCommand } from '../../store/commands/command-context.ts';
-import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
-import { useAgenda } from '../dispatch/plan-store.ts';
 import { NextStart } from '../dispatch/reasons.tsx';
 import { clearCommand, isReadyAfter, printOnPlate } from '../dispatch/selectors.ts';
-import { useStartsPrint } from '../dispatch/use-starts-print.ts';
 import { AlreadyDone } from './already-done.tsx';
-import { allOf, useDirectStart } from './direct-start.ts';
+import { Runs } from './buttons.tsx';
+import { allOf, type Start, usePlannedStart, useStartByHand } from './direct-start.ts';
 import { PrintSummary } from './print-summary.tsx';
 
 /** Says everything that confirming the plate does. */
-function clearLabel({ t }: Translator, resumes: boolean, starts: boolean): string {
-  if (resumes) return t(starts ? 'schedule.plate.resumeStart' : 'schedule.plate.resume');
-  return t(starts ? 'schedule.plate.start' : 'printers.actions.clear');
+function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | undefined): string {
+  if (start) return t('schedule.plate.start', { name: start.name });
+  return t(resumes ? 'schedule.plate.resume' : 'printers.actions.clear');
 }
 
 /** The parts on a plate that can be rejected. */
@@ -42,28 +38,43 @@ function partsToCheck({ jobs }: Shop, print: Print): number {
   return job === undefined || job.status === 'Cancelled' ? 0 : goodPartsOn(print);
 }
 
+type ClearProps = Readonly<{
+  printer: string;
+  /** Whether there is room to offer the next job of a printer that is started by hand. */
+  roomy?: boolean | undefined;
+}>;
+
 /** Confirms a good plate, beside a button for its details. Renders nothing if there is nothing to confirm. */
-export function ClearPlate({ printer }: Readonly<{ printer: string }>) {
+export function ClearPlate({ printer, roomy = false }: ClearProps) {
   const translator = useTranslator();
-  const runCommand = useRunCommand();
   const command = useLivePrinter(printer, clearCommand);
   const details = useLivePrinter(printer, (live, tables) => {
     const print = printOnPlate(tables, live.printer);
     return print && (partsToCheck(tables, print) > 0 ? 'badParts' : 'details');
   });
-  const busy = usePendingCommands((all) => pendingFor(all, 'printer', printer)?.type === 'printer.clear');
-  const starts = useStartsPrint(printer, 'clear');
+  const planned = usePlannedStart(printer, 'clear');
+  const byHand = useStartByHand(roomy ? printer : '');
+  const start = planned ?? byHand;
   if (!command) return null;
   return (
     <Allowed needs="printer.clear">
-      <BusyButton
-        busy={busy}
+      <Runs
+        needs="printer.clear"
+        command={allOf(command, start?.command)}
+        printer={printer}
         icon={<BrushCleaning size={15} />}
-        // By the second click of a double click, another printer's button may have moved here.
-        onClick={({ detail }) => detail > 1 || runCommand(command, `printer:${printer}`)}
+        job={start?.command.id}
+        waits={planned === undefined}
       >
-        {clearLabel(translator, command.resume, starts)}
-      </BusyButton>
+        {clearLabel(translator, command.resume, start)}
+      </Runs>
+      {byHand && (
+        <span className="task-second">
+          <Runs needs="printer.clear" command={command} printer={printer}>
+            {translator.t('tasks.plate.onlyClear')}
+          </Runs>
+        </span>
+      )}
       {details && (
         <button
           type="button"
@@ -87,21 +98,22 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
   const [print] = useState(() => printOnPlate(useReplica.getState().tables, printer));
   const current = useLivePrinter(id, clearCommand);
   const parts = useReplica(({ tables }) => (print ? partsToCheck(tables, print) : 0));
-  const next = useAgenda((agenda) => agenda.next.get(id)?.job);
-  const nextName = useReplica(({ tables }) => tables.jobs.get(next ?? '')?.name);
-  const start = useDirectStart(id, isAutomatic(printer) ? null : next);
+  const planned = usePlannedStart(id, 'clear');
+  const byHand = useStartByHand(id);
+  const startOf = ({ start }: Partial<Values>) => planned ?? (start === 'yes' ? byHand : null);
   const resume = current?.resume ?? false;
   return (
     <CommandForm
       title={t('tasks.plate.title', { printer: id })}
-      submit={<PlateLabel printer={id} resumes={resume} canStart={start !== null} />}
+      submit={<PlateLabel printer={id} resumes={resume} startOf={startOf} />}
+      isBlocked={() => planned === undefined}
       schema={z.object({
         badParts: amount(z.int().min(0).max(parts, `must be at most ${parts}`), WHOLE, decimal),
         reason: z.enum(REASONS),
         start: z.string(),
       })}
       defaults={{ badParts: '0', reason: 'other', start: '' }}
-      command={({ badParts, reason, start: starts }) => {
+      command={({ badParts, reason, start }) => {
         const reject: SingleInput = {
           type: 'job.reject',
           id: print?.job ?? '',
@@ -112,36 +124,33 @@ export function PlateDialog({ printer, after }: Readonly<{ printer: Printer; aft
         return allOf(
           badParts > 0 && reject,
           { type: 'printer.clear', id, after, resume },
-          starts === 'yes' && start,
+          startOf({ start })?.command,
         );
       }}
     >
       <AlreadyDone when={current?.after !== after} />
       {print && <PrintSummary print={print} />}
       {parts > 0 && <PartsFields parts={parts} />}
-      <div className="task-next">
-        {isAutomatic(printer) ? (
-          <NextStart printer={id} />
-        ) : (
-          nextName && <p>{t('tasks.plate.next', { file: nextName })}</p>
-        )}
-      </div>
-      {start && <CheckboxField name="start" label={t('tasks.plate.startNow')} />}
+      <div className="task-next">{isAutomatic(printer) && <NextStart printer={id} />}</div>
+      {byHand && <CheckboxField name="start" label={t('tasks.actions.startJob', { name: byHand.name })} />}
     </CommandForm>
   );
 }
 
-function PlateLabel({
-  printer,
-  resumes,
-  canStart,
-}: Readonly<{ printer: string; resumes: boolean; canStart: boolean }>) {
-  const { badParts, start } = useWatch<Values>();
+type LabelProps = Readonly<{
+  printer: string;
+  resumes: boolean;
+  startOf: (values: Partial<Values>) => Start | null;
+}>;
+
+function PlateLabel({ printer, resumes, startOf }: LabelProps) {
+  const translator = useTranslator();
+  const values = useWatch<Values>();
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
-  const startsNext = useStartsPrint(printer, 'clear');
-  // Bad parts are queued again, and their plate may be the next to start.
-  const startsAgain = Number(badParts) > 0 && isReady === true;
-  return clearLabel(useTranslator(), resumes, startsNext || startsAgain || (canStart && start === 'yes'));
+  const start = startOf(values);
+  // Bad parts are queued again, and dispatch starts them if nothing else waits.
+  const startsAgain = !start && Number(values.badParts) > 0 && isReady;
+  return startsAgain ? translator.t('tasks.failure.clearStart') : clearLabel(translator, resumes, start);
 }
 
 function PartsFields({ parts }: Readonly<{ parts: number }>) {

@@ -17,7 +17,7 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const print = useRecord('prints', id ?? '');
   const job = useRecord(
     'jobs',
-    item.kind === 'start' ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
+    'job' in item ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
   );
   if (job) return <PartThumbnail part={job.part} />;
   if (item.subject.type === 'part') return <PartThumbnail part={item.subject.id} />;

@@ -1,5 +1,5 @@
 /** What the dialog for a spool change suggests. */
-import type { Feed } from '#shared/contract/run-out.ts';
+import { type Feed, runOutFeed } from '#shared/contract/run-out.ts';
 import { colourMatches } from '#shared/domain/filaments/matching.ts';
 import { familyOf } from '#shared/domain/filaments/materials.ts';
 import type { Shop } from '#shared/domain/model.ts';
@@ -55,6 +55,12 @@ export function replacementsFor(
 ): string[] {
   const offersOld = keepsOld && live.status?.state === 'paused';
   return rank(shop, live, feed, suggested, offersOld).ranked.map(({ spool }) => spool.id);
+}
+
+/** The spool to suggest after a run-out, or an empty string. */
+export function spareSpool(shop: Shop, live: LivePrinter): string {
+  const { wish, ranked } = rank(shop, live, runOutFeed(shop, live.printer, live.status), undefined, false);
+  return bestSpool(ranked, wish);
 }
 
 type Context = Readonly<{ suggested: string | undefined; now: number; decimal: DecimalSeparator }>;

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { about, type AttentionItem } from '#shared/attention/item.ts';
+import { countRows } from '#shared/attention/rows.ts';
 import { buriesTrouble, type Row, rowsOf, updateInPlace } from './steady-rows.ts';
 
 const printer = (id: string) => ({ type: 'printer', id, name: id }) as const;
@@ -40,4 +41,11 @@ it("puts a printer's next step where its last one was, even if it comes later", 
   const cleared = updateInPlace(ROWS, [plate('A'), plate('C')]);
   const rows = updateInPlace(cleared, [plate('A'), plate('C'), start('B')]);
   expect(labels(rows)).toEqual(['plate/A', 'start/B', 'plate/C']);
+});
+
+it('gives a printer one row, and counts rows', () => {
+  const items = [doubt('A'), plate('A'), plate('B'), start('B')];
+  expect(labels(rowsOf(items))).toEqual(['identity/A', 'plate/B']);
+  expect(labels(updateInPlace(ROWS, items))).toEqual(['identity/A', 'plate/B', 'done']);
+  expect(countRows(items)).toEqual({ trouble: 1, task: 1, notice: 0 });
 });

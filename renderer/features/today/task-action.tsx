@@ -36,19 +36,22 @@ import { UnknownSkuMenu } from './unknown-sku.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
+/** A `roomy` place offers more than a tile does. */
+type Props = Readonly<{ item: AttentionItem; roomy?: boolean }>;
+
 /**
  * Renders nothing that the role may not use. A refusal is a notice with the scope `printer:` or `job:` and the subject's
  * id, or else `page`.
  */
-export function TaskAction({ item }: Readonly<{ item: AttentionItem }>) {
+export function TaskAction(props: Props) {
   return (
     <div className="task-action">
-      <Action item={item} />
+      <Action {...props} />
     </div>
   );
 }
 
-function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
+function Action({ item, roomy = false }: Props): ReactNode {
   const { t } = useTranslator();
   const { id } = item.subject;
   switch (item.kind) {
@@ -76,7 +79,7 @@ function Action({ item }: Readonly<{ item: AttentionItem }>): ReactNode {
     case 'start':
     case 'controlOff':
     case 'stock':
-      return <Cure item={item} />;
+      return <Cure item={item} roomy={roomy} />;
     case 'identity':
       return <Open href={routeHref('printers', id)} />;
     case 'offline':
@@ -339,7 +342,7 @@ function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: 
       label: t('printers.actions.failed'),
       icon: <TriangleAlert {...ICON} />,
       needs: 'job.fail',
-      run: () => openDialog({ form: 'job.fail', ...print }),
+      run: () => openDialog({ form: 'print.fail', id: summary.id }),
     },
     ...(began ? [] : [ending('job.requeue', notStarted, <Undo2 {...ICON} />)]),
   ];

@@ -1,13 +1,15 @@
 import { Check, CircleAlert, Info, TriangleAlert } from 'lucide-react';
 import { memo, useId } from 'react';
 import type { AttentionItem } from '#shared/attention/item.ts';
-import { formatItem, needsFullDetail } from '#shared/attention/messages.ts';
+import { formatItem } from '#shared/attention/messages.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { FileName } from '../../components/file-name.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
-import { OneLine } from '../../components/one-line.tsx';
 import { routeHref, type Screen } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { EjectionLink } from '../ejection/ejection-status.tsx';
 import { PlatePicture } from './print-summary.tsx';
+import { Bring, needsFilament, StoppedFor } from './row-facts.tsx';
 import { TaskAction } from './task-action.tsx';
 import { usePrinterAttention } from './attention-store.ts';
 import type { Row } from './steady-rows.ts';
@@ -27,18 +29,27 @@ function screenOf(item: AttentionItem): Screen {
   return 'jobs';
 }
 
-/** One line: who, what, and the button that fixes it. */
+/** The name of the job or print that a row is about. A part's row has its name already, and needs no file's. */
+function nameOfWork(item: AttentionItem, file: string): string {
+  if (item.subject.type === 'job') return item.subject.name;
+  return item.subject.type === 'part' ? '' : needsFilament(item) && 'job' in item ? item.job.name : file;
+}
+
+/** Who needs what, and the button that deals with it. A printer's later steps are only named. */
 export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const translator = useTranslator();
   const { t } = translator;
   const id = useId();
   const { subject, severity } = item;
   const { title, detail, file } = formatItem(translator, item);
-  const screen = subject.type === 'printer' ? 'printers' : screenOf(item);
+  const printer = subject.type === 'printer' ? subject.id : null;
+  const later = usePrinterAttention(printer).filter((other) => other.id !== item.id);
+  const steps = distinct(later.map((other) => formatItem(translator, other).title));
+  const screen = printer === null ? screenOf(item) : 'printers';
   const hasPage = subject.type !== 'shop' && subject.type !== 'workstation';
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
-  const what = subject.type === 'job' ? subject.name : file;
+  const what = nameOfWork(item, file);
   const Icon = done ? Check : ICONS[severity];
   return (
     <li
@@ -46,39 +57,39 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
       data-severity={done ? 'done' : severity}
       aria-labelledby={`${id}-name ${id}-state`}
     >
-      <a
-        id={`${id}-name`}
-        className="today-name truncate"
-        title={name}
-        href={routeHref(screen, isAboutComputers(item) ? 'computers' : hasPage ? subject.id : null)}
-      >
-        {name}
-      </a>
-      <p id={`${id}-state`} className="today-state">
-        <Icon size={15} />
-        <span className="truncate" title={title}>
+      <div className="today-who">
+        <p>
+          <a id={`${id}-name`} className="today-name" href={routeHref(screen, hasPage ? subject.id : null)}>
+            <FileName file={name} />
+          </a>{' '}
+          {printer !== null && severity !== 'notice' && !done && <StoppedFor printer={printer} />}
+        </p>
+        <p id={`${id}-state`} className="today-state">
+          <Icon size={15} />
           {done ? t('today.done') : title}
-        </span>
-      </p>
+        </p>
+      </div>
       <div className="today-what">
         <PlatePicture item={item} />
-        {what !== '' && <OneLine text={what} />}
-        {detail !== '' && (
-          <p className={needsFullDetail(item) ? 'muted today-full' : 'muted truncate'} title={detail}>
-            {detail}
-            {item.kind === 'plate' && !done && <EjectionLink printer={subject.id} obstacle={item.obstacle} />}
-          </p>
-        )}
+        <div>
+          {what !== '' && <FileName file={what} />}
+          {needsFilament(item) ? (
+            <Bring item={item} />
+          ) : (
+            <p className="muted">
+              {detail}
+              {item.kind === 'plate' && !done && (
+                <EjectionLink printer={subject.id} obstacle={item.obstacle} />
+              )}
+            </p>
+          )}
+          {steps.length > 0 && <p className="muted">{t('today.then', { steps: steps.join(' · ') })}</p>}
+        </div>
       </div>
-      <div className="today-action">{!done && <TaskAction item={item} />}</div>
-      {subject.type === 'printer' && <Refusal item={item} />}
-      {subject.type === 'job' && <InlineNotice scope={`job:${subject.id}`} />}
+      <div className="today-action">{!done && <TaskAction key={item.id} item={item} roomy />}</div>
+      {(printer !== null || subject.type === 'job') && (
+        <InlineNotice scope={`${subject.type}:${subject.id}`} />
+      )}
     </li>
   );
 });
-
-/** A printer's first row shows why an action on it was refused. */
-function Refusal({ item }: Readonly<{ item: AttentionItem }>) {
-  const [first] = usePrinterAttention(item.subject.id);
-  return first?.id === item.id && <InlineNotice scope={`printer:${item.subject.id}`} />;
-}

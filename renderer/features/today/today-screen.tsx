@@ -1,12 +1,13 @@
 import { CircleCheck } from 'lucide-react';
 import { useState } from 'react';
 import { SEVERITIES } from '#shared/attention/item.ts';
+import { rowId } from '#shared/attention/rows.ts';
 import { ScreenHeader } from '../../components/screen-header.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useIsConnected, useReplica } from '../../store/replica/replica-store.ts';
 import { Checklist } from '../checklist/checklist.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
-import { useAttention, useIsAttentionComplete } from './attention-store.ts';
+import { useAttention, useIsAttentionComplete, useRowCounts } from './attention-store.ts';
 import { FinishingNext } from './finishing-next.tsx';
 import { TodayRow } from './today-row.tsx';
 import { useSteadyRows } from './use-steady-rows.ts';
@@ -23,12 +24,10 @@ export function TodayScreen() {
   const isPlanned = useIsAttentionComplete();
   const isConnected = useIsConnected();
   const isEmpty = useReplica(({ tables }) => tables.printers.size === 0);
-  const summary = SEVERITIES.flatMap((severity) => {
-    const count = items.filter((item) => item.severity === severity).length;
-    return count === 0 || (!isPlanned && severity !== 'trouble')
-      ? []
-      : t(`today.counts.${severity}`, { count });
-  });
+  const counts = useRowCounts();
+  const summary = SEVERITIES.flatMap((severity) =>
+    counts[severity] === 0 ? [] : t(`today.counts.${severity}`, { count: counts[severity] }),
+  );
   return (
     <>
       <ScreenHeader title={t('shell.screens.today')} summary={summary.join(' · ')} />
@@ -40,7 +39,7 @@ export function TodayScreen() {
       )}
       <ol className="card today-list" aria-label={t('today.list')} hidden={rows.length === 0} {...listProps}>
         {rows.slice(0, shown).map(({ item, done }) => (
-          <TodayRow key={item.id} item={item} done={done} />
+          <TodayRow key={rowId(item)} item={item} done={done} />
         ))}
       </ol>
       {rows.length > shown && (

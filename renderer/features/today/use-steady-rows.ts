@@ -8,6 +8,7 @@ const HOLD_MS = 8_000;
 /** A person needs about this long to notice that a row has moved. */
 const SETTLE_MS = 700;
 
+type Place = Readonly<{ top: number; job: string; timer?: ReturnType<typeof setTimeout> }>;
 type Held = Readonly<{ items: readonly AttentionItem[]; rows: readonly Row[] }>;
 
 /** Returns the rows to show, and the props of their list. Rows stay in place while someone points at the list. */
@@ -36,11 +37,10 @@ export function useSteadyRows(items: readonly AttentionItem[]) {
   return [rows, listProps] as const;
 }
 
-/** Marks the rows that have just appeared or moved, for whatever reason, so that they ignore the pointer for a moment. */
+/** Marks the rows that have just appeared, moved or been given another job to start, so that they ignore the pointer for a moment. */
 function useMoveGuard() {
   const list = useRef<HTMLOListElement>(null);
-  const places =
-    useRef<ReadonlyMap<Element, Readonly<{ top: number; timer?: ReturnType<typeof setTimeout> }>>>(null);
+  const places = useRef<ReadonlyMap<Element, Place>>(null);
   const measure = useEffectEvent(() => {
     const before = places.current;
     // All are measured before any is marked, which would need a new layout.
@@ -50,10 +50,12 @@ function useMoveGuard() {
     places.current = new Map(
       tops.map(([row, top]) => {
         const old = before?.get(row);
-        if (before === null || (old && Math.abs(old.top - top) <= 2)) return [row, { ...old, top }];
+        const job = row.querySelector('[data-job]')?.getAttribute('data-job') ?? '';
+        const isSame = old && Math.abs(old.top - top) <= 2 && old.job === job;
+        if (before === null || isSame) return [row, { ...old, top, job }];
         clearTimeout(old?.timer);
         row.setAttribute('data-moved', '');
-        return [row, { top, timer: setTimeout(() => row.removeAttribute('data-moved'), SETTLE_MS) }];
+        return [row, { top, job, timer: setTimeout(() => row.removeAttribute('data-moved'), SETTLE_MS) }];
       }),
     );
   });
@@ -63,7 +65,10 @@ function useMoveGuard() {
     const observer = new ResizeObserver(() => measure());
     const main = list.current?.closest('main');
     for (const element of [document.body, main]) if (element) observer.observe(element);
-    return () => observer.disconnect();
+    // A button follows the plan without the list being rendered.
+    const buttons = new MutationObserver(() => measure());
+    if (list.current) buttons.observe(list.current, { subtree: true, attributeFilter: ['data-job'] });
+    return () => [observer, buttons].forEach((one) => one.disconnect());
   }, []);
   return list;
 }

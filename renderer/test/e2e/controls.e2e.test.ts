@@ -53,15 +53,13 @@ it('preheats, skips a part that stays owed, and stops in an emergency', async ()
   await expect.poll(() => printer.halted).toBe(false);
   expect(await read('printers/A')).toMatchObject({ fault: { kind: 'emergencyStop' } });
 
-  // Today leads through the same steps in the other order.
+  // Today leads through the same steps in one dialog.
   await submit(await openByButton(controls, 'Emergency stop', 'Stop A at once?'), 'Emergency stop');
   await expect.poll(() => printer.halted).toBe(true);
   await goTo(page, 'Today');
   const rows = page.getByRole('listitem', { name: /^A / });
-  await submit(await openByButton(rows, 'Release…', 'Release A?'), 'Release printer');
-  await submit(
-    await openByButton(rows, 'Restart firmware', 'Restart the firmware of A?'),
-    'Restart firmware',
-  );
-  await expect.poll(() => printer.halted).toBe(false);
+  const fault = await openByButton(rows, 'I have checked it', 'Fault on A');
+  await button(fault, 'Restart firmware').click();
+  await submit(fault, 'Back in service');
+  expect([printer.halted, await read('printers/A')]).toMatchObject([false, { fault: null }]);
 });

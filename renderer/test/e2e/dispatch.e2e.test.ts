@@ -66,9 +66,9 @@ it('sets up auto-start, works through Today and releases a hold', async () => {
   });
 
   const plate = todayRow(page, 'A Plate to clear');
-  await expectText(plate, 'See to its spool first');
+  await expectText(todayRow(page, /^A /), 'Spool to change', 'Bring', 'Then: Plate to clear');
   await submit(await openByButton(main, 'Change spool', 'Spool for A'), 'Change spool');
-  await expectText(plate, 'Next: corner-bracket');
+  await expectText(plate, 'Plate is clear, start corner-bracket');
   await seedAsOwner(url, [{ type: 'settings.edit', staffedHours: [] }]);
 
   await goTo(page, 'Jobs');
@@ -89,7 +89,7 @@ it('sets up auto-start, works through Today and releases a hold', async () => {
   server.printer.halt();
   const fault = todayRow(page, /^A .* fault$/);
   await expectText(fault, 'Thermal runaway', 'corner-bracket');
-  await button(fault, 'Release…').waitFor();
+  await button(fault, 'I have checked it').waitFor();
   server.printer.reboot();
   await expect
     .poll(async (): Promise<unknown> => (await fetchAsOwner(`${url}/api/v2/printers/A/status`)).json(), {
@@ -97,7 +97,7 @@ it('sets up auto-start, works through Today and releases a hold', async () => {
     })
     .toMatchObject({ state: 'idle' });
   expect(await todayRow(page, /^A Pl/).count()).toBe(0);
-  await submit(await openByButton(fault, 'Release…', 'Release A?'), 'Release printer');
-  await todayRow(page, 'A Print failed').waitFor();
+  await submit(await openByButton(fault, 'I have checked it', 'Fault on A'), 'Back in service');
+  await todayRow(page, 'A On hold').waitFor();
   expect(server.printer.starts).toHaveLength(1);
 });

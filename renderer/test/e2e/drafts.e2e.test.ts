@@ -245,8 +245,7 @@ type OnboardingForm = 'shop.enter';
 /** They contain a key, so they have no draft. */
 type ConnectionForm = 'printer.connect' | 'printer.plug';
 /** They need a plate or a connected printer. The tests of the tasks restore one of them. */
-type TaskForm =
-  'print.fail' | `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
+type TaskForm = `printer.${'clear' | 'release' | 'linkSpool' | 'loadSpools' | 'ejection' | 'refill'}`;
 
 /** The type requires an entry for every form with fields. */
 const FORMS: {
@@ -461,9 +460,9 @@ const FORMS: {
     refused: { usedMg: '-1' },
     expectedError: /must be a number like 120/,
   },
-  'job.fail': {
-    title: 'a.gcode failed on XL-1?',
-    open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'a.gcode failed on XL-1?'),
+  'print.fail': {
+    title: 'Failed print on XL-1',
+    open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'Failed print on XL-1'),
     refused: { usedMg: '-1' },
     expectedError: /must be a number like 120/,
   },

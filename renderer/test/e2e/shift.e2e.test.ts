@@ -83,11 +83,12 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(row, /Printing/, /XL-1/);
   await goTo(page, 'Printers');
   await button(card, 'Failed…').click();
-  const failed = dialogOf(page, 'clip.gcode failed on XL-1?');
+  const failed = dialogOf(page, 'Failed print on XL-1');
   expect(Number(await fieldOf(failed, 'Filament used (g)').inputValue())).toBeLessThan(5);
-  expect(await fieldOf(failed, 'Queue this copy again').isChecked()).toBe(true);
+  expect(await fieldOf(failed, 'Print again').isChecked()).toBe(true);
   await fill(failed, { 'Filament used (g)': '12.5' });
-  await submit(failed, 'Mark as failed');
+  await fieldOf(failed, 'Plate is clear').uncheck();
+  await submit(failed, 'Queue again');
   await expectText(card, /Plate to clear/, /Failed/, /clip.gcode/);
 
   // Clear the plate on its own first, and later as part of a start.

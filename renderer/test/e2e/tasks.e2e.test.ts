@@ -70,7 +70,7 @@ it('clears a good plate in one click, and takes bad parts in its dialog', async 
   const { printer, page, rows } = await printing('A', true);
   printer.finish();
   await expectText(rows, 'Zed Ltd');
-  expect(await clicksFor(page, () => button(rows, 'Plate is clear, start next').click())).toBe(1);
+  expect(await clicksFor(page, () => button(rows, 'Plate is clear, start corner-bracket').click())).toBe(1);
   await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
   await waitForPrinter(fixture().shop.url(1), 'A', 'printing');
 
@@ -79,14 +79,14 @@ it('clears a good plate in one click, and takes bad parts in its dialog', async 
   await button(dialog, 'One more bad part').click();
   await page.reload();
   await expectText(dialog, 'Zed Ltd', '3 good parts');
-  await submit(dialog, 'Plate is clear, start next');
+  await submit(dialog, 'Plate is clear, start again');
   await expectRecord('jobs/J-A', { goodParts: 7, rejectedParts: 1, copies: 3 });
 });
 
 it('finishes a run-out in two clicks, and does not repeat it if the printer will not resume', async () => {
   const { printer, page, rows } = await printing('B');
   printer.runOut();
-  await button(rows, 'Change spool').waitFor();
+  await expectText(rows, /Bring .*Orange/, 'for < 1 min');
   printer.load(1, newSpool('PETG', '#ff8000'));
   const clicks = await clicksFor(page, async () =>
     submit(await openByButton(rows, 'Change spool', 'Spool for B'), 'Spool is loaded, resume'),
@@ -119,7 +119,7 @@ it('counts the parts of a print that failed near its end in one click, and of an
   printer.fail();
   expect(await clicksFor(page, () => button(rows, 'The parts are good').click())).toBe(1);
   await expectRecord('jobs/J-D', { goodParts: 4, failed: 0 });
-  await button(rows, 'Plate is clear, start next').click();
+  await button(rows, 'Plate is clear, start corner-bracket').click();
   await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
   await waitForPrinter(fixture().shop.url(1), 'D', 'printing');
 
@@ -134,7 +134,7 @@ it('counts the parts of a print that failed near its end in one click, and of an
 });
 
 it('holds the job of a print that is cancelled for good, and releases it from Today', async () => {
-  const { printer, page } = await printing('E');
+  const { printer, page, rows } = await printing('E');
   await page.evaluate(() => (location.hash = '#/printers/E'));
   await button(page, 'Cancel print').click();
   const dialog = dialogOf(page, 'Cancel the print on E?');
@@ -143,9 +143,41 @@ it('holds the job of a print that is cancelled for good, and releases it from To
   await expectRecord('jobs/J-E', { status: 'Queued', held: true });
   expect(printer.run?.state).toBe('cancelled');
   await page.evaluate(() => (location.hash = '#/today'));
+  await expectText(rows, 'Then: Job on hold');
+  await button(rows, 'Plate is clear').click();
   const row = page.getByRole('listitem').filter({ hasText: 'chose not to print it again' });
   await button(row, 'Release').click();
   await expectRecord('jobs/J-E', { held: false });
+});
+
+it('clears a plate and starts the next job by hand in one click', async () => {
+  const { printer, page, rows } = await printing('F');
+  printer.finish();
+  expect(await clicksFor(page, () => button(rows, 'Plate is clear, start corner-bracket').click())).toBe(1);
+  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+});
+
+it('leads through a thermal runaway and its failed print in one dialog', async () => {
+  const { printer, rows } = await printing('G', true);
+  printer.halt();
+  await expectRecord('printers/G', { state: 'plate' });
+  const dialog = await openByButton(rows, 'I have checked it', 'Fault on G');
+  expect(await button(dialog, 'Back in service').isDisabled()).toBe(true);
+  await button(dialog, 'Restart firmware').click();
+  await expectText(dialog, 'no longer reports the fault');
+  await dialog.getByRole('checkbox', { name: 'Plate is clear' }).check();
+  await submit(dialog, 'Back in service, start corner-bracket');
+  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+  await waitForDetached(rows.filter({ has: rows.page().getByRole('button') }));
+});
+
+it('settles an unknown outcome and its plate in the same dialog as any failure', async () => {
+  const { printer, page, rows } = await printing('H', true);
+  printer.reboot();
+  await rows.getByRole('button', { name: /what happened/i }).click();
+  await page.getByRole('menuitem', { name: 'Failed…' }).click();
+  await submit(dialogOf(page, 'Failed print on H'), 'Plate is clear, start again');
+  await expectRecord('jobs/J-H', { failed: 1, running: 1 });
 });
 
 // The app has only one window.

@@ -21,7 +21,7 @@ const fixture = setupBrowserE2e([
 it('keeps rows under the pointer in place, and sorts them once it has left', async () => {
   const url = fixture().shop.url(1);
   const page = await fixture().ui.open(1, {}, 'Today');
-  await page.getByRole('link', { name: 'Today 3 things need you' }).waitFor();
+  await page.getByRole('link', { name: 'Today 2 to do' }).waitFor();
   const plateOnC = button(todayRow(page, 'C Plate to clear'), 'Plate is clear');
   const place = await plateOnC.boundingBox();
 

@@ -98,7 +98,7 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'J-1',
       ...body,
     })),
-    'job.fail': form(schemas.jobFail(TOOLS), ['usedMg', 'tool2_usedMg', 'reason', 'retry'], (body) => ({
+    'job.fail': form(schemas.jobFail(TOOLS), ['usedMg', 'tool2_usedMg'], (body) => ({
       type: 'job.fail',
       id: 'J-1',
       ...body,

@@ -33,10 +33,13 @@ export const dispatchJob = command(
       allBlockers(preflight(factsIn(draft), job, printer)).length === 0;
     if (!isPermitted) return STALE_REPORT;
 
-    const result = startJob.handle(draft, { id, printer: printer.id, cleared: false, anyway: false }, meta);
+    const result = startJob.handle(
+      draft,
+      { id, printer: printer.id, cleared: false, anyway: false, decision },
+      meta,
+    );
     if (!result.ok) return result;
     const print = draft.get('printers', printer.id)?.print ?? '';
-    edit(draft, 'prints', print, { decision });
     // No person has looked at the printer, so the start renews neither of these.
     editConnection(draft, printer.id, {
       confirmation: confirmation && { ...confirmation, usedBy: print },

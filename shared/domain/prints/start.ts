@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { newConfirmation } from '../machines/confirmation.ts';
+import { Decision } from '../dispatch/schema.ts';
 import { planEjection } from '../ejection/rules.ts';
 import { newRecord } from '../fields.ts';
 import { keepColours } from '../jobs/colours.ts';
@@ -60,6 +61,9 @@ export const startJob = command(
     acceptParts: z.boolean().optional(),
     /** Limits `anyway` to the blockers that a person has seen, by their `key`. */
     seen: z.array(z.string().max(2_000)).max(200).optional(),
+    decision: Decision.optional().meta({
+      description: "Why automatic dispatch proposed this start. It is then treated as one of dispatch's own.",
+    }),
   }),
   (draft, body, meta) => {
     const job = jobForTransition(draft, body.id, ['Queued', 'Running'], 'Running', meta);
@@ -242,7 +246,8 @@ function createPrint(
   job: Job,
   printer: Printer,
   checked: Preflight,
-  acceptance: Acceptance & Readonly<{ cleared: boolean; acceptParts?: boolean | undefined }>,
+  acceptance: Acceptance &
+    Readonly<{ cleared: boolean; acceptParts?: boolean | undefined; decision?: Decision | undefined }>,
   meta: Meta,
 ): CommandResult {
   const { operator, workstation } = meta.actor;
@@ -286,6 +291,7 @@ function createPrint(
       parts: variant.partsPerPlate,
       estimateSeconds: variant === job ? null : variant.estimateSeconds,
       substitute,
+      decision: acceptance.decision ?? null,
       recordOnly: variant.fileId === null,
       attempt: upload
         ? {

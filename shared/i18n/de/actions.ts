@@ -109,7 +109,7 @@ export const actions: Translation<typeof english> = {
     wantsToJoin: '{{name}} möchte beitreten.',
     quitLast: 'Beenden (die Werkstatt ist dann schreibgeschützt)',
     switchOn: 'Abhilfe: {{names}} einschalten oder das Netzwerk prüfen.',
-    noJobs: 'Keine Aufträge im Druck oder wartend',
-    jobs: '{{printing}} im Druck, {{waiting}} wartend',
+    noJobs: 'Keine Aufträge in Arbeit oder wartend',
+    jobs: 'Aufträge: {{printing}} in Arbeit, {{waiting}} wartend',
   },
 };

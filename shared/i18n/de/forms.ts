@@ -188,7 +188,6 @@ export const forms: Translation<typeof english> = {
     used: 'Filament verbraucht (g)',
     usedFrom: 'Von {{spool}} verbraucht (g)',
     usedOn: 'Auf {{printer}} verbraucht (g)',
-    retry: 'Dieses Stück erneut einreihen',
   },
   choose: {
     printer: 'Drucker auswählen …',
@@ -278,11 +277,6 @@ export const forms: Translation<typeof english> = {
     finish: {
       title: '{{job}} auf {{printer}} abschließen',
       description: 'Von {{spool}}. Abweichungen vom Plan hier eintragen.',
-    },
-    fail: {
-      title: '{{job}} auf {{printer}} fehlgeschlagen?',
-      description: 'Von {{spool}}. Falls der Druck noch läuft, ihn zuerst am Drucker stoppen.',
-      submit: 'Als Fehldruck markieren',
     },
     cancel: {
       title: 'Auftrag {{job}} abbrechen?',

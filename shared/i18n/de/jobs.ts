@@ -12,7 +12,7 @@ export const jobs: Translation<typeof english> = {
   filters: {
     All: 'Alle',
     Queued: 'Wartend',
-    Running: 'Im Druck',
+    Running: 'In Arbeit',
     Done: 'Fertig',
     Cancelled: 'Abgebrochen',
   },
@@ -36,7 +36,7 @@ export const jobs: Translation<typeof english> = {
 
   sections: {
     Queued: { title: 'Wartend', name: 'Wartende Aufträge' },
-    Running: { title: 'Im Druck', name: 'Aufträge im Druck' },
+    Running: { title: 'In Arbeit', name: 'Aufträge in Arbeit' },
     Done: { title: 'Fertig', name: 'Fertige Aufträge' },
     Cancelled: { title: 'Abgebrochen', name: 'Abgebrochene Aufträge' },
   },

@@ -73,8 +73,6 @@ export const live: Translation<typeof english> = {
     printFailed: 'Der Druck ist fehlgeschlagen.',
     fileUnavailable: 'Kein laufender Arbeitsplatz hat die Datei.',
   },
-  release: 'Drucker freigeben',
-  releaseStart: 'Freigeben und nächsten starten',
   faults: {
     runout: 'Das Filament ist aufgebraucht.',
     filament: 'Das Filament wird nicht richtig gefördert.',

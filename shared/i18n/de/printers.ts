@@ -13,9 +13,10 @@ export const printers: Translation<typeof english> = {
   menu: 'Mehr zu {{printer}}',
   tones: {
     all: 'Alle',
-    trouble: 'Störung',
-    task: 'Zu tun',
+    trouble: 'Braucht Hilfe',
+    task: 'Wartet',
     printing: 'Im Druck',
+    busy: 'Beschäftigt',
     free: 'Frei',
     offline: 'Offline',
     off: 'Ausgeschaltet',

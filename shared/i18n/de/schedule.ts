@@ -12,9 +12,8 @@ export const schedule: Translation<typeof english> = {
     startsLater: 'Danach, aber noch nicht: {{file}}.',
     nothing:
       'Noch kann hier kein Auftrag starten. Nach der Bestätigung startet der erste passende von selbst.',
-    start: 'Geräumt, nächsten starten',
-    resumeStart: 'Geräumt, fortsetzen und nächsten starten',
-    held: 'Bis zur Freigabe des Druckers startet nichts.',
+    start: 'Geräumt, {{name}} starten',
+    held: 'Bis jemand den Drucker geprüft hat, startet nichts.',
     resume: 'Geräumt, fortsetzen',
   },
   settings: {

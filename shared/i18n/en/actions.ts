@@ -109,7 +109,7 @@ export const actions = {
     wantsToJoin: '{{name}} wants to join.',
     quitLast: 'Quit (the shop will become read-only)',
     switchOn: 'To fix this, turn on {{names}} or check the network.',
-    noJobs: 'No jobs printing or queued',
-    jobs: '{{printing}} printing, {{waiting}} queued',
+    noJobs: 'No jobs in progress or queued',
+    jobs: 'Jobs: {{printing}} in progress, {{waiting}} queued',
   },
 } as const;

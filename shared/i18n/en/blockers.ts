@@ -79,7 +79,7 @@ export const blockers = {
     plate: 'Clear the plate',
     maintenance: 'End the maintenance',
     retired: 'Restore it',
-    fault: 'Check the printer, then release it',
+    fault: 'Check the printer after its fault',
     identityInDoubt: 'Check its address, and confirm it on its card',
     offline: 'Check the printer’s power and network',
     switchedOff: 'Switch the printer on',

@@ -27,7 +27,7 @@ export const controls = {
   'emergency-stop': {
     action: 'Emergency stop',
     title: 'Stop {{printer}} at once?',
-    text: 'Any print is lost. The printer is held until someone releases it.',
+    text: 'Any print is lost. The printer is held until someone has checked it.',
   },
   skip: {
     action: 'Skip objects',

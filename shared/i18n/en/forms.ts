@@ -190,7 +190,6 @@ export const forms = {
     used: 'Filament used (g)',
     usedFrom: 'Used from {{spool}} (g)',
     usedOn: 'Used on {{printer}} (g)',
-    retry: 'Queue this copy again',
   },
   choose: {
     printer: 'Choose a printer…',
@@ -280,11 +279,6 @@ export const forms = {
     finish: {
       title: 'Finish {{job}} on {{printer}}',
       description: 'Using {{spool}}. Correct anything that differs from the plan.',
-    },
-    fail: {
-      title: '{{job}} failed on {{printer}}?',
-      description: 'Using {{spool}}. If it is still printing, stop it on the printer first.',
-      submit: 'Mark as failed',
     },
     cancel: {
       title: 'Cancel job {{job}}?',

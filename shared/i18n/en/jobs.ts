@@ -7,7 +7,7 @@ export const jobs = {
   newJob: 'New job',
   export: 'Export as CSV',
   show: 'Show',
-  filters: { All: 'All', Queued: 'Queued', Running: 'Printing', Done: 'Done', Cancelled: 'Cancelled' },
+  filters: { All: 'All', Queued: 'Queued', Running: 'In progress', Done: 'Done', Cancelled: 'Cancelled' },
   view: { name: 'View', list: 'List' },
   subsets: {
     label: 'Show only',
@@ -29,7 +29,7 @@ export const jobs = {
   /** Headings and labels of the lists by status. */
   sections: {
     Queued: { title: 'Queued', name: 'Queued jobs' },
-    Running: { title: 'Printing', name: 'Printing jobs' },
+    Running: { title: 'In progress', name: 'Jobs in progress' },
     Done: { title: 'Done', name: 'Done jobs' },
     Cancelled: { title: 'Cancelled', name: 'Cancelled jobs' },
   },

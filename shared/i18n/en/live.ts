@@ -41,7 +41,7 @@ export const live = {
     noEffect: 'The printer has not carried out the command yet. Check the printer.',
     unsupportedControl: 'This printer does not support that command.',
     printing: 'This is not possible during a print.',
-    held: 'The printer is held after a fault. Check it and release it first.',
+    held: 'The printer is held after a fault. Check it first.',
     plateNotClear: 'Clear the plate first.',
     plateUnknown: 'The plate is not known to be clear. Check it first.',
     outOfRange: 'That value is outside this printer’s limits.',
@@ -67,8 +67,6 @@ export const live = {
     printFailed: 'The print failed.',
     fileUnavailable: 'No running workstation has the file.',
   },
-  release: 'Release printer',
-  releaseStart: 'Release and start next',
   faults: {
     runout: 'The filament has run out.',
     filament: 'The filament is not feeding properly.',

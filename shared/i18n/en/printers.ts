@@ -11,9 +11,10 @@ export const printers = {
   menu: 'More actions for {{printer}}',
   tones: {
     all: 'All',
-    trouble: 'Trouble',
-    task: 'To do',
+    trouble: 'Needs help',
+    task: 'Waiting',
     printing: 'Printing',
+    busy: 'Busy',
     free: 'Idle',
     offline: 'Offline',
     off: 'Switched off',

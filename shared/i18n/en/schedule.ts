@@ -9,9 +9,8 @@ export const schedule = {
     starts: 'Next: {{file}}.',
     startsLater: 'Next, but not yet: {{file}}.',
     nothing: 'No job can start here yet. After you confirm, the first suitable job will start automatically.',
-    start: 'Plate is clear, start next',
-    resumeStart: 'Plate is clear, resume and start next',
-    held: 'Nothing starts until the printer is released.',
+    start: 'Plate is clear, start {{name}}',
+    held: 'Nothing starts until someone has checked the printer.',
     resume: 'Plate is clear, resume',
   },
   settings: {

@@ -179,7 +179,6 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'printers',
     act: menu('MK4S-1', 'Finish with details…'),
   },
-  'job.fail': { name: 'dialog-failed', stage: 'busy', screen: 'printers', act: press('Failed…') },
   'print.show': {
     name: 'dialog-print',
     stage: 'library',

@@ -48,14 +48,7 @@ export function jobSchemas(decimal: DecimalSeparator) {
         print: optionalId,
       })
       .transform(({ badParts, ...body }) => ({ ...body, parts: badParts })),
-    /** `retry` is a checkbox. */
-    jobFail: (tools: Tools) =>
-      printUsage(tools).and(
-        z.object({
-          reason: Commands['job.fail'].shape.reason,
-          retry: z.enum(['', 'yes']).transform((text) => text === 'yes'),
-        }),
-      ),
+    jobFail: printUsage,
     /** Filament used by each running print, in fields `used0`, `used1`, … */
     jobCancel: (prints: readonly Readonly<{ id: string; materials: Tools }>[]) => {
       const usages = prints.map(({ id, materials }, index) => ({ id, ...usage(materials, `used${index}`) }));

@@ -67,13 +67,13 @@ const COMMON_REASONS = [
 ] as const;
 
 /** Why a print or a part went wrong. */
-export function ReasonField({ width }: Readonly<{ width: 4 | 6 }>) {
+function ReasonField() {
   const { t } = useTranslator();
   return (
     <SuggestField
       name="reason"
       label={t('parts.reason')}
-      width={width}
+      width={4}
       suggestions={COMMON_REASONS.map((reason) => t(`parts.reasons.${reason}`))}
     />
   );
@@ -91,7 +91,7 @@ export function BadPartsFields({ of }: Readonly<{ of: number }>) {
         hint={t('parts.outOf', { parts: number(of) })}
         numeric
       />
-      <ReasonField width={4} />
+      <ReasonField />
     </>
   );
 }

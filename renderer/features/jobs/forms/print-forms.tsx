@@ -12,7 +12,7 @@ import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg, reportedFraction } from '../../printers/progress-selectors.ts';
 import { formatSpools, runningPrints } from '../queue-selectors.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
-import { CheckboxField, TextField } from '../../../components/forms/fields.tsx';
+import { TextField } from '../../../components/forms/fields.tsx';
 import { formatNumberInput } from '../../../components/forms/format-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { toolField } from '../../../components/forms/schemas/material-list.ts';
@@ -20,13 +20,12 @@ import { formatRunOut } from '../../../lib/format-job.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { livePrinter } from '../../../store/live/live-state.ts';
 import { getLiveShop } from '../../../store/live/use-live-shop.ts';
-import { BadPartsFields, ReasonField } from './parts-forms.tsx';
-import { withUsageChecked } from './usage-checked.ts';
+import { BadPartsFields } from './parts-forms.tsx';
 
 type PrintProps = Readonly<{ job: Job; print: Print }>;
 
 /** Estimates the usage of a job's prints at the time when the form opened. */
-function useUsageEstimate(job: Job) {
+function useUsageEstimate(job: Job | undefined) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const [openedAt] = useState(Date.now);
@@ -40,14 +39,18 @@ function useUsageEstimate(job: Job) {
       Object.fromEntries(
         print.materials.map((material) => [
           toolField(material.tool, field),
-          formatNumberInput(estimateUsedMg(material, print, job, openedAt, reported(print)), decimal, 1_000),
+          formatNumberInput(
+            job ? estimateUsedMg(material, print, job, openedAt, reported(print)) : 0,
+            decimal,
+            1_000,
+          ),
         ]),
       ),
     /** Explains where the values come from. */
     hint(print: Print) {
       if (reported(print) !== null) return t('forms.job.fromProgress');
       return t(
-        (print.estimateSeconds ?? job.estimateSeconds) === null
+        (print.estimateSeconds ?? job?.estimateSeconds ?? null) === null
           ? 'forms.job.notProposed'
           : 'forms.job.proposed',
       );
@@ -58,7 +61,7 @@ function useUsageEstimate(job: Job) {
 type Amounts = readonly Readonly<{ tool: number; usedMg: number }>[];
 
 /** The amounts that a form for ending prints starts with. A connected printer's own figures come first. */
-function useEndingUsage(job: Job, isDone: boolean) {
+export function useEndingUsage(job: Job | undefined, isDone: boolean) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const estimate = useUsageEstimate(job);
@@ -115,7 +118,7 @@ type UsageFieldsProps = Readonly<{
 }>;
 
 /** The grams used of each material. */
-function UsageFields({ print: { materials, printer }, defaults, field, hint = '' }: UsageFieldsProps) {
+export function UsageFields({ print: { materials, printer }, defaults, field, hint = '' }: UsageFieldsProps) {
   const translator = useTranslator();
   const { t } = translator;
   const spoolName = useSpoolName();
@@ -173,39 +176,6 @@ export function FinishPrint({ job, print }: PrintProps) {
       <UsageFields print={print} defaults={planned} hint={usage.hint(print)} />
       {skipped > 0 && <p className="print-wide">{t('usage.owed', { count: skipped })}</p>}
       <BadPartsFields of={print.parts} />
-    </CommandForm>
-  );
-}
-
-/** Marks a print as failed, records the filament used and optionally requeues the copy. */
-export function FailJob({ job, print }: PrintProps) {
-  const { t } = useTranslator();
-  const { jobFail } = useSchemas();
-  const estimate = useEndingUsage(job, false);
-  const estimates = estimate.values(print);
-  return (
-    <CommandForm
-      title={t('forms.job.fail.title', { job: job.id, printer: print.printer })}
-      description={t('forms.job.fail.description', {
-        spool: formatSpools(print.materials) || t('materials.unknownSpool'),
-      })}
-      submit={t('forms.job.fail.submit')}
-      danger
-      schema={jobFail(print.materials)}
-      defaults={{ ...estimates, reason: '', retry: 'yes' }}
-      command={(body, changed) =>
-        withUsageChecked(print, {
-          type: 'job.fail',
-          id: job.id,
-          print: print.id,
-          ...body,
-          materials: estimate.stated(print, body.materials, changed),
-        })
-      }
-    >
-      <UsageFields print={print} defaults={estimates} hint={estimate.hint(print)} />
-      <ReasonField width={6} />
-      <CheckboxField name="retry" label={t('forms.fields.retry')} />
     </CommandForm>
   );
 }

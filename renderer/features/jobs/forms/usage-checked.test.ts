@@ -3,7 +3,7 @@ import type { SingleInput } from '#shared/domain/commands.ts';
 import { usageQuestions } from '#shared/domain/prints/questions.ts';
 import { CONNECTED_SETUP, fileJob, reportsOf } from '#shared/domain/testing/connected.ts';
 import { ShopFixture } from '#shared/domain/testing/shop-fixture.ts';
-import { withUsageChecked } from './usage-checked.ts';
+import { usageCheck } from './usage-checked.ts';
 
 const ID = 'P-0001';
 const FAIL: SingleInput = {
@@ -23,7 +23,7 @@ function unknownOutcome() {
 it('does not ask again for an estimate that a person has accepted with the failure', () => {
   expect(usageQuestions(unknownOutcome().do(FAIL).print(ID))).toEqual(['amount']);
   const shop = unknownOutcome();
-  const checked = shop.do(withUsageChecked(shop.print(ID), FAIL)).print(ID);
+  const checked = shop.do(FAIL, usageCheck(shop.print(ID))!).print(ID);
   expect(usageQuestions(checked)).toEqual([]);
   expect(checked.usage).toMatchObject([{ usedMg: 6_400, source: 'estimated' }]);
 });
@@ -31,5 +31,5 @@ it('does not ask again for an estimate that a person has accepted with the failu
 it('leaves a print to be checked if its spool is not known', () => {
   const print = unknownOutcome().print(ID);
   const materials = print.materials.map((material) => ({ ...material, spool: '' }));
-  expect(withUsageChecked({ ...print, materials }, FAIL)).toBe(FAIL);
+  expect(usageCheck({ ...print, materials })).toBeNull();
 });

@@ -1,15 +1,11 @@
-import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { SingleInput } from '#shared/domain/commands.ts';
 import type { Print } from '#shared/domain/model.ts';
 
 /**
- * Adds to the ending of a print of unknown outcome that a person has seen its grams, so that nobody is asked for them
- * again. A print without a spool still has to be checked.
+ * Records that a person has seen the grams of a print of unknown outcome, so that nobody is asked for them again. A
+ * print without a spool still has to be checked.
  */
-export function withUsageChecked(
-  { id, attempt, materials, reading }: Print,
-  ending: SingleInput,
-): CommandInput {
+export function usageCheck({ id, attempt, materials, reading }: Print): SingleInput | null {
   const lacksSpool = [...materials, ...(reading?.usage ?? [])].some(({ spool }) => !spool);
-  if (attempt?.state !== 'unknown' || lacksSpool) return ending;
-  return { type: 'batch', commands: [ending, { type: 'print.correct', id, reviewed: true }] };
+  return attempt?.state !== 'unknown' || lacksSpool ? null : { type: 'print.correct', id, reviewed: true };
 }

@@ -1,0 +1,56 @@
+/** What a person needs to know before walking to a printer. */
+import { Trans } from 'react-i18next';
+import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
+import { productName } from '#shared/contract/refusal-messages.ts';
+import type { Shop } from '#shared/domain/model.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { Elapsed } from '../../components/time.tsx';
+import { useLivePrinter } from '../../store/live/use-live-shop.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { lastPrintOn } from '../../store/replica/printer-selectors.ts';
+import { spareSpool } from './spool-change.ts';
+
+/** How long the printer has stood still, if that is known. */
+export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
+  const { t } = useTranslator();
+  const at = useLivePrinter(printer, ({ printer: { connection, state }, print, status }, { prints }) => {
+    if (print || connection?.external)
+      return status?.state === 'printing' ? null : (print?.attempt?.overAt ?? status?.stateSince);
+    const isDown = state !== 'plate' && status !== undefined && status.state !== 'idle';
+    return isDown ? status.stateSince : lastPrintOn(prints, printer)?.endedAt;
+  });
+  return (
+    typeof at === 'number' && (
+      <span className="muted today-since">
+        <Trans t={t} i18nKey="printers.duration" components={{ since: <Elapsed at={at} /> }} />
+      </span>
+    )
+  );
+}
+
+export const needsFilament = (item: AttentionItem): item is ItemOf<'runout' | 'spoolChange'> =>
+  item.kind === 'runout' || (item.kind === 'spoolChange' && item.action === 'changeSpool');
+
+/** The spools that the item's dialog suggests, and where they are. */
+export function Bring({ item }: Readonly<{ item: ItemOf<'runout' | 'spoolChange'> }>) {
+  const translator = useTranslator();
+  const lines = useLivePrinter(item.subject.id, (live, shop) => {
+    if (item.kind === 'spoolChange')
+      return item.loads.flatMap(({ spool, link }) =>
+        link ? [] : formatSpool(translator, shop, spool, true),
+      );
+    const spare = spareSpool(shop, live);
+    return [formatSpool(translator, shop, spare || (item.from ?? ''), spare !== '')];
+  });
+  return <p className="muted">{lines?.join(' · ')}</p>;
+}
+
+function formatSpool({ t, printerName }: Translator, shop: Shop, id: string, isSpare: boolean): string {
+  const spool = shop.spools.get(id);
+  const product = shop.filaments.get(spool?.filament ?? '');
+  if (!spool || !product) return '';
+  const place = spool.printer === null ? spool.location : printerName(spool.printer);
+  const filament = productName(product);
+  if (!isSpare) return t('today.noSpare', { filament });
+  return t(place === '' ? 'today.bring' : 'today.bringFrom', { filament, place });
+}
