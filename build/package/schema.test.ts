@@ -81,15 +81,10 @@ describe('Windows installer', () => {
   it('opens the firewall ports on non-public networks and removes the rules on uninstall', async () => {
     expect(config.nsis).toMatchObject({ perMachine: true, oneClick: false });
     const script = await readFile(join(ROOT, config.nsis?.include ?? ''), 'utf8');
-    const added = [...script.matchAll(/add rule name="\$\{(\w+)\}" (.*)'/g)].map(([, name, rest]) => ({
-      name,
-      rest,
-    }));
-    const rule = (protocol: string, port: number) =>
-      `dir=in action=allow program="$INSTDIR\\\${APP_EXECUTABLE_FILENAME}" protocol=${protocol} localport=${port} profile=private,domain`;
-    expect(added.map(({ rest }) => rest)).toEqual([rule('TCP', 7100), rule('UDP', 5353), rule('UDP', 2021)]);
-    const dropped = [...script.matchAll(/delete rule name="\$\{(\w+)\}"/g)].map(([, name]) => name);
-    expect(dropped).toEqual(added.map(({ name }) => name));
+    expect(script.match(/(add|delete) rule .*(?=')/g)).toEqual([
+      'delete rule name="PrintRaft on the local network"',
+      'add rule name="PrintRaft on the local network" dir=in action=allow program="$INSTDIR\\${APP_EXECUTABLE_FILENAME}" protocol=${PROTOCOL} localport=${PORTS} profile=private,domain',
+    ]);
     for (const macro of ['customInstall', 'customUnInstall']) {
       const body = script.split(`!macro ${macro}\n`)[1]?.split('!macroend')[0];
       expect(body).toContain('!insertmacro printraftDropRules');

@@ -26,6 +26,7 @@ function inputs(
     self: 'n-1',
     shop: 'Shop',
     clusterId: 'c',
+    system: 'linux',
     members: ids.map((id) => ({
       id,
       name: id.toUpperCase(),

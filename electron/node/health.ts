@@ -34,6 +34,7 @@ export type HealthInputs = Readonly<{
   digest: string;
   /** Time since this node was last up to date, including any time that it was off or asleep. */
   unsyncedMs: number;
+  system: Health['system'];
   hasOnlyCopy: boolean;
   awaitingRecords: boolean;
   /** The warnings that cannot be derived from `status`. */
@@ -66,6 +67,7 @@ export function computeHealth(inputs: HealthInputs): Health {
     onlyCopy: inputs.hasOnlyCopy && members.length > 1,
     awaitingRecords: inputs.awaitingRecords,
     warnings: allWarnings(inputs),
+    system: inputs.system,
     membership: inputs.membership,
     unjoined: null,
     details: {

@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import {
-  DEFAULT_LAN_PORTS,
   LanChange,
   type LanError,
   type LanListener,
   type LanResult,
   type LanStatus,
 } from '#shared/contract/lan.ts';
+import { LISTENERS } from '#shared/contract/network.ts';
 import { thrownToReport } from '#shared/contract/system-errors.ts';
 import type { LanAddress } from './config/lan-address.ts';
 import { ListenAddressError, probeLanAddress } from './config/listen-addresses.ts';
@@ -20,7 +20,7 @@ import { parseChecksummed, withChecksum } from '../cluster/storage/checksum.ts';
 import { errorCode } from '../platform/fs-errors.ts';
 import { readTextFile, SECRET_MODE, writeAtomically } from '../platform/files.ts';
 
-const LISTENERS = {
+const SERVERS = {
   tablets: { file: 'lan.json', name: 'LAN access' },
   integrations: { file: 'lan-integrations.json', name: 'Network access for slicers and Spoolman clients' },
 } as const;
@@ -73,10 +73,10 @@ export class LanAccess {
 
   constructor(options: LanAccessOptions) {
     this.#options = options;
-    const { file, name } = LISTENERS[options.listener];
+    const { file, name } = SERVERS[options.listener];
     this.#path = join(options.directory, file);
     this.#name = name;
-    this.#setting = { enabled: false, port: DEFAULT_LAN_PORTS[options.listener] };
+    this.#setting = { enabled: false, port: LISTENERS[options.listener].port };
   }
 
   /** A busy port must not keep the workstation from starting, so it is reported in the status instead. */

@@ -21,18 +21,18 @@ import type { RunningWorkstation } from './workstation/workstation.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import type { RestartOptions } from '../api/restart-interface.ts';
 import type { JoinOptions } from '../cluster/membership/joining/join-attempt.ts';
+import type { NetworkWatch } from './network-watch.ts';
 import type { BackupSource } from './backup/capture.ts';
 
 export type LifecyclePorts = Readonly<{
   /** The default workstation name. */
   name: string;
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   /** The peer listen address, resolved on first use and then cached. */
   peerAddress: () => Promise<Address>;
-  /** Returns the addresses that peers can dial for a listen address. */
-  addressesOf: (peerAddress: Address) => readonly Address[];
+  network: NetworkWatch;
   /** Starts the member. Events may fire before the promise resolves. */
   startMember: (
     membership: MembershipRecord,
@@ -265,7 +265,10 @@ export class NodeLifecycle {
       former,
       warnings,
       shops: () => groupByShop(seen()),
-      watchShops,
+      watchShops(listener) {
+        const stops = [watchShops(listener), ports.network.watch(listener)];
+        return () => stops.forEach((stop) => stop());
+      },
       createShop: (shop, chosenName) =>
         this.#enqueue(async () => {
           if (isSuperseded()) return false;
@@ -280,7 +283,7 @@ export class NodeLifecycle {
             renewIdentity: async () => {
               identity = await createPendingIdentity();
             },
-            addresses: () => (peerAddress === null ? [] : ports.addressesOf(peerAddress)),
+            addresses: () => (peerAddress === null ? [] : ports.network.addressesOf(peerAddress)),
             discoveredPeers: seen,
             watchDiscovery: watchShops,
             save: (...grant) =>

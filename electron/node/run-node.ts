@@ -4,7 +4,6 @@
  */
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { rm, writeFile } from 'node:fs/promises';
-import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { Welcome } from '../cluster/service/admission.ts';
@@ -40,14 +39,13 @@ import { registerWorkstation } from '../platform/local-workstations.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { createKeyStore } from '../cluster/membership/identity/key-store.ts';
-import { isLoopback, ownAddresses } from '../platform/own-addresses.ts';
+import { isLoopback } from '../platform/own-addresses.ts';
 import {
   type RequestedAddresses,
   DEFAULT_HTTP,
   probeHttpAddress,
   findPeerAddress,
   ListenAddressError,
-  type ListenAddresses,
   resolveListenAddresses,
 } from './config/listen-addresses.ts';
 import { saveGrant } from '../cluster/service/pending-identity.ts';
@@ -68,6 +66,8 @@ import { Authenticator } from '../http/auth/authenticator.ts';
 import { createWindowSession } from '../http/auth/client-sessions.ts';
 import { loadOwnerToken } from '../http/auth/owner-token.ts';
 import { openSessionStore } from '../http/auth/session-store.ts';
+import { NetworkWatch } from './network-watch.ts';
+import type { Discovery } from '../cluster/discovery/types.ts';
 import { checkOldData } from './old-data.ts';
 import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
 import { type BackupService, createBackupService } from './backup/service.ts';
@@ -170,16 +170,19 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       log,
     });
     const meters = new Metrics();
+    const network = new NetworkWatch();
+    const discovery = isLoopback(addresses.peerAddress.host) ? null : createDiscovery();
     const lifecycle = await NodeLifecycle.open(
       lifecyclePorts(
         {
           ...options,
           http,
-          warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings()],
+          warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings(), ...network.warnings()],
+          network,
+          discovery,
           metrics: meters,
           quotas,
         },
-        addresses,
         peerAddress,
       ),
       membership,
@@ -188,6 +191,8 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     cleanups.push(() => Promise.all([backups.stop(), lifecycle.stop()]));
     await backups.start();
     const { workstation } = lifecycle;
+    if (discovery !== null) network.start(() => shopHosts(workstation, discovery));
+    cleanups.push(async () => network.stop());
     if (membership === null) await joinUnattended(lifecycle, directory, startupMode);
     const auth = new Authenticator({
       workstation,
@@ -199,19 +204,20 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     const metrics = () => meters.text(workstation.health());
     const { uiDirectory, build } = options;
     const serving = { workstation, auth, uiDirectory, build, imports, metrics, log };
+    const { names } = network;
     const lan = new LanAccess({
       listener: 'tablets',
       directory,
       override: prepared.override,
       listen: (address) =>
-        startLanServer({ ...serving, ...address, certificate: createSelfSignedSource(directory) }),
+        startLanServer({ ...serving, ...address, names, certificate: createSelfSignedSource(directory) }),
       log,
     });
     const integrations = new LanAccess({
       listener: 'integrations',
       directory,
       override: null,
-      listen: ({ port }) => startIntegrationServer({ auth, port, log }),
+      listen: ({ port }) => startIntegrationServer({ auth, port, names, log }),
       log,
     });
     // The LAN server both serves the workstation and is controlled through it.
@@ -247,6 +253,14 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     throw cause;
   }
 }
+
+/** The hosts of the printers, and those from which other workstations have been heard. */
+const shopHosts = ({ shop }: Workstation, discovery: Discovery) => [
+  ...[...shop.printers.values()].flatMap(({ connection }) =>
+    connection && URL.canParse(connection.url) ? new URL(connection.url).hostname : [],
+  ),
+  ...discovery.peers().flatMap(({ hosts }) => hosts),
+];
 
 /** Returns the HTTP address, or null with a health warning if it is optional and unavailable. */
 async function resolveHttp(
@@ -326,24 +340,21 @@ type MemberContext = Omit<NodeOptions, keyof RequestedAddresses> & {
   warnings: () => readonly HealthWarning[];
   quotas: Quotas;
   metrics: Metrics;
+  network: NetworkWatch;
+  /** Null if the peer address is loopback. */
+  discovery: Discovery | null;
 };
 
-/** @param addresses discovery is disabled if the peer address is loopback */
-function lifecyclePorts(
-  options: MemberContext,
-  addresses: ListenAddresses,
-  peerAddress: () => Promise<Address>,
-): LifecyclePorts {
-  const { directory, startupMode, warnings, log, onFatal } = options;
-  const discovery = isLoopback(addresses.peerAddress.host) ? null : createDiscovery();
+function lifecyclePorts(options: MemberContext, peerAddress: () => Promise<Address>): LifecyclePorts {
+  const { directory, startupMode, warnings, discovery, network, log, onFatal } = options;
   return {
     name: defaultName(startupMode),
-    warnings: warnings(),
+    warnings,
     discovery,
     peerAddress,
-    addressesOf: (bound) => ownAddresses(bound, networkInterfaces()),
+    network,
     startMember: (membership, bound, on) =>
-      startMember({ ...options, ...on, peerAddress: bound, discovery }, membership),
+      startMember({ ...options, ...on, peerAddress: bound }, membership),
     prepareResync: (membership, forked) => prepareResync(directory, membership, forked),
     markClone: (membership) =>
       withStorageErrors(directory, () => writeShopFile(directory, { ...membership, copy: true })),

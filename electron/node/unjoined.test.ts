@@ -18,7 +18,7 @@ function setup(fields: Partial<UnjoinedPorts> = {}) {
   const unjoined = createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    warnings: [{ code: 'httpUnavailable', reason: 'The port is taken.' }],
+    warnings: () => [{ code: 'httpUnavailable', reason: 'The port is taken.' }],
     shops: () => seen,
     watchShops: (listener) => {
       changed = listener;

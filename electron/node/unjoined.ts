@@ -16,15 +16,16 @@ import {
 import { membershipMessage } from '#shared/contract/membership-messages.ts';
 import { serveRequests, Unavailable, type Workstation } from '../api/workstation-interface.ts';
 import type { JoinMethod, JoinAttempt, JoinAttemptEvents } from '../cluster/service/join-client.ts';
+import { operatingSystem } from '../platform/operating-system.ts';
 
 const NO_SHOP_MESSAGE = 'no shop yet: join or create one on this workstation';
 
 export type UnjoinedPorts = Readonly<{
   name: string;
   former: UnjoinedState['former'];
-  warnings: readonly HealthWarning[];
+  warnings: () => readonly HealthWarning[];
   shops: () => readonly DiscoveredShop[];
-  /** Subscribes to possible changes of `shops`. Returns an unsubscribe function. */
+  /** Subscribes to possible changes of `shops` and `warnings`. Returns an unsubscribe function. */
   watchShops: (listener: () => void) => () => void;
   /** Creates a shop. Resolves false if the workstation joined one in the meantime. */
   createShop: (shop: string, name: string) => Promise<boolean>;
@@ -50,7 +51,8 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
 
   const health = (): Health => ({
     ...NO_SHOP,
-    warnings: [...ports.warnings],
+    warnings: [...ports.warnings()],
+    system: operatingSystem(),
     unjoined: { name: ports.name, shops: [...ports.shops()], joining, former: ports.former },
   });
   const notify = () => {

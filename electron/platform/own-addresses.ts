@@ -2,7 +2,7 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Address } from '#shared/contract/address.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { rankAddresses } from './interfaces.ts';
+import { NO_ROUTES, rankAddresses } from './interfaces.ts';
 
 /** The most addresses to report, which is the roster's limit for each member. */
 const MAX_ADDRESSES = 8;
@@ -22,9 +22,9 @@ function isWildcard(host: string): boolean {
  * Returns the addresses that peers can dial for a listener on `bound`, best first, with IPv4 before IPv6.
  * Omits IPv6 link-local addresses, whose scope is meaningless elsewhere.
  */
-export function ownAddresses(bound: Address, interfaces: Interfaces): readonly Address[] {
+export function ownAddresses(bound: Address, interfaces: Interfaces, routes = NO_ROUTES): readonly Address[] {
   if (!isWildcard(bound.host)) return [bound];
-  const infos = rankAddresses(interfaces);
+  const infos = rankAddresses(interfaces, routes);
   const usable = infos.filter(({ internal, address }) => !internal && !/^fe80:/i.test(address));
   const hostsOf = (family: string) =>
     usable.filter((info) => info.family === family).map(({ address }) => address);

@@ -9,7 +9,7 @@ const readOnly = aHealth({ mode: 'readOnly', waitingFor });
 const WARNINGS: readonly HealthWarning[] = [
   { code: 'httpUnavailable', reason: 'The port is taken.' },
   { code: 'clockSkew', name: 'Laser-PC', ms: 720_000 },
-  { code: 'unreachable', port: 7100 },
+  { code: 'unreachable', port: 7100, system: 'windows' },
   { code: 'peerOutdated', names: ['Laser-PC'] },
   { code: 'diskLow', freeBytes: 50 * 1024 * 1024 },
 ];

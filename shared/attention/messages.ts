@@ -243,6 +243,7 @@ const WARNING_TITLES: Partial<
   peerOutdated: 'update',
   httpUnavailable: 'network',
   lanUnavailable: 'network',
+  publicNetwork: 'network',
   unreachable: 'network',
 };
 

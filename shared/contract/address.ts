@@ -1,8 +1,7 @@
+import { LISTENERS } from './network.ts';
+
 /** A workstation's listen address. */
 export type Address = Readonly<{ host: string; port: number }>;
-
-/** Default port for peer connections. */
-const DEFAULT_PEER_PORT = 7100;
 
 /** Formats as in a URL, with brackets around IPv6 hosts (RFC 3986 §3.2.2). */
 export function formatAddress({ host, port }: Address): string {
@@ -14,6 +13,6 @@ export function parsePeerAddress(text: string): Address | null {
   const [, bracketed, plain, digits] =
     /^(?:\[([^\]\s]+)\]|([^\s:/@]+))(?::(\d{1,5}))?$/.exec(text.trim()) ?? [];
   const host = bracketed ?? plain;
-  const port = digits === undefined ? DEFAULT_PEER_PORT : Number(digits);
+  const port = digits === undefined ? LISTENERS.peers.port : Number(digits);
   return host !== undefined && host.length <= 255 && port >= 1 && port <= 65_535 ? { host, port } : null;
 }

@@ -23,6 +23,11 @@ export type Control = Readonly<{
    * sends it too.
    */
   urgent?: true;
+  /**
+   * The control only stops motion or heat, so it works without a majority. Any other needs one, because a workstation
+   * that is cut off cannot know whether it was removed, or its caller's credential revoked.
+   */
+  stops?: true;
   /** Whether the UI asks for confirmation. That dialog is also where a person enters the parameters. */
   confirm: boolean;
   /**
@@ -60,6 +65,7 @@ const TABLE = {
     forPrint: true,
     leadsTo: 'paused',
     changesState: true,
+    stops: true,
     confirm: false,
   },
   resume: {
@@ -75,6 +81,7 @@ const TABLE = {
     states: ['printing', 'paused'],
     forPrint: true,
     changesState: true,
+    stops: true,
     confirm: true,
   },
   'skip-objects': {
@@ -127,6 +134,7 @@ const TABLE = {
     forPrint: false,
     betweenPrints: true,
     urgent: true,
+    stops: true,
     confirm: false,
     inPanel: true,
   },
@@ -168,6 +176,7 @@ const TABLE = {
     summary: 'Stop drying the filament in an AMS.',
     states: CONNECTED,
     forPrint: false,
+    stops: true,
     confirm: false,
     inPanel: true,
     params: { unit: Unit },
@@ -196,6 +205,7 @@ const TABLE = {
     states: CONNECTED,
     forPrint: false,
     urgent: true,
+    stops: true,
     confirm: true,
     inPanel: true,
   },

@@ -1,6 +1,7 @@
 /** Formats shop health for every screen and the tray, without Raft jargon. */
 import type { Translator } from '../i18n/translator.ts';
 import type { HealthWarning, Health, WorkstationWarning } from './health.ts';
+import { formatNetworkAdvice } from './network.ts';
 import { spellNumber } from './spell-number.ts';
 import { formatErrorReport } from './system-errors.ts';
 
@@ -93,6 +94,7 @@ const MILD: readonly HealthWarning['code'][] = [
   'lanUnavailable',
   'outdated',
   'peerOutdated',
+  'publicNetwork',
   'unreachable',
 ];
 
@@ -159,8 +161,13 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
         }),
         help,
       };
-    case 'unreachable':
-      return { message: t('health.warnings.unreachable', { port: String(warning.port) }), help };
+    case 'unreachable': {
+      const { system, port } = warning;
+      return {
+        message: t('health.warnings.unreachable', { port: String(port) }),
+        help: `${formatNetworkAdvice(translator, system, [{ protocol: 'tcp', port }])} ${help}`,
+      };
+    }
     case 'clockSkew':
       return {
         message: t('health.warnings.clockSkew', { name: warning.name, span: duration(warning.ms) }),
@@ -192,6 +199,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'behind':
     case 'folderMissing':
     case 'forked':
+    case 'publicNetwork':
       return { message: t(`health.warnings.${code}`), help };
   }
 }

@@ -1,6 +1,7 @@
 /** Shop health, as reported by the UI, the tray and the status endpoints. */
 import { z } from 'zod';
 import { OptionalMessageCode } from './message-code.ts';
+import { OperatingSystem } from './network.ts';
 import { UnjoinedState, Membership } from './membership.ts';
 
 /**
@@ -55,7 +56,9 @@ export const WorkstationWarning = z.discriminatedUnion('code', [
     error: OptionalMessageCode,
   }),
   /** No peer can connect to this port. */
-  z.object({ code: z.literal('unreachable'), port: z.number() }),
+  z.object({ code: z.literal('unreachable'), port: z.number(), system: OperatingSystem }),
+  /** Windows treats the shop's network as public, where the installer's firewall rules do not apply. */
+  z.object({ code: z.literal('publicNetwork') }),
   /** The local clock differs from the named workstation's by `ms`. */
   z.object({ code: z.literal('clockSkew'), name: z.string(), ms: z.number() }),
   /**
@@ -138,6 +141,8 @@ export const Health = z.object({
   awaitingRecords: z.boolean(),
   /** Warnings about disks, backups, ports and clocks: this workstation's, and then the other members'. */
   warnings: z.array(HealthWarning),
+  /** This workstation's system, which need not be its client's. */
+  system: OperatingSystem.nullable(),
   /** Join requests and pending membership changes. Null outside a shop. */
   membership: Membership.nullable(),
   /** Onboarding state. Null once in a shop. */
@@ -187,6 +192,7 @@ export const NO_SHOP: Health = {
   onlyCopy: false,
   awaitingRecords: false,
   warnings: [],
+  system: null,
   membership: null,
   unjoined: null,
   details: {

@@ -12,7 +12,6 @@ export const LanListener = z.enum(['tablets', 'integrations']);
 export type LanListener = z.infer<typeof LanListener>;
 
 export const LAN_PATHS = { tablets: LAN_PATH, integrations: `${LAN_PATH}/integrations` } as const;
-export const DEFAULT_LAN_PORTS = { tablets: 5443, integrations: 7912 } as const;
 
 /** The address to enter in a slicer or a Spoolman client. Spoolman clients cannot send a key, so it goes in the path. */
 export const integrationAddress = (origin: string, integration: Integration, token: string): string =>

@@ -7,6 +7,7 @@ import { en } from '../i18n/en/index.ts';
 import { ENGLISH, type Translator } from '../i18n/translator.ts';
 import { placeholderNames, MessageCode } from './message-code.ts';
 import { Reason, formatReason } from './membership-reasons.ts';
+import { formatNetworkAdvice } from './network.ts';
 import { KnownErrorDetail, type ErrorDetail, formatErrorDetail } from './system-errors.ts';
 
 type Catalogue = typeof en.membership;
@@ -104,10 +105,19 @@ type Formatter<C extends keyof CompositeMessages> = (
 const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
   joinRefused: (translator, { refusal: { code, waitMs } }) =>
     translator.t(`membership.joining.${code}`, { wait: formatWait(translator, waitMs ?? 60_000) }),
-  connectFailed: ({ t }, { address, reason }) =>
-    t('membership.connectFailed', { address, reason: t(`membership.connectFailures.${reason}`) }),
+  connectFailed(translator, { address, reason }) {
+    const { t } = translator;
+    const message = t('membership.connectFailed', {
+      address,
+      reason: t(`membership.connectFailures.${reason}`),
+    });
+    return reason === 'otherService' ? message : withAdvice(translator, message);
+  },
   waitingForResponse: (translator, { shop }) =>
-    translator.t('membership.waitingForResponse', { shop: formatShopName(translator, shop) }),
+    withAdvice(
+      translator,
+      translator.t('membership.waitingForResponse', { shop: formatShopName(translator, shop) }),
+    ),
   waitingToJoin: (translator, { shop, reason }) =>
     translator.t('membership.waitingToJoin', {
       shop: formatShopName(translator, shop),
@@ -117,6 +127,9 @@ const FORMATTERS: { readonly [C in keyof CompositeMessages]: Formatter<C> } = {
   ended: ({ t }, { reason }) => t(`membership.ended.${reason}`),
   voterChange: (translator, { reason }) => formatReason(translator, reason),
 };
+
+const withAdvice = (translator: Translator, message: string) =>
+  `${message} ${formatNetworkAdvice(translator, null)}`;
 
 const isComposite = (code: MembershipDetailCode): code is keyof CompositeMessages =>
   Object.hasOwn(FORMATTERS, code);

@@ -2,10 +2,12 @@
 import type { Translator } from '../i18n/translator.ts';
 import { distinct } from '../lib/arrays.ts';
 import { formatBlockers } from './blocker-messages.ts';
+import { formatNetworkAdvice } from './network.ts';
 import {
   type BusyWith,
   faultDetail,
   type PrinterFault,
+  type PrinterProblem,
   type PrinterReport,
   storageProblem,
 } from './printer-status.ts';
@@ -17,11 +19,12 @@ const withDetail = ({ t }: Translator, message: string, detail: string): string 
 /** Formats a `PrinterProblem`, or the reason why a print did not go as planned. */
 export function formatPrinterProblem(
   translator: Translator,
-  { code, detail, blockers = [], fileRemains }: AttemptReason,
+  { code, detail, blockers = [], fileRemains, blockedBy }: AttemptReason & Pick<PrinterProblem, 'blockedBy'>,
 ): string {
   if (code === 'preflight')
     return translator.t('live.problems.preflight', { blockers: formatBlockers(translator, blockers) });
   const problem = withDetail(translator, translator.t(`live.problems.${code}`), detail);
+  if (blockedBy) return `${problem} ${formatNetworkAdvice(translator, blockedBy)}`;
   return fileRemains ? `${problem} ${translator.t('live.outcome.fileRemains')}` : problem;
 }
 

@@ -1,6 +1,7 @@
 /** Live printer data. It travels outside the log, and the latest value wins. Null means "not reported". */
 import { z } from 'zod';
 import { MAX_TOOLS } from '../domain/files/schema.ts';
+import { OperatingSystem } from './network.ts';
 import { MAX_ADDRESS, PRINTER_PROBLEMS } from '../domain/printers/connection-schema.ts';
 import {
   Complaint,
@@ -27,7 +28,13 @@ const REPORTED_STATES = ['offline', 'off', 'idle', 'busy', 'printing', 'paused',
 export type ReportedState = (typeof REPORTED_STATES)[number];
 
 /** Clients translate `code`. `detail` is the printer's own text, or empty. */
-export const PrinterProblem = z.object({ code: z.enum(PRINTER_PROBLEMS), detail: Text });
+export const PrinterProblem = z.object({
+  code: z.enum(PRINTER_PROBLEMS),
+  detail: Text,
+  blockedBy: OperatingSystem.optional().meta({
+    description: "The workstation's system, if it may have blocked the connection.",
+  }),
+});
 export type PrinterProblem = z.output<typeof PrinterProblem>;
 
 /** In °C. A target of 0 means that the heater is off. */

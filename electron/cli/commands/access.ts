@@ -3,7 +3,6 @@ import { Argument, type Command, Option } from 'commander';
 import { z } from 'zod';
 import { SignInLink } from '#shared/contract/access.ts';
 import {
-  DEFAULT_LAN_PORTS,
   formatLanError,
   integrationAddress,
   LAN_PATHS,
@@ -11,6 +10,7 @@ import {
   type LanListener,
   LanStatus,
 } from '#shared/contract/lan.ts';
+import { LISTENERS } from '#shared/contract/network.ts';
 import { Token, User } from '#shared/contract/v2.ts';
 import { isIntegration, type Role, ROLES, Scope } from '#shared/domain/access/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
@@ -225,7 +225,7 @@ function addLanCommands(program: Command, { client, print }: CliContext, listene
     .description(`Serve ${protocol} to the local network, now and after restarts.`)
     .option(
       '--port <port>',
-      `port to listen on (default: the last one, or ${DEFAULT_LAN_PORTS[listener]})`,
+      `port to listen on (default: the last one, or ${LISTENERS[listener].port})`,
       integerParser('--port', 1, 65_535),
     )
     .action(({ port }: { port?: number }) => change({ enabled: true, port }));

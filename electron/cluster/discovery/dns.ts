@@ -1,8 +1,9 @@
 /** DNS constants used by discovery (RFC 1035, 6762, 6763). */
+import { LISTENERS } from '#shared/contract/network.ts';
 
 /** The mDNS multicast group and port. */
 export const GROUP = '224.0.0.251';
-export const MDNS_PORT = 5353;
+export const MDNS_PORT = LISTENERS.mdns.port;
 
 /** The service type of workstations, without and with its domain. */
 export const SERVICE_TYPE = '_printraft._tcp';

@@ -1,6 +1,5 @@
 /** Tracks the addresses of this node and its peers, using mDNS, the log, user input and dial-back checks. */
 import { once } from 'node:events';
-import { networkInterfaces } from 'node:os';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import type { Discovery } from '../discovery/types.ts';
 import type { TlsTransport } from '../transport/tls-transport.ts';
@@ -11,7 +10,8 @@ import { AddressBook } from '../membership/address-book.ts';
 import { findMember } from '../membership/roster/roster.ts';
 import type { SendControlMessage } from '../membership/control-messages.ts';
 import type { Roster, RosterAnswer, RosterCommand } from '../membership/roster/types.ts';
-import { LostAddressTracker, isLoopback, ownAddresses } from '../../platform/own-addresses.ts';
+import { LostAddressTracker, isLoopback } from '../../platform/own-addresses.ts';
+import { operatingSystem } from '../../platform/operating-system.ts';
 import type { BootstrapRecord } from '../replica/state-machine/envelope.ts';
 import type { Replica } from '../replica/replica.ts';
 import type { WireMessage } from '../replica/wire.ts';
@@ -29,6 +29,8 @@ export type PeerLocatorOptions = Readonly<{
   identity: NodeIdentity;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
+  /** `addressesOf` returns the addresses that peers can dial for a listen address, best first. */
+  network: Readonly<{ addressesOf: (bound: Address) => readonly Address[] }>;
   http: Address | null;
   /** The current roster: from the log, or from the join response until then. */
   roster: () => Roster;
@@ -81,7 +83,7 @@ export class PeerLocator {
 
   /** Addresses at which peers can dial this node. Empty before `start`. */
   ownAddresses(): readonly Address[] {
-    return this.#bound === null ? [] : ownAddresses(this.#bound, networkInterfaces());
+    return this.#bound === null ? [] : this.#options.network.addressesOf(this.#bound);
   }
 
   /** The last polled value of `ownAddresses`. */
@@ -155,7 +157,7 @@ export class PeerLocator {
   warnings(): readonly HealthWarning[] {
     const results = [...this.#dialBackResults.values()];
     if (results.length === 0 || results.includes(true)) return [];
-    return [{ code: 'unreachable', port: this.#bound?.port ?? 0 }];
+    return [{ code: 'unreachable', port: this.#bound?.port ?? 0, system: operatingSystem() }];
   }
 
   /** Commits this node's boot and addresses to the roster if they have changed. Call often; never rejects. */

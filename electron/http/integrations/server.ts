@@ -5,7 +5,7 @@
 import type { Authenticator } from '../auth/authenticator.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { createApp, createCloser, listeningPort } from '../app.ts';
-import { machineNames } from '../lan/addresses.ts';
+import { machineNames, type MachineNames } from '../lan/addresses.ts';
 import { formatHost, type LanServer, listenOn } from '../lan/server.ts';
 import { limitConnections, LIMITS } from '../lan/tls-listener.ts';
 import { rejectUnknownMethods } from '../plugins/protocol.ts';
@@ -16,7 +16,7 @@ import { registerSpoolman } from './spoolman/routes.ts';
 
 /** Listens on all addresses. Port 0 picks a free one. Rejects with `ListenError`. */
 export async function startIntegrationServer(
-  options: Readonly<{ auth: Authenticator; port: number; log: Logger }>,
+  options: Readonly<{ auth: Authenticator; port: number; log: Logger; names?: () => MachineNames }>,
 ): Promise<LanServer> {
   const { auth, log } = options;
   const app = createApp(auth.workstation, log);
@@ -45,7 +45,7 @@ export async function startIntegrationServer(
   }
   const port = listeningPort(app) ?? options.port;
   const endpoint = () => {
-    const { addresses, names } = machineNames();
+    const { addresses, names } = (options.names ?? machineNames)();
     const hosts = addresses.length === 0 ? ['localhost'] : [...addresses, ...names];
     return { origins: hosts.map((host) => `http://${formatHost(host)}:${port}`), fingerprint: '' };
   };

@@ -1,7 +1,7 @@
 /** This machine's names and addresses on the LAN, and rate-limit keys for client addresses. */
 import { hostname, networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
 import { distinct } from '#shared/lib/arrays.ts';
-import { rankAddresses } from '../../platform/interfaces.ts';
+import { NO_ROUTES, rankAddresses } from '../../platform/interfaces.ts';
 
 export type MachineNames = Readonly<{
   /** Interface addresses, IPv4 first. Excludes link-local IPv6, because URLs cannot carry a zone. */
@@ -18,8 +18,9 @@ type Interfaces = Readonly<
 export function machineNames(
   interfaces: Interfaces = networkInterfaces(),
   host: string = hostname(),
+  routes = NO_ROUTES,
 ): MachineNames {
-  const external = rankAddresses(interfaces).filter(
+  const external = rankAddresses(interfaces, routes).filter(
     ({ address, internal }) => !internal && !/^fe[89ab]/i.test(address),
   );
   const byFamily = (family: string) =>

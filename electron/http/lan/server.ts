@@ -47,7 +47,7 @@ export type LanOptions = Readonly<{
   /** Shared with the loopback server. */
   metrics?: () => Promise<string>;
   log: Logger;
-  /** Returns the machine's names and addresses. Replaced in tests. */
+  /** Returns the machine's names and addresses, best first. */
   names?: () => MachineNames;
   limits?: ListenerLimits;
   renewMs?: number;

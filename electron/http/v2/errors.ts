@@ -83,6 +83,7 @@ const PROBLEM_STATUS: Readonly<Partial<Record<PrinterProblem['code'], number>>> 
   plugLoaded: 409,
   hot: 409,
   notKnownIdle: 409,
+  superseded: 409,
   outOfRange: 422,
   unknownObject: 422,
   readOnly: 503,

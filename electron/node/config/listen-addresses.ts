@@ -5,6 +5,7 @@ import {
   SystemError,
   errorDetail,
 } from '#shared/contract/system-errors.ts';
+import { LISTENERS } from '#shared/contract/network.ts';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { assertHttpHost, httpListenError } from '../../http/server.ts';
@@ -14,7 +15,7 @@ import type { Address } from '../../cluster/transport/types.ts';
 import type { MembershipRecord } from '../data-dir/shop-file.ts';
 
 export const DEFAULT_HTTP: Address = { host: '127.0.0.1', port: 5100 };
-export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: 7100 };
+export const DEFAULT_PEER_ADDRESS: Address = { host: '0.0.0.0', port: LISTENERS.peers.port };
 
 export type RequestedAddresses = Readonly<{ http: Address | undefined; peerAddress: Address | undefined }>;
 /** With `allowPeerPortFallback`, no peer expects this port, so the next free one may be used. */

@@ -5,6 +5,7 @@ import { MemberWarnings } from '../member-warnings.ts';
 import type { ServiceList } from '../service-list.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { findMember, wasAdmitted } from '../../cluster/membership/roster/roster.ts';
+import { operatingSystem } from '../../platform/operating-system.ts';
 import { residentBytes } from '../metrics/process-gauges.ts';
 import type { Workstation } from '../../api/workstation-interface.ts';
 import type { Core } from './core.ts';
@@ -22,6 +23,7 @@ export function addHealth(services: ServiceList, options: WorkstationOptions, co
   const storedCommit = replica.core.commit;
   const handshakes = new Map<string, { http: Address | null }>([[node, { http: options.http }]]);
   services.add({
+    stop: options.network.watch(() => services.emit('statusChanged')),
     changed({ changes, appends, to }) {
       if (changes.length + appends.length > 0 && to > storedCommit) sync.recordChange(to);
     },
@@ -64,6 +66,7 @@ export function addHealth(services: ServiceList, options: WorkstationOptions, co
     return computeHealth({
       ...inputs,
       self: node,
+      system: operatingSystem(),
       reported,
       digest: cached.digest,
       unsyncedMs: sync.syncedAt === null ? 0 : Date.now() - sync.syncedAt,

@@ -13,6 +13,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import type { AuthorityKey, KeyStore, NodeIdentity } from '../../cluster/membership/identity/key-store.ts';
 import type { RevocationCache } from '../../cluster/membership/identity/revocations.ts';
 import type { Roster } from '../../cluster/membership/roster/types.ts';
+import type { NetworkWatch } from '../network-watch.ts';
 import type { Metrics } from '../metrics/metrics.ts';
 import type { Notices } from '../recovery/notice.ts';
 import type { RecoveryEvents } from '../recovery/recovery.ts';
@@ -43,6 +44,7 @@ export type MemberSettings = Readonly<{
   noAuth?: boolean;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
+  network: NetworkWatch;
   /** This node's HTTP address, advertised to peers. */
   http: Address | null;
   /** The peer listen address. */

@@ -6,6 +6,7 @@ import {
   PrinterReport,
   storageProblem,
 } from '#shared/contract/printer-status.ts';
+import { mayBeBlocked, operatingSystem } from '../../platform/operating-system.ts';
 import { type ConnectOptions, type Driver, DriverError } from '../drivers/driver.ts';
 
 const MIN_BACKOFF_MS = 250;
@@ -34,7 +35,9 @@ export type SupervisorEvents = Readonly<{
 /** Converts an error to a problem. An unexpected error's text is left out, because it might contain the key. */
 export function toProblem(cause: unknown): PrinterProblem {
   if (!(cause instanceof DriverError)) return { code: 'badResponse', detail: '' };
-  return PrinterProblem.parse({ code: cause.code, detail: cause.detail.slice(0, MAX_STATUS_TEXT) });
+  const { code, detail } = cause;
+  const blocked = code === 'unreachable' && mayBeBlocked(detail) && { blockedBy: operatingSystem() };
+  return PrinterProblem.parse({ code, detail: detail.slice(0, MAX_STATUS_TEXT), ...blocked });
 }
 
 /** The answer to a request that failed with a DriverError. Rethrows any other error. */

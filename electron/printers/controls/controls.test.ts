@@ -1,5 +1,6 @@
 /** Three services on one state and one simulated printer, with an in-memory network and a fake clock. */
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { CONTROLS } from '#shared/contract/controls.ts';
 import type { ControlRequest } from '#shared/contract/printer-control.ts';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { statusBlockers } from '#shared/domain/preflight/availability.ts';
@@ -29,8 +30,17 @@ afterEach(() => void vi.useRealTimers());
 async function setUp() {
   const solo = createSolo();
   const machine = new SimulatedPrinter();
-  const world = { leader: 'c' as string | null, dead: [] as string[], obeys: true, skipped: [] as string[] };
-  const barrier = () => (world.leader === null ? Promise.reject(new Unavailable()) : Promise.resolve());
+  const world = {
+    leader: 'c' as string | null,
+    /** A workstation that does not hear the leader. */
+    lagging: '',
+    /** Settles when a workstation has caught up with the leader. */
+    caughtUp: Promise.resolve(),
+    isSuperseded: false,
+    dead: [] as string[],
+    obeys: true,
+    skipped: [] as string[],
+  };
   const network = new ChannelNetwork();
   network.intercept = (frame, from) => (world.dead.includes(from) ? null : frame);
 
@@ -91,6 +101,8 @@ async function setUp() {
   };
 
   function launch(self: string) {
+    const barrier = () =>
+      world.leader === null || world.lagging === self ? Promise.reject(new Unavailable()) : world.caughtUp;
     const service = new PrinterService({
       self,
       shop: () => solo.shop,
@@ -110,6 +122,7 @@ async function setUp() {
       saveConnection: ({ secret, ...settings }) => solo.execute({ ...settings, type: 'printer.connect' }),
       leader: () => world.leader,
       isHealthy: () => true,
+      isSuperseded: () => world.isSuperseded,
       channel: network.open(self),
       log: testLogger([]),
     });
@@ -240,7 +253,7 @@ describe('home', () => {
 
   it('needs a look at the plate while the records may lag, and notices a print that they lack', async () => {
     const { send, print, machine, world } = await setUp();
-    world.leader = null;
+    world.lagging = 'a';
     expect([await send(HOME), await send({ ...HOME, plateClear: true })]).toEqual(['plateUnknown', 'ok']);
     await print();
     machine.finish();
@@ -352,7 +365,41 @@ describe('a preheat', () => {
     expect(await send(PREHEAT)).toBe('readOnly');
     machine.halt();
     machine.reboot();
+    world.leader = 'c';
     expect([await send(PREHEAT), targets()]).toEqual(['held', [0, 0]]);
+  });
+});
+
+describe('a workstation that may have been removed', () => {
+  it('can only stop things', () => {
+    const stopping = Object.entries(CONTROLS).flatMap(([action, { stops }]) => (stops ? action : []));
+    expect(stopping).toEqual(['pause', 'cancel', 'cool-down', 'stop-drying', 'emergency-stop']);
+  });
+
+  it.each([
+    ['cut off', { lagging: 'c' }, 'readOnly'],
+    ['waiting for an answer', { caughtUp: new Promise(() => undefined) }, 'readOnly'],
+    ['superseded', { isSuperseded: true }, 'superseded'],
+  ])('moves and heats nothing while it is %s', async (_, situation, code) => {
+    const { send, machine, world, targets } = await setUp();
+    machine.heat('bed', 60);
+    Object.assign(world, situation);
+    const requests: ControlRequest[] = [
+      { ...HOME, plateClear: true },
+      { action: 'dry', unit: 0, celsius: 50, hours: 1 },
+      { action: 'restart-firmware' },
+    ];
+    for (const request of requests) expect(await send(request, 2_100)).toBe(code);
+    expect([machine.homings, machine.dryingUntil.size, targets()]).toEqual([0, 0, [0, 60]]);
+    expect([await send({ action: 'cool-down' }), targets()]).toEqual(['ok', [0, 0]]);
+  });
+
+  it('does not obey a token that turns out to be revoked', async () => {
+    const { c, machine } = await setUp();
+    const principal = { kind: 'token', id: 'revoked' } as const;
+    const homing = c.handlers.control({ printer: ID, ...HOME }, { principal });
+    await pass(100);
+    expect([(await homing).ok, machine.homings]).toEqual([false, 0]);
   });
 });
 

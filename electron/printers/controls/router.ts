@@ -8,7 +8,7 @@ import {
   PrintObjects,
 } from '#shared/contract/printer-control.ts';
 import { MAX_STATUS_TEXT, type PrinterStatus } from '#shared/contract/printer-status.ts';
-import type { Author } from '#shared/domain/access/permissions.ts';
+import { type Author, can } from '#shared/domain/access/permissions.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import { type AttemptedPrint, hasLiveAttempt } from '#shared/domain/prints/schema.ts';
@@ -28,6 +28,8 @@ const COMMIT_MS = 1_000;
 /** How long another workstation has to carry out an urgent control, before this one connects to the printer itself. */
 const URGENT_MS = 700;
 const URGENT_POLL_MS = 20;
+/** How long a control waits for a majority, which is enough for an election. */
+const MAJORITY_MS = 2_000;
 /** A control that waited for this long in a frozen process has been given up by its sender. */
 const FROZEN_MS = 10_000;
 
@@ -39,6 +41,7 @@ type Ports = Omit<ShopAccess, 'submit'> &
       context?: Author & { key?: string },
     ) => Promise<CommandResult>;
     leader: () => string | null;
+    isSuperseded?: () => boolean;
     outbox: Outbox;
     controls: ControlOutbox;
     clock: Readonly<{ now: () => number }>;
@@ -107,6 +110,7 @@ export class ControlRouter {
     const file = request.file ?? (isActive ? status.file : null);
     try {
       this.#requireSupport(id, request, status);
+      if (!CONTROLS[request.action].stops) await this.#requireMajority(author);
       const stopping = request.action === 'cancel' ? this.#printToStop(id, file, isActive) : undefined;
       if (stopping && (await this.#commitCancel(stopping, isActive, author))) return { ok: true };
       this.#requireControl(request);
@@ -142,6 +146,17 @@ export class ControlRouter {
     const now = performance.now();
     if (now - this.#tickedAt > FROZEN_MS || now - this.#thawedAt < TICK_MS)
       throw new DriverError('unreachable');
+  }
+
+  /** Confirms that this workstation still belongs to the shop, and that the author may still control its printers. */
+  async #requireMajority({ principal }: Author = {}): Promise<void> {
+    const { barrier, shop, isSuperseded } = this.#ports;
+    if (isSuperseded?.()) throw new DriverError('superseded');
+    const catchingUp = barrier().then(
+      () => principal === undefined || can(shop(), principal, 'prints.control'),
+      () => false,
+    );
+    if (!(await within(MAJORITY_MS, catchingUp, false))) throw new DriverError('readOnly');
   }
 
   #requireSupport(id: string, { action }: ControlRequest, status: PrinterStatus | undefined): void {

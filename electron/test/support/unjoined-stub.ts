@@ -5,7 +5,7 @@ export function createUnjoinedStub(): UnjoinedWorkstation {
   return createUnjoinedWorkstation({
     name: 'CNC-PC',
     former: null,
-    warnings: [],
+    warnings: () => [],
     shops: () => [],
     watchShops: () => () => undefined,
     createShop: () => Promise.resolve(true),

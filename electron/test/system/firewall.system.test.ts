@@ -28,7 +28,7 @@ it.runIf(canCreateNetworks)(
     firewalled.host.blockPort(PEER_PORT);
     firewalled.start('--join', text, '--name', 'Laser-PC');
     await until('the node to join', () => isActiveMember(firewalled, 2), TIMEOUT_MS);
-    const unreachable = { code: 'unreachable', port: PEER_PORT };
+    const unreachable = { code: 'unreachable', port: PEER_PORT, system: 'linux' };
     await until('a health warning', async () => (await firewalled.healthWarnings()).length > 0, TIMEOUT_MS);
     expect(await firewalled.healthWarnings()).toEqual([unreachable]);
     expect(await firewalled.addPrinter('P-1')).toBe(true);

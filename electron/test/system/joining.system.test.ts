@@ -120,7 +120,9 @@ describe.runIf(canCreateNetworks)('five workstations with a key file', () => {
         .poll(() => joinState(workstation), { timeout: JOIN_TIMEOUT_MS })
         .toEqual({
           phase: 'connecting',
-          message: 'Waiting for a workstation in "Northside" to respond. At least one must be on.',
+          message: expect.stringMatching(
+            /"Northside" to respond\. At least one must be on\..* firewall/,
+          ) as unknown,
           reason: { code: 'waitingForResponse', params: { shop: 'Northside' } },
         });
       expect(existsSync(join(workstation.data, 'shop.json'))).toBe(false);

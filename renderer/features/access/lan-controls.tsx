@@ -4,6 +4,7 @@ import { formatLanError, LanChange, type LanListener, type LanStatus } from '#sh
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { TextField } from '../../components/forms/fields.tsx';
 import { Modal } from '../../components/modal.tsx';
+import { NetworkHelp } from '../../components/network-help.tsx';
 import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useIsConnected } from '../../store/replica/replica-store.ts';
@@ -76,6 +77,7 @@ export function LanControls({
           </button>
         </SettingsRow>
       )}
+      {enabled && <NetworkHelp listeners={[{ protocol: 'tcp', port }]} />}
       {editing && (
         <Modal title={t(`${text}.changePort`)} description={t(`${text}.portDescription`)} onClose={close}>
           <AccessForm

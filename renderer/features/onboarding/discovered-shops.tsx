@@ -1,6 +1,7 @@
 import { LogIn, Radar, Store } from 'lucide-react';
 import type { DiscoveredShop } from '#shared/contract/membership.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { NetworkHelp } from '../../components/network-help.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { formatDiscoverySource, formatWorkstationNames } from './format-onboarding.ts';
 
@@ -46,6 +47,7 @@ export function DiscoveredShops({ shops, busy, join }: DiscoveredShopsProps) {
           ))}
         </ul>
       </div>
+      {shops.length === 0 && <NetworkHelp />}
     </section>
   );
 }

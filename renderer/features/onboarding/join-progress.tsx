@@ -2,6 +2,7 @@ import { Check, CircleAlert, LoaderCircle } from 'lucide-react';
 import type { JoinProgress as JoinState } from '#shared/contract/membership.ts';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { NetworkHelp } from '../../components/network-help.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
 import { groupDigits } from './format-onboarding.ts';
@@ -21,6 +22,7 @@ export function JoinProgress({ joining, membershipAction }: JoinProgressProps) {
       <div role="status" className="onboarding-status">
         <JoinStatus joining={joining} />
       </div>
+      {joining.phase === 'connecting' && <NetworkHelp />}
       {errorMessage !== null && <p role="alert">{errorMessage}</p>}
       <div className="onboarding-actions">
         {joining.phase === 'compare' && !joining.confirmed && (

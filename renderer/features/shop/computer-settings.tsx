@@ -4,6 +4,7 @@ import { formatMembershipMessage } from '#shared/contract/membership-messages.ts
 import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { DialogButton } from '../../components/dialog-button.tsx';
+import { NetworkHelp } from '../../components/network-help.tsx';
 import { Timestamp, Elapsed } from '../../components/time.tsx';
 import { ToneIcon } from '../../components/tone-icon.tsx';
 import { useHealthSummary } from '../../components/use-health-summary.ts';
@@ -78,6 +79,7 @@ export function ComputerSettings() {
             />
           ))}
         </div>
+        {reachable < members.length && <NetworkHelp />}
         {membership !== null && members.length < 3 && (
           <p className="shop-explained">
             {t(members.length === 1 ? 'shop.more.one' : 'shop.more.two')}{' '}

@@ -90,6 +90,7 @@ export function aHealth(fields: Partial<Health> = {}): Health {
     conflict: false,
     staleMs: 0,
     onlyCopy: false,
+    system: 'linux',
     awaitingRecords: false,
     warnings: [],
     membership: { requests: [], invitations: [], reasons: [] },

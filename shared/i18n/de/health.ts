@@ -49,6 +49,16 @@ export const health: Translation<typeof english> = {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
     temporary: 'Es geht gleich von selbst weiter.',
   },
+  network: {
+    question: 'Ist eine Firewall im Weg?',
+    windows:
+      'In Windows das Netzwerk unter Einstellungen > Netzwerk und Internet auf privat stellen und PrintRaft unter Windows-Sicherheit > Firewall- & Netzwerkschutz zulassen.',
+    macos:
+      'Auf dem Mac PrintRaft unter Systemeinstellungen > Datenschutz & Sicherheit > Lokales Netzwerk erlauben, und auch in der Firewall, falls sie aktiv ist.',
+    linux: 'Falls Linux eine Firewall hat, {{ports}} öffnen, zum Beispiel mit „sudo ufw allow {{example}}“.',
+    other:
+      'Die Firewall des anderen Computers muss PrintRaft zulassen. Unter Windows muss das Netzwerk privat sein, und ein Mac braucht die Berechtigung „Lokales Netzwerk“.',
+  },
   warnings: {
     dataDamaged: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{detail}}',
     dataDamagedHelp:
@@ -59,8 +69,11 @@ export const health: Translation<typeof english> = {
     lanUnavailableHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
     unreachable:
       'Andere Arbeitsplätze erreichen diesen Computer nicht. Möglicherweise blockiert eine Firewall Port {{port}}.',
-    unreachableHelp:
-      'PrintRaft in der Firewall erlauben. Über Verbindungen, die er selbst öffnet, arbeitet dieser Arbeitsplatz weiter.',
+    unreachableHelp: 'Bis dahin arbeitet er über ausgehende Verbindungen weiter.',
+    publicNetwork:
+      'Windows behandelt dieses Netzwerk als öffentlich. Die Firewall sperrt daher womöglich andere Computer, Tablets und Slicer aus.',
+    publicNetworkHelp:
+      'Wenn es das Netzwerk der Werkstatt ist: in Windows unter Einstellungen > Netzwerk und Internet das Netzwerk und dann „Privates Netzwerk“ wählen.',
     clockSkew: 'Die Uhr dieses Computers und die von {{name}} gehen um {{span}} auseinander.',
     clockSkewHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     clockImplausible: {

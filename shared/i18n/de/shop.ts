@@ -87,6 +87,8 @@ export const shop: Translation<typeof english> = {
   },
   onlyCopies_one: 'Eine Datei liegt nur auf diesem Arbeitsplatz und geht der Werkstatt verloren.',
   onlyCopies_other: '{{count}} Dateien liegen nur auf diesem Arbeitsplatz und gehen der Werkstatt verloren.',
+  knownKeys:
+    'Er kann die Schlüssel und Passwörter für {{names}} behalten. Bitte ändern, falls er in fremde Hände kommt.',
   remove: {
     title: '{{name}} entfernen',
     description:

@@ -46,6 +46,17 @@ export const health = {
     switchOn: 'Turn on {{names}} or check the network.',
     temporary: 'This should resolve itself shortly.',
   },
+  /** What to do about a computer that blocks the network. */
+  network: {
+    question: 'Is a firewall in the way?',
+    windows:
+      'In Windows, make the network private under Settings > Network & internet, and allow PrintRaft under Windows Security > Firewall & network protection.',
+    macos:
+      'On the Mac, allow PrintRaft under System Settings > Privacy & Security > Local Network, and in the firewall if that is on.',
+    linux: 'If Linux has a firewall, open {{ports}}, for example with “sudo ufw allow {{example}}”.',
+    other:
+      'The other computer’s firewall must allow PrintRaft. Windows needs the network set to private, and a Mac needs the Local Network permission.',
+  },
   /** Health warnings about this workstation, each with advice. */
   warnings: {
     dataDamaged: 'A problem was found in this workstation’s data: {{detail}}',
@@ -57,8 +68,11 @@ export const health = {
     lanUnavailableHelp: 'Phones and tablets cannot connect until this is fixed.',
     unreachable:
       'Other workstations cannot connect to this computer. A firewall may be blocking port {{port}}.',
-    unreachableHelp:
-      'Allow PrintRaft through the firewall. Until then, it keeps working over outgoing connections.',
+    unreachableHelp: 'Until then, it keeps working over outgoing connections.',
+    publicNetwork:
+      'Windows treats this network as public, so its firewall may keep other computers, tablets and slicers out.',
+    publicNetworkHelp:
+      'If it is the shop’s own network, open Settings > Network & internet in Windows, choose the network, and then Private network.',
     clockSkew: 'The clocks on this computer and {{name}} differ by {{span}}.',
     clockSkewHelp: 'Correct the clock. Timestamps and due dates depend on it.',
     clockImplausible: {

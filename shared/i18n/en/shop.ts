@@ -84,6 +84,8 @@ export const shop = {
   },
   onlyCopies_one: 'One file is stored only on this workstation. The shop will lose it.',
   onlyCopies_other: '{{count}} files are stored only on this workstation. The shop will lose them.',
+  knownKeys:
+    'It may keep the keys and passwords for {{names}}. Change them if you do not trust its next user.',
   remove: {
     title: 'Remove {{name}}',
     description:

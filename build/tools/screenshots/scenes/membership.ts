@@ -26,7 +26,7 @@ const withMembership = (overrides: Partial<Membership>) =>
 /** Peers cannot reach this workstation. */
 const unreachable = overrideHealth((health) => ({
   ...health,
-  warnings: [{ code: 'unreachable', port: 7100 }],
+  warnings: [{ code: 'unreachable', port: 7100, system: 'windows' }],
 }));
 
 /** Marks this workstation as always on. */

@@ -1,3 +1,4 @@
+import { LISTENERS } from '#shared/contract/network.ts';
 import { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { Discovery } from '../discovery.ts';
 
@@ -6,7 +7,7 @@ const TYPE = 'urn:bambulab-com:device:3dprinter:1';
 export const bambuDiscovery: Discovery = {
   ssdp: {
     type: TYPE,
-    port: 2021,
+    port: LISTENERS.bambuDiscovery.port,
     read(headers, sender) {
       if ((headers.get('nt') ?? headers.get('st')) !== TYPE) return null;
       const serial = DiscoveredPrinter.shape.serial.catch(null).parse(headers.get('usn'));

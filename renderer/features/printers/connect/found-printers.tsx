@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
+import { LISTENERS } from '#shared/contract/network.ts';
 import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
+import { NetworkHelp } from '../../../components/network-help.tsx';
 import { poll } from '../../../lib/poll.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useTable } from '../../../store/replica/replica-store.ts';
@@ -38,6 +40,7 @@ export function FoundPrinters({ picked, onPick }: FoundProps) {
           ? t('connect.found', { count: choices.length })
           : t(found === null ? 'connect.searching' : 'connect.noneFound')}
       </p>
+      {found?.length === 0 && <NetworkHelp listeners={[LISTENERS.mdns, LISTENERS.bambuDiscovery]} />}
       {choices.length > 0 && (
         <ul className="found-printers">
           {choices.map((printer) => (

@@ -2,11 +2,12 @@ import { formatAddress } from '#shared/contract/address.ts';
 import type { Member } from '#shared/contract/health.ts';
 import { closeDialog } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { useDraftFields } from '../../../store/drafts/draft-fields.ts';
 import { checkAddress, checkName } from '../../onboarding/format-onboarding.ts';
 import { selectedOrFirst } from '../format-membership.ts';
 import { ActionDialog } from './action-dialog.tsx';
+import { printersWithKeys } from './known-keys.ts';
 import { countOnlyCopies } from './only-copies.ts';
 
 type MemberProps = Readonly<{ member: Member }>;
@@ -101,15 +102,20 @@ function TextInput({ name, label, text, error, onText }: TextInputProps) {
 }
 
 /**
- * Appends a warning if a workstation has the only copy of any file.
+ * Appends what leaves with a workstation: the only copy of any file, and the printers' keys.
  * @param id defaults to this workstation
  */
 function useLossWarning(description: string, id?: string): string {
-  const { t } = useTranslator();
+  const { t, andList } = useTranslator();
+  const names = printersWithKeys(useTable('printers').values());
   const count = useReplica(({ tables, health }) =>
     health === null ? 0 : countOnlyCopies(tables.files, health.members, id ?? health.details.node),
   );
-  return count === 0 ? description : `${description} ${t('shop.onlyCopies', { count })}`;
+  return [
+    description,
+    ...(count > 0 ? [t('shop.onlyCopies', { count })] : []),
+    ...(names.length > 0 ? [t('shop.knownKeys', { names: andList(names) })] : []),
+  ].join(' ');
 }
 
 export function RemoveMember({ member }: MemberProps) {
