@@ -34,7 +34,6 @@ export function usePageActions(): Readonly<Record<PageActionId, () => void>> {
     queueFiles: () => pickFiles('queue'),
     addFiles: () => pickFiles('library'),
     addSpool: () => openDialog({ form: 'spool.create' }),
-    addFilament: () => openDialog({ form: 'filament.create' }),
     addPrinter: () => openDialog({ form: 'printer.create' }),
     importFile: () => openDialog({ form: 'import' }),
     exportEverything: () => save('everything'),

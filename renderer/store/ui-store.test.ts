@@ -37,7 +37,7 @@ it('opens a dialog with no draft and discards the draft on close', async () => {
   const { useUiStore: useUiStore, openDialog, closeDialog, saveDraft: saveDraft } = await load();
   openDialog({ form: 'printer.create' });
   saveDraft(draft);
-  openDialog({ form: 'filament.create' });
+  openDialog({ form: 'spool.create' });
   expect(useUiStore.getState().draft).toBeNull();
   saveDraft(draft);
   closeDialog();

@@ -82,6 +82,17 @@ export function closeDialog(): void {
   useUiStore.setState({ dialog: null, draft: null, draftId: null });
 }
 
+/** If another dialog has taken the place of this one, opens it again once that closes. */
+export function reopenAfterwards(dialog: OpenDialog): void {
+  const other = useUiStore.getState().dialog;
+  if (other?.form === dialog.form) return;
+  const stop = useUiStore.subscribe((ui) => {
+    if (ui.dialog === other) return;
+    stop();
+    if (ui.dialog === null) openDialog(dialog);
+  });
+}
+
 export function saveDraft(draft: Draft): void {
   try {
     useUiStore.setState({ draft });

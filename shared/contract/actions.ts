@@ -58,7 +58,6 @@ const DEFINITIONS = {
   },
   addFiles: { group: 'add', needs: 'files.upload', palette: true, menu: 'file', picksFiles: true },
   addSpool: { group: 'add', needs: 'spool.create', palette: true, menu: 'file' },
-  addFilament: { group: 'add', needs: 'filament.create', palette: true, menu: 'file' },
   addPrinter: { group: 'add', needs: 'printer.create', palette: true, menu: 'file' },
   inviteWorkstation: { group: 'add', needs: 'workstations.manage', palette: true, menu: 'file' },
   weighSpool: { group: 'records', needs: 'spool.weigh', keys: 'w', palette: true, menu: 'edit' },

@@ -18,13 +18,28 @@ export function formatMadeOf(translator: Translator, { material, colours }: Made
   return [material, names.join('/')].filter(Boolean).join(' ');
 }
 
-/** Two shades may have one everyday name, and then only their values tell them apart. */
-function formatColours(translator: Translator, wants: string, has: string) {
-  const named = {
-    wants: formatMaterial(translator, { colour: wants }),
-    has: formatMaterial(translator, { colour: has }),
-  };
-  return named.wants === named.has ? { wants, has } : named;
+/** Names what is wanted and what is there. Two shades may have one everyday name, and then only their values differ. */
+function contrast(translator: Translator, wants: Partial<Product>, has: readonly Partial<Product>[]) {
+  const named = (one: Partial<Product>) => formatMaterial(translator, one);
+  const exact = ({ material, colour }: Partial<Product>) => [material, colour].filter(Boolean).join(' ');
+  const format = has.some((one) => named(one) === named(wants)) ? exact : named;
+  const texts = distinct(has.map(format));
+  return { wants: format(wants), has: translator.andList(texts), isSame: texts.includes(format(wants)) };
+}
+
+/** `needs PLA in slot 1, has PETG`. It never asks for what it says is there. */
+function formatNeed(
+  translator: Translator,
+  wanted: Partial<Product>,
+  present: readonly Partial<Product>[],
+  slot?: string,
+): string {
+  const { t } = translator;
+  const { wants, has, isSame } = contrast(translator, wanted, present);
+  if (isSame) return t('blockers.anotherSpool', { wants: formatMaterial(translator, wanted) });
+  return slot === undefined
+    ? t('blockers.filament', { wants, has })
+    : t('blockers.filamentIn', { wants, has, slot });
 }
 
 const formatFormats = ({ t }: Translator, formats: readonly string[]) =>
@@ -76,18 +91,12 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         : t('blockers.ejectHeight', { wants: number(blocker.wantsMm), has: number(blocker.hasMm) });
     case 'material':
     case 'colour': {
-      const { wants, has, slot } = blocker;
-      const values = blocker.code === 'colour' ? formatColours(translator, wants, has) : { wants, has };
-      return slot === undefined
-        ? t('blockers.filament', values)
-        : t('blockers.filamentIn', { ...values, slot });
+      const { code, wants, has, slot } = blocker;
+      return formatNeed(translator, { [code]: wants }, [{ [code]: has }], slot);
     }
     case 'noSpool':
       return blocker.wants && blocker.has
-        ? t('blockers.filament', {
-            wants: product(blocker.wants),
-            has: andList(distinct(blocker.has.map(product))),
-          })
+        ? formatNeed(translator, blocker.wants, blocker.has)
         : t('blockers.noSpool');
     case 'notAllowed':
       return t('blockers.notAllowed', { material: blocker.material });
@@ -103,10 +112,10 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         ? t('blockers.noFilament')
         : t('blockers.noFilamentIn', { tool: blocker.tool + 1 });
     case 'slotInDoubt': {
-      const params = { slot: blocker.slot, linked: product(blocker.linked) };
-      return blocker.has === null
-        ? t('blockers.slotInDoubt', params)
-        : t('blockers.slotDiffers', { ...params, has: product(blocker.has) });
+      const { slot, linked } = blocker;
+      if (blocker.has === null) return t('blockers.slotInDoubt', { slot, linked: product(linked) });
+      const { wants, has } = contrast(translator, linked, [blocker.has]);
+      return t('blockers.slotDiffers', { slot, linked: wants, has });
     }
     case 'wrongSlot':
       return t('blockers.wrongSlot', {
@@ -120,7 +129,7 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
       if (blocker.link && slot !== null) return t('blockers.notLinked', { wants, slot });
       return slot === null || has === null
         ? t('blockers.notLoaded', { wants })
-        : t('blockers.filamentIn', { wants, slot, has: product(has) });
+        : formatNeed(translator, blocker.wants, [has], slot);
     }
     case 'grams': {
       const { spool, wantsMg, freeMg } = blocker;
@@ -172,9 +181,10 @@ export function formatFix(translator: Translator, blocker: Blocker): string {
       if (blocker.link && blocker.slot !== null) return t('blockers.fixes.unlinked', { slot: blocker.slot });
       return put('load', product(blocker.wants), blocker.slot);
     case 'slotEmpty':
+      return t('blockers.fixes.slotEmpty', { slot: blocker.slot });
     case 'slotInDoubt':
     case 'unlinked':
-      return t(`blockers.fixes.${blocker.code}`, { slot: blocker.slot });
+      return t('blockers.fixes.unlinked', { slot: blocker.slot });
     case 'model':
       return t(blocker.has === null ? 'blockers.fixes.sliceForShop' : 'blockers.fixes.model');
     case 'changer':

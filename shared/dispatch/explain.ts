@@ -11,7 +11,7 @@ import type { Nearest } from './waits.ts';
 const MAX_PAIRS = 4;
 
 /** Whether a blocker only asks what a slot holds. That takes one click, and may unblock other jobs too. */
-const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
+export const isQuestion = ({ code }: Blocker) => code === 'slotInDoubt' || code === 'unlinked';
 
 /** The blockers for the empty filament sensors of the tools that a job uses. */
 export const sensorBlockers = ({ facts }: Model, job: Job, printer: Printer): Blocker[] =>

@@ -2,6 +2,7 @@
 import { failureHold } from '../domain/preflight/automatic.ts';
 import { awaitsApproval, waitingCopies } from '../domain/jobs/schema.ts';
 import { compatibilityAmong } from '../domain/preflight/suggest.ts';
+import { uncountedIn } from '../domain/machines/slot-states.ts';
 import type { Job } from '../domain/model.ts';
 import { recordBlockers } from '../domain/preflight/availability.ts';
 import { isUnavailability, needsLoading } from '../domain/preflight/blockers.ts';
@@ -10,7 +11,7 @@ import { preflight } from '../domain/preflight/preflight.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
 import type { Id } from '../domain/text.ts';
 import { DAY_MS } from '../lib/time.ts';
-import { sensorBlockers } from './explain.ts';
+import { isQuestion, nearestFilament, sensorBlockers } from './explain.ts';
 import { copiesOn, type Model, type Need, type PrinterState } from './model.ts';
 import { printerWait } from './waits.ts';
 
@@ -134,6 +135,16 @@ function obstacleOf(model: Model, job: Job, { horizon, inService, idle }: Ending
   }
   const free = suited.find((state) => idle.has(state) && canPrint(state));
   if (free === undefined) return { code: 'beyond', horizon };
+  const unclear = suited.filter(
+    (state) =>
+      canPrint(state) && state.present.some((slot, _, slots) => !slot.unrecorded && uncountedIn(slot, slots)),
+  );
+  const asked = nearestFilament(
+    model,
+    unclear.map(({ printer }) => [job, printer]),
+  );
+  const questions = asked?.blockers.filter(isQuestion) ?? [];
+  if (asked && questions.length > 0) return { code: 'blocked', printer: asked.printer, blockers: questions };
   const blockers = preflight(facts, job, free.printer, { shelf: true }).blockers.filter(
     (blocker) => !isUnavailability(blocker) && !needsLoading(blocker),
   );

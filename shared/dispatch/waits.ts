@@ -91,12 +91,26 @@ export const CURES = [
   'openShop',
 ] as const;
 
+/** The buttons beside a reason, wherever a job shows one. */
+export type Fix =
+  | (typeof CURES)[number]
+  | 'chooseSpool'
+  | 'addSpool'
+  | 'addFile'
+  | 'addPrinter'
+  | 'editJob'
+  | 'editPrinter'
+  | 'endMaintenance'
+  | 'resumeJob';
+
 type Rule = Readonly<{
   /**
    * `listed` means that the records give Today an item of its own for this. Null means that the shop chose the wait,
    * or that work is under way, so nobody is told.
    */
   cure: (typeof CURES)[number] | 'listed' | null;
+  /** The buttons that remove the cause, best first, if `cure` does not. */
+  fixes?: readonly Fix[];
   /** Nobody can say when the wait ends, so the forecast does not count on the printer. */
   isOpenEnded?: true;
   /** The same, but only for an automatic printer, and the agenda still asks people to prepare it. */
@@ -107,9 +121,13 @@ type Rule = Readonly<{
 
 const EXPECTED: Rule = { cure: null };
 const LOAD: Rule = { cure: 'changeSpool' };
+const CHOOSE: Rule = { ...LOAD, fixes: ['chooseSpool'] };
 /** The Start dialog shows the reason, and lets a person overrule it. */
 const BY_HAND: Rule = { cure: 'start' };
-const JOB: Rule = { cure: 'openJob' };
+const SET_UP: Rule = { ...BY_HAND, fixes: ['editPrinter'] };
+const JOB: Rule = { cure: 'openJob', fixes: ['editJob'] };
+const SLICE: Rule = { ...JOB, fixes: ['addFile'] };
+const INSPECT: Rule = { cure: 'listed', fixes: ['openPrinter'] };
 const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
 
 /** Every wait and every blocker must be listed, so that a new one cannot be silent. */
@@ -118,26 +136,26 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   // Until its trial print, a printer is asked about like a manual one: first its plate, and then the start.
   onTrial: EXPECTED,
   notConnected: EXPECTED,
-  retired: EXPECTED,
-  maintenance: { cure: null, isOpenEnded: true },
+  retired: { cure: null, fixes: ['openPrinter'] },
+  maintenance: { cure: null, fixes: ['endMaintenance'], isOpenEnded: true },
   paused: { cure: null, suspends: true },
   quietHours: EXPECTED,
   stagger: EXPECTED,
-  busy: EXPECTED,
+  busy: { cure: null, fixes: ['openPrinter'] },
   switchingOn: EXPECTED,
   spares: EXPECTED,
   noFreePrinter: EXPECTED,
-  noCopies: EXPECTED,
+  noCopies: { cure: null, fixes: ['editJob'] },
 
   superseded: { cure: 'openShop', isOpenEnded: true },
   clock: { cure: 'openShop', suspends: true },
   controlOff: { cure: 'enableControl', suspends: true },
 
-  plate: { cure: 'listed' },
+  plate: { cure: 'listed', fixes: ['clearPlate'] },
   unconfirmed: { cure: 'listed' },
-  identityInDoubt: { cure: 'listed', suspends: true },
-  fault: { cure: 'listed', isOpenEnded: true },
-  faultReported: { cure: 'listed', isOpenEnded: true },
+  identityInDoubt: { ...INSPECT, suspends: true },
+  fault: { ...INSPECT, isOpenEnded: true },
+  faultReported: { ...INSPECT, isOpenEnded: true },
 
   failures: { cure: 'clearPlate', isOpenEnded: true },
   heaters: { cure: 'coolDown', suspends: true },
@@ -151,22 +169,22 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
 
   needsSpool: LOAD,
   spoolChange: LOAD,
-  noFilament: { cure: 'loadFilament' },
+  noFilament: { cure: 'loadFilament', fixes: ['changeSpool'] },
   noSpool: LOAD,
   notLoaded: LOAD,
   slotEmpty: LOAD,
   wrongSlot: LOAD,
   material: LOAD,
   colour: LOAD,
-  otherSpool: LOAD,
+  otherSpool: { ...LOAD, fixes: ['changeSpool', 'editJob'] },
   spoolElsewhere: LOAD,
   grams: LOAD,
   runsOut: LOAD,
   neededLater: LOAD,
-  shortfall: { cure: 'reorder' },
-  slotInDoubt: LOAD,
-  slotChanged: LOAD,
-  unlinked: LOAD,
+  shortfall: { cure: 'reorder', fixes: ['addSpool'] },
+  slotInDoubt: CHOOSE,
+  slotChanged: CHOOSE,
+  unlinked: CHOOSE,
 
   unknownModel: BY_HAND,
   unscanned: BY_HAND,
@@ -176,27 +194,27 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   stock: BY_HAND,
   changeByHand: BY_HAND,
   sharedSpool: BY_HAND,
-  noPrinter: BY_HAND,
+  noPrinter: { ...BY_HAND, fixes: ['addPrinter'] },
   noJob: BY_HAND,
-  model: BY_HAND,
-  nozzle: BY_HAND,
-  plateType: BY_HAND,
-  ejectHeight: BY_HAND,
-  slots: BY_HAND,
-  tag: BY_HAND,
-  notAllowed: BY_HAND,
+  model: { ...BY_HAND, fixes: ['addFile', 'editPrinter'] },
+  nozzle: { ...BY_HAND, fixes: ['editPrinter', 'addFile'] },
+  plateType: SET_UP,
+  ejectHeight: { ...BY_HAND, fixes: ['addFile'] },
+  slots: SET_UP,
+  tag: { ...BY_HAND, fixes: ['editJob', 'editPrinter'] },
+  notAllowed: SET_UP,
 
-  held: { cure: 'listed' },
+  held: { cure: 'listed', fixes: ['resumeJob'] },
   failedStarts: { cure: 'listed' },
-  unapproved: { cure: 'listed' },
+  unapproved: { cure: 'listed', fixes: ['openJob'] },
   otherPrinter: JOB,
-  fileDeleted: JOB,
-  format: JOB,
-  slicedMaterial: JOB,
-  changer: JOB,
-  missingTool: JOB,
+  fileDeleted: SLICE,
+  format: SLICE,
+  slicedMaterial: { ...JOB, fixes: ['editJob', 'addFile'] },
+  changer: SLICE,
+  missingTool: SLICE,
   unlistedTool: JOB,
-  volume: JOB,
+  volume: SLICE,
 };
 
 export const nearestOf = (wait: Wait): Nearest | undefined => ('nearest' in wait ? wait.nearest : undefined);
@@ -205,6 +223,15 @@ export const nearestOf = (wait: Wait): Nearest | undefined => ('nearest' in wait
 export const causeOf = (wait: Wait): Wait | Blocker => nearestOf(wait)?.blockers[0] ?? wait;
 
 export const ruleOf = (wait: Wait): Rule => RULES[causeOf(wait).code];
+
+/** The buttons that remove a cause, best first. Every blocker has one. */
+export function fixesFor(cause: Wait | Blocker): readonly Fix[] {
+  if ('link' in cause) return ['chooseSpool'];
+  // The record cannot overrule what the printer says about its nozzle.
+  if ('reported' in cause) return ['addFile'];
+  const { cure, fixes } = RULES[cause.code];
+  return fixes ?? (cure === null || cure === 'listed' ? [] : [cure]);
+}
 
 /** Whether a wait has only just begun, and will probably end by itself. */
 export const isPassing = (wait: Wait, status: LiveStatus | undefined): boolean =>

@@ -53,7 +53,7 @@ type CommandFormProps<Body> = Readonly<{
   /** Acts on a printer once the command is accepted, and shows its own failure. The dialog closes either way. */
   after?: (values: Values) => Promise<unknown>;
   /** Called with the record's id when the dialog closes because the command was accepted. */
-  onSaved?: (id: string) => void;
+  onSaved?: (id: string, values: Values) => void;
   children?: ReactNode;
 }>;
 
@@ -135,7 +135,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     if (outcome.kind !== 'accepted') showFailure(outcome, attempt, notify);
     else if (isComplete && isOpen()) {
       closeDialog();
-      props.onSaved?.(outcome.id);
+      props.onSaved?.(outcome.id, getValues());
     }
   };
 

@@ -49,8 +49,8 @@ function* issuesOf(language: 'en' | 'de') {
   for (const [kind, { fields, schema }] of Object.entries(formsOf(language === 'en' ? '.' : ',')))
     for (const bad of INVALID_INPUTS)
       for (const form of [
-        { of: 'new', withReel: 'yes', retry: '', autoDispatch: '' },
-        { of: 'listed', withReel: '', retry: '', autoDispatch: '' },
+        { filament: '', withReel: 'yes', retry: '', autoDispatch: '' },
+        { withReel: '', retry: '', autoDispatch: '' },
       ]) {
         const values = { ...Object.fromEntries(fields.map((field) => [field, bad])), ...form };
         for (const issue of schema.safeParse(values).error?.issues ?? [])

@@ -4,7 +4,6 @@ import { refusedField } from './refused-field.ts';
 
 const job = new Set(['file', 'printer', 'spool', 'weightMg', 'id', 'note']);
 const spool = new Set([
-  'of',
   'filament',
   'maker',
   'material',

@@ -2,16 +2,20 @@ import { z } from 'zod';
 import { BY_IDS, dialog, recordDialog } from '../../components/define-dialog.tsx';
 import { RetireForm } from '../../components/forms/confirm-form.tsx';
 import { EditSpools, MoveSpools, RetireSpools } from './forms/bulk-spool-forms.tsx';
-import { AddFilament, EditFilament } from './forms/filament-forms.tsx';
+import { EditFilament } from './forms/filament-forms.tsx';
 import { MoveSpool } from './forms/move-spool-forms.tsx';
 import { AddSpool, EditSpool, WeighSpool } from './forms/spool-forms.tsx';
 import { WeighSpools } from './forms/weigh-spools.tsx';
 
 export const FILAMENT_DIALOGS = {
-  'filament.create': dialog(AddFilament, {}),
   'filament.edit': recordDialog('filament', EditFilament),
   'filament.retire': recordDialog('filament', ({ id }) => <RetireForm kind="filament" id={id} />),
-  'spool.create': dialog(AddSpool, { filament: z.string().optional() }),
+  'spool.create': dialog(AddSpool, {
+    filament: z.string().optional(),
+    material: z.string().optional(),
+    colour: z.string().nullish(),
+    kept: z.record(z.string(), z.string()).optional(),
+  }),
   'spool.edit': recordDialog('spool', EditSpool),
   'spool.weigh': recordDialog('spool', WeighSpool),
   'spool.move': recordDialog('spool', MoveSpool),

@@ -1,5 +1,6 @@
 import { Layers, LayoutGrid, Plus, Rows3 } from 'lucide-react';
 import { useDeferredValue } from 'react';
+import { unrecordedIn } from '#shared/domain/machines/slot-states.ts';
 import { CheckBox } from '../../components/check-box.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
@@ -45,7 +46,7 @@ function Inventory() {
           action={
             <div className="empty-actions">
               <AddSpool />
-              <AddFilament />
+              <ReportedSpools />
               <ImportButton />
             </div>
           }
@@ -107,7 +108,7 @@ function Header() {
         value={filter.search}
         onChange={(search) => setFilter('filament', { search })}
       />
-      <AddFilament />
+      <ImportButton />
       <AddSpool />
       <ImportExportMenu
         exports={{ filament: t('filament.exportFilament'), spools: t('filament.exportSpools') }}
@@ -116,15 +117,20 @@ function Header() {
   );
 }
 
-function AddFilament() {
+/** Offers the spools that printers already report. */
+function ReportedSpools() {
   const { t } = useTranslator();
-  return (
-    <DialogButton needs="filament.create" dialog={{ form: 'filament.create' }}>
-      <Plus size={16} />
-      {t('filament.addFilament')}
-    </DialogButton>
+  const printers = [...useTable('printers').values()].filter(
+    (one) => !one.retired && one.stated.length === 0 && unrecordedIn(one).some(Boolean),
   );
+  return printers.slice(0, MAX_PRINTERS).map(({ id }) => (
+    <DialogButton key={id} needs="printer.addSpool" dialog={{ form: 'printer.linkSpool', id }}>
+      {t('filament.addReported', { printer: id })}
+    </DialogButton>
+  ));
 }
+
+const MAX_PRINTERS = 2;
 
 function AddSpool() {
   const { t } = useTranslator();

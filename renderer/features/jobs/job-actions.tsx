@@ -10,13 +10,14 @@ import { useTranslator } from '../../store/preferences/language-store.ts';
 import { usePlannedPrinters } from '../dispatch/plan-store.ts';
 import { ApprovalButtons } from './approval.tsx';
 import { FinishJob } from './finish-job.tsx';
+import { JobFixes } from './job-fixes.tsx';
 import { useJobMenu } from './job-menu.tsx';
 import { freeStart } from './queue-selectors.ts';
 import { useQueue } from './queue-store.ts';
 import { StartJob } from './start-job.tsx';
 
 /** A job's next step, if it can be taken now, and its menu. Errors appear at the scope `job:<id>`. */
-export function JobActions({ job }: Readonly<{ job: Job }>) {
+export function JobActions({ job, isOnPage = false }: Readonly<{ job: Job; isOnPage?: boolean }>) {
   const { id, held, status } = job;
   const translator = useTranslator();
   const { t } = translator;
@@ -46,6 +47,7 @@ export function JobActions({ job }: Readonly<{ job: Job }>) {
           <StartJob start={start} busy={pending === 'job.start'} isNext={planned !== null} />
         </Allowed>
       )}
+      {status === 'Queued' && !start && !isOnPage && <JobFixes job={job} isBrief />}
       {status === 'Running' && !held && (
         <Allowed needs="job.finish">
           <FinishJob job={job} busy={pending === 'job.finish'} />

@@ -29,7 +29,6 @@ import { isOpen } from './selectors.ts';
 import {
   bestStart,
   formatSpools,
-  formatSpoolsToLink,
   formatSpoolsToLoad,
   obstacles,
   runningPrints,
@@ -145,13 +144,8 @@ function formatPrinterLabel(
 
 function spoolHint({ t }: Translator, start: StartOption): string {
   const toLoad = formatSpoolsToLoad(start);
-  const toLink = formatSpoolsToLink(start);
-  const steps = [
-    toLoad && t('jobs.loadFirst', { spool: toLoad }),
-    toLink && t('jobs.linkFirst', { spool: toLink }),
-  ];
-  const hints = steps.some(Boolean) ? steps : [formatSpools(start.spools)];
-  return joinFacts(...hints, start.substitution);
+  const hint = toLoad ? t('jobs.loadFirst', { spool: toLoad }) : formatSpools(start.spools);
+  return joinFacts(hint, start.substitution);
 }
 
 function colourActions({ t }: Translator, job: Job, runCommand: Act): readonly MenuAction[] {

@@ -11,6 +11,7 @@ import { isHard, isUnavailability, needsLoading, toolsToLink } from '#shared/dom
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import type { Job, Printer, Shop } from '#shared/domain/model.ts';
 import {
+  compatibilityAmong,
   type Placement,
   type JobSuggestions,
   Matcher,
@@ -34,7 +35,8 @@ export type StartOption = Readonly<{
   needsReview: boolean;
   /** Whether the plate must be cleared first. */
   clearPlate: boolean;
-  /** The other obstacles as text; empty if there are none. */
+  /** The other obstacles, and the same as text. */
+  blockers: readonly Blocker[];
   blocked: string;
   /** Says which colours would replace the preferred ones; empty if none would. */
   substitution: string;
@@ -101,6 +103,7 @@ function startAt(translator: Translator, shop: QueueShop, job: string, place: Pl
     toLink: toolsToLink([...obstacles, ...manual]),
     needsReview: isUncertain || !others.every(isFinal),
     clearPlate: others.length < obstacles.length,
+    blockers: others,
     blocked: formatObstacles(translator, others),
     substitution: otherColours > 0 ? formatSubstitution(translator, shop, job, place) : '',
     isFree: !others.some(isFinal),
@@ -139,6 +142,7 @@ function unplacedStart(
     toLink: [],
     needsReview: reasons.every(({ code }) => code !== 'noPrinter' && code !== 'unapproved'),
     clearPlate: false,
+    blockers: reasons,
     blocked: formatObstacles(translator, reasons),
     substitution: '',
     isFree: false,
@@ -221,6 +225,13 @@ function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null
   );
 }
 
+/** The printer that a blocked job comes nearest to printing on, or an empty string if there is none. */
+export function nearestPrinter(shop: QueueShop, job: Job): string {
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const { compatible, closest } = compatibilityAmong(factsOf(shop), job, printers);
+  return (compatible.find((one) => recordBlockers(one).length === 0) ?? compatible[0] ?? closest)?.id ?? '';
+}
+
 /** Returns all start options, best first. */
 export function startOptions(translator: Translator, shop: QueueShop, job: string): readonly StartOption[] {
   const found = suggestionsFor(shop, job);
@@ -235,10 +246,6 @@ export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]
 /** Lists the spools that must be loaded first; empty if there are none. */
 export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>
   formatSpools(spools.filter((one) => needsLoad(one) && !toLink.includes(one.tool)));
-
-/** Lists the spools that only have to be linked; empty if there are none. */
-export const formatSpoolsToLink = ({ spools, toLink }: StartOption): string =>
-  formatSpools(spools.filter(({ tool }) => toLink.includes(tool)));
 
 export function startCommand({ job, printer, spools, clearPlate, blocked }: StartOption) {
   return {

@@ -6,13 +6,7 @@ import { part } from '#shared/domain/testing/parts.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { formatRunOut } from '../../lib/format-job.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
-import {
-  bestStart,
-  formatSpoolsToLink,
-  formatSpoolsToLoad,
-  nextOn,
-  startCommand,
-} from './queue-selectors.ts';
+import { bestStart, formatSpoolsToLoad, nextOn, startCommand } from './queue-selectors.ts';
 import { planStart } from './start-plan.ts';
 
 const load = (id: string, slot: number) => ({ type: 'spool.move', id, printer: 'P', slot }) as const;
@@ -255,7 +249,7 @@ describe('a planned spool from the shelf', () => {
   ])('is linked only if the tray’s %s may be that spool', (colourHex, expected) => {
     const shop = shopReporting(colourHex);
     const start = nextOn(ENGLISH, shop, 'P1', planned(2))!;
-    expect({ load: formatSpoolsToLoad(start), link: formatSpoolsToLink(start) }).toEqual(expected);
+    expect(formatSpoolsToLoad(start)).toBe(expected.load);
     const { shown } = planStart(shop, shop.job('J'), { printer: 'P1' }, new Map([['P1', planned(2)]]))!;
     expect(shown.links.join()).toBe(expected.link);
   });
@@ -264,6 +258,6 @@ describe('a planned spool from the shelf', () => {
     const shop = shopReporting('#ff0000').do(spool('Red', {}, { colour: 'Red' }));
     shop.do({ type: 'job.edit', id: 'J', colour: 'Red' });
     const start = nextOn(ENGLISH, shop, 'P1', { job: 'J', chosen: [{ tool: 0, spool: 'Red', slot: 1 }] });
-    expect(start?.blocked).toBe('PLA Red in slot 1 is not linked');
+    expect(start?.blocked).toBe('no spool is chosen for PLA Red in slot 1');
   });
 });

@@ -1,8 +1,7 @@
-import { ArrowUpFromLine, Link, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
+import { ArrowUpFromLine, type LucideIcon, Plus, RefreshCcw, TriangleAlert } from 'lucide-react';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer } from '#shared/domain/model.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
-import { DialogButton } from '../../components/dialog-button.tsx';
 import { Swatch } from '../../components/swatch.tsx';
 import { routeHref } from '../../shell/route.ts';
 import { useRunCommand } from '../../store/commands/command-context.ts';
@@ -13,39 +12,39 @@ import { slotsOf } from '../../store/replica/printer-selectors.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
-import { type SlotQuestion, slotQuestions } from '#shared/attention/slots.ts';
+import { slotQuestions } from '#shared/attention/slots.ts';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
-import { formatQuestion, formatReported } from './slot-selectors.ts';
+import { ChooseSpoolButton } from '../today/buttons.tsx';
+import { slotsToChoose } from '../today/slot-choices.ts';
+import { formatQuestion } from './slot-selectors.ts';
 
 /** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
-  const { t } = useTranslator();
+  const translator = useTranslator();
+  const { t } = translator;
   const slots = slotsOf(printer);
   const trays = useLivePrinter(printer.id, ({ status }) => status?.trays) ?? [];
   const questions = useDeepSelector(({ tables }) => slotQuestions(tables, printer.id));
-  const unlinked = questions.filter(({ spool }) => spool === null);
+  const isOpen = useReplica(({ tables }) => slotsToChoose(tables, printer).length > 0);
   const isCollapsible = trays.length > 1;
   const list = (
     <ul className="slots" aria-label={t('printers.slots.label', { printer: printer.id })}>
-      {slots.map(({ slot, spool }) => {
-        const question = unlinked.find((one) => one.slot === slot);
-        return (
-          <li key={slot} className="slot">
-            {slots.length > 1 && (
-              <span className="slot-number">
-                <span className="sr-only">{t('printers.slots.slot')} </span>
-                {trays.find((tray) => tray.slot === slot)?.label ?? slot}
-              </span>
-            )}
-            {spool === null ? (
-              <SlotWithoutSpool printer={printer} slot={slot} question={question} />
-            ) : (
-              <LoadedSpool printer={printer} slot={slot} spool={spool} />
-            )}
-          </li>
-        );
-      })}
+      {slots.map(({ slot, spool }) => (
+        <li key={slot} className="slot">
+          {slots.length > 1 && (
+            <span className="slot-number">
+              <span className="sr-only">{t('printers.slots.slot')} </span>
+              {trays.find((tray) => tray.slot === slot)?.label ?? slot}
+            </span>
+          )}
+          {spool === null ? (
+            <SlotWithoutSpool printer={printer} slot={slot} />
+          ) : (
+            <LoadedSpool printer={printer} slot={slot} spool={spool} />
+          )}
+        </li>
+      ))}
     </ul>
   );
   return (
@@ -53,55 +52,34 @@ export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
       {questions.map(
         (question) =>
           question.spool !== null && (
-            <SlotAlert key={question.slot} printer={printer.id} question={question} />
+            <p key={question.slot} className="printer-alert">
+              <TriangleAlert size={14} />
+              {formatQuestion(translator, question)}
+            </p>
           ),
       )}
       {isCollapsible ? (
         <details className="tray-spools">
           <summary>
             {t('live.assigned', { count: slots.filter(({ spool }) => spool !== null).length })}
-            {unlinked.length > 0 && (
-              <strong> · {t('printers.slots.unlinked', { count: unlinked.length })}</strong>
-            )}
           </summary>
           {list}
         </details>
       ) : (
         list
       )}
+      {isOpen && (
+        <div className="card-actions">
+          <ChooseSpoolButton printer={printer.id} />
+        </div>
+      )}
     </>
   );
 }
 
-function LinkButton({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
-  return (
-    <DialogButton
-      needs="spool.link"
-      className="button small"
-      dialog={{ form: 'printer.linkSpool', id: printer, slot }}
-    >
-      <Link size={13} />
-      {useTranslator().t('tasks.actions.link')}
-    </DialogButton>
-  );
-}
+type SlotProps = Readonly<{ printer: Printer; slot: number }>;
 
-function SlotAlert({ printer, question }: Readonly<{ printer: string; question: SlotQuestion }>) {
-  const text = formatQuestion(useTranslator(), question);
-  return (
-    <div className="slot-question" role="group" aria-label={text}>
-      <p className="printer-alert">
-        <TriangleAlert size={14} />
-        {text}
-      </p>
-      <LinkButton printer={printer} slot={question.slot} />
-    </div>
-  );
-}
-
-type SlotProps = Readonly<{ printer: Printer; slot: number; question: SlotQuestion | undefined }>;
-
-function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
+function SlotWithoutSpool({ printer: record, slot }: SlotProps) {
   const translator = useTranslator();
   const { t } = translator;
   const runCommand = useRunCommand();
@@ -111,15 +89,6 @@ function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
   // Without records, or during a print, no record does not mean no filament.
   const mayHoldFilament = useReplica(({ tables }) => record.print !== null || !keepsSpools(tables));
   const change = () => openDialog({ form: 'printer.changeSpool', id: printer, slot });
-  if (question)
-    return (
-      <>
-        <span className="muted slot-label">
-          {t('printers.slots.doubt.unlinked', { reported: formatReported(translator, question.tray) })}
-        </span>
-        <LinkButton printer={printer} slot={slot} />
-      </>
-    );
   if (content || tray?.loaded)
     return (
       <>
@@ -127,7 +96,7 @@ function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
         <span className="truncate slot-label">
           {content ? formatMaterial(translator, content) : t('materials.unknown')}
         </span>
-        {isStated ? (
+        {isStated && (
           <Allowed needs="printer.setFilament">
             <SlotButton icon={RefreshCcw} label={t('printers.slots.changeSlot', { slot })} onClick={change} />
             <SlotButton
@@ -141,8 +110,6 @@ function SlotWithoutSpool({ printer: record, slot, question }: SlotProps) {
               }
             />
           </Allowed>
-        ) : (
-          <LinkButton printer={printer} slot={slot} />
         )}
       </>
     );

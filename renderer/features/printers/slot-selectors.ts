@@ -12,6 +12,7 @@ export function formatReported(translator: Translator, tray: TrayFacts | undefin
 
 export function formatQuestion(translator: Translator, question: SlotQuestion): string {
   const { label, tray, spool, recorded, reason } = question;
+  if (reason === 'unlinked') return '';
   const text = translator.t(`printers.slots.doubt.${reason}`, {
     spool: spool ?? '',
     recorded: recorded ? formatMaterial(translator, recorded) : '',

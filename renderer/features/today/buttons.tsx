@@ -4,6 +4,7 @@ import type { Requirement } from '#shared/contract/requirements.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
 import { usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -13,6 +14,14 @@ export function Open({ href, onClick }: Readonly<{ href: string; onClick?: () =>
     <a className="button" href={href} onClick={onClick}>
       {useTranslator().t('tasks.actions.open')}
     </a>
+  );
+}
+
+export function ChooseSpoolButton({ printer, slot }: Readonly<{ printer: string; slot?: number }>) {
+  return (
+    <DialogButton needs="spool.link" dialog={{ form: 'printer.linkSpool', id: printer, slot }}>
+      {useTranslator().t('tasks.actions.chooseSpool')}
+    </DialogButton>
   );
 }
 

@@ -1,26 +1,76 @@
-/** The button that ends a wait, for a `waiting` item and for the other items that have the same action. */
+/** The buttons that end a wait: on Today, and beside a job's blockers. */
 import { Play } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
-import { nearestOf } from '#shared/dispatch/waits.ts';
+import { causeOf, type Fix, fixesFor, type Wait } from '#shared/dispatch/waits.ts';
+import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
+import type { Blocker } from '#shared/domain/preflight/schema.ts';
+import { distinctBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { routeHref, settingsHref } from '../../shell/route.ts';
 import { useLivePrinter } from '../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
+import { PickFilesButton } from '../files/uploads/file-picker.tsx';
 import { useSender } from '../printers/controls/use-sender.ts';
-import { Open, Runs } from './buttons.tsx';
+import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { useDirectStart } from './direct-start.ts';
 import { ClearPlate } from './plate.tsx';
 
 /** The items whose every action is one of the planner's cures. */
 type Curable = Extract<AttentionItem, { action: ItemOf<'waiting'>['action'] }>;
 
-export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean }>): ReactNode {
+export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean }>) {
+  const cause = 'wait' in item ? causeOf(item.wait) : undefined;
+  // A start is the shortest way on, and its dialog has the other fixes.
+  const [fix = item.action] = cause && !STARTS.has(item.action) ? fixesFor(cause) : [];
+  return (
+    <FixButton
+      fix={fix}
+      cause={cause}
+      printer={item.subject.id}
+      job={'job' in item ? item.job.id : ''}
+      roomy={roomy}
+    />
+  );
+}
+
+const STARTS: ReadonlySet<Fix> = new Set(['start', 'loadFilament']);
+
+type Place = Readonly<{ job: string; printer: string }>;
+
+/** The buttons that remove a job's blockers on a printer, each once. */
+export function Fixes({
+  blockers,
+  except,
+  most,
+  ...place
+}: Place & Readonly<{ blockers: readonly Blocker[]; except?: readonly Fix[]; most?: number }>) {
+  const all = blockers.flatMap((cause) => fixesFor(cause).map((fix) => ({ fix, cause })));
+  return distinctBy(all, ({ fix }) => fix)
+    .filter(({ fix }) => !except?.includes(fix))
+    .slice(0, most)
+    .map((one) => <FixButton key={one.fix} {...one} {...place} />);
+}
+
+type FixProps = Place & Readonly<{ fix: Fix; cause: Wait | Blocker | undefined; roomy?: boolean }>;
+
+function FixButton({ fix, cause, printer: id, job: jobId, roomy }: FixProps): ReactNode {
   const { t } = useTranslator();
-  const { id } = item.subject;
-  switch (item.action) {
+  const job = useRecord('jobs', jobId);
+  const slot = useReplica(({ tables }) => {
+    const printer = tables.printers.get(id);
+    if (!printer || !cause || !('slot' in cause)) return undefined;
+    return recordedSlots(tables, printer).find(({ label }) => label === cause.slot)?.slot;
+  });
+  const editJob = (
+    <DialogButton needs="job.edit" dialog={{ form: 'job.edit', id: jobId }}>
+      {t('tasks.actions.editJob')}
+    </DialogButton>
+  );
+  switch (fix) {
     case 'clearPlate':
       return <ClearPlate printer={id} roomy={roomy} />;
     case 'coolDown':
@@ -44,17 +94,54 @@ export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean 
       );
     case 'changeSpool':
       return (
-        <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
+        <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id, slot }}>
           {t('tasks.actions.changeSpool', { count: 1 })}
         </DialogButton>
       );
+    case 'chooseSpool':
+      return <ChooseSpoolButton printer={id} slot={slot} />;
+    case 'addSpool': {
+      const { material, colour } = cause && 'shortMg' in cause ? cause : {};
+      return (
+        <DialogButton needs="spool.create" dialog={{ form: 'spool.create', material, colour }}>
+          {t('filament.addSpool')}
+        </DialogButton>
+      );
+    }
+    case 'addFile':
+      return job?.part ? <PickFilesButton target={{ part: job.part }} /> : editJob;
+    case 'editJob':
+      return editJob;
+    case 'resumeJob':
+      return (
+        <Runs needs="job.hold" command={{ type: 'job.hold', id: jobId, held: false }}>
+          {t('jobs.resume')}
+        </Runs>
+      );
+    case 'addPrinter':
+      return (
+        <DialogButton needs="printer.create" dialog={{ form: 'printer.create' }}>
+          {t('forms.printer.add')}
+        </DialogButton>
+      );
+    case 'editPrinter':
+      return (
+        <DialogButton needs="printer.edit" dialog={{ form: 'printer.edit', id, expanded: true }}>
+          {t('tasks.actions.editPrinter')}
+        </DialogButton>
+      );
+    case 'endMaintenance':
+      return (
+        <Runs needs="printer.maintain" command={{ type: 'printer.maintain', id, on: false }}>
+          {t('printers.actions.endMaintenance')}
+        </Runs>
+      );
     case 'loadFilament':
-      return <ReviewStart job={item.job.id} printer={id} label={t('tasks.actions.startAnyway')} />;
+      return <ReviewStart job={jobId} printer={id} label={t('tasks.actions.startAnyway')} />;
     case 'start':
-      return <StartJob job={item.job.id} printer={id} />;
+      return <StartJob job={jobId} printer={id} />;
     case 'acceptFile': {
-      const fileId =
-        nearestOf(item.wait)?.blockers.find((blocker) => blocker.code === 'mayBeCut')?.fileId ?? '';
+      const fileId = cause?.code === 'mayBeCut' ? cause.fileId : '';
       return (
         <Runs
           needs="file.edit"
@@ -74,7 +161,7 @@ export function Cure({ item, roomy }: Readonly<{ item: Curable; roomy?: boolean 
     case 'openPrinter':
       return <Open href={routeHref('printers', id)} />;
     case 'openJob':
-      return <Open href={routeHref('jobs', item.job.id)} />;
+      return <Open href={routeHref('jobs', jobId)} />;
     case 'reorder':
       return <Open href={routeHref('filament')} />;
     case 'openShop':

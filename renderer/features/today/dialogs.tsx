@@ -3,7 +3,7 @@ import { BY_ID, dialog, recordDialog } from '../../components/define-dialog.tsx'
 import { FailureDialog, FaultDialog } from './failure.tsx';
 import { PlateDialog } from './plate.tsx';
 import { RepeatJob } from './repeat-job.tsx';
-import { ChangeSpool, LinkSpool, Load, LoadSpools } from './spool-dialogs.tsx';
+import { ChangeSpool, ChooseSpools, Load, LoadSpools } from './spool-dialogs.tsx';
 import { ChooseProduct, RemoveSku } from './unknown-sku.tsx';
 
 export const TASK_DIALOGS = {
@@ -13,7 +13,7 @@ export const TASK_DIALOGS = {
     spool: z.string().optional(),
   }),
   'printer.loadSpools': recordDialog('printer', LoadSpools, { loads: z.array(Load).readonly() }),
-  'printer.linkSpool': recordDialog('printer', LinkSpool, { slot: z.int() }),
+  'printer.linkSpool': recordDialog('printer', ChooseSpools, { slot: z.int().optional() }),
   'printer.release': recordDialog('printer', FaultDialog),
   'print.fail': dialog(FailureDialog, BY_ID),
   'sku.choose': dialog(ChooseProduct, { sku: z.string() }),

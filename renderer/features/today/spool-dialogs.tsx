@@ -9,16 +9,10 @@ import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
-import {
-  likelySpools,
-  recordedSlots,
-  reportedContent,
-  slotLabel,
-} from '#shared/domain/machines/slot-states.ts';
+import { recordedSlots, slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { distinct } from '#shared/lib/arrays.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
@@ -36,17 +30,18 @@ import { MaterialField } from '../filament/forms/product-fields.tsx';
 import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './record-pickers.tsx';
 import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
-import { rankedIds, rankSpools, withFilaments } from './spool-ranking.ts';
+import { rankedIds } from './spool-ranking.ts';
+import { allOf } from './direct-start.ts';
+import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
 import { AlreadyDone } from './already-done.tsx';
-
-// The choices that are not spools.
-const ADD = '+';
-const UNLOAD = '/';
-const NO_RECORD = '*';
 
 const FILAMENT_FIELDS = { material: z.string(), colour: z.string() };
 
-const lacksFilament = ({ spool, material, colour }: Partial<Values>) =>
+const lacksFilament = ({
+  spool,
+  material,
+  colour,
+}: Partial<Record<'spool' | 'material' | 'colour', string>>) =>
   spool === NO_RECORD && !(material?.trim() && colour?.trim());
 
 /** The values of `FilamentFields` for what a slot is known to hold. */
@@ -56,13 +51,13 @@ function filamentValues(shop: Shop, printer: Printer, slot: number | null) {
 }
 
 /** Asks for the material and colour, if no spool is chosen. */
-function FilamentFields() {
+function FilamentFields({ slot = '' }: Readonly<{ slot?: number | '' }>) {
   const { t } = useTranslator();
-  if (useWatch<Values>({ name: 'spool' }) !== NO_RECORD) return null;
+  if (useWatch<Values>({ name: `spool${slot}` }) !== NO_RECORD) return null;
   return (
     <>
-      <MaterialField name="material" label={t('forms.fields.material')} width={3} />
-      <TextField name="colour" label={t('forms.fields.colour')} width={3} />
+      <MaterialField name={`material${slot}`} label={t('forms.fields.material')} width={3} />
+      <TextField name={`colour${slot}`} label={t('forms.fields.colour')} width={3} />
     </>
   );
 }
@@ -74,7 +69,7 @@ function useWaitsForSpool(printer: string): boolean {
 }
 
 /** Whether the planner's suggestion for the printer's spools starts a print at once. */
-export function useSpoolStartsPrint(printer: string): boolean {
+function useSpoolStartsPrint(printer: string): boolean {
   const isPlanned = useAgenda(({ spoolChanges }) => spoolChanges.some((one) => one.printer === printer));
   const isDelayed = usePlan(({ delay }) => delay !== null);
   return useWaitsForSpool(printer) && isPlanned === true && !isDelayed;
@@ -352,69 +347,73 @@ export function LoadSpools({ printer, loads }: LoadProps) {
   );
 }
 
-/** Says what a slot holds already, when the printer's report and the records leave that open. */
-export function LinkSpool({ printer, slot }: Readonly<{ printer: Printer; slot: number }>) {
+/** Says what the slots hold already, where the printer's report and the records leave that open. */
+export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slot?: number | undefined }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { id } = printer;
+  // The command names what the person saw, so that it is refused if someone else was quicker.
+  const [rows] = useState(() => slotChoices(useReplica.getState().tables, printer, slot));
   const tables = useReplica((replica) => replica.tables);
-  const [from] = useState(printer.loaded[slot - 1] ?? null);
-  const tray = printer.connection?.machine.trays.find((one) => one.slot === slot);
-  const { material = null, hex = null } = reportedContent(tray) ?? {};
-  const spools = withFilaments(tables).filter(
-    ({ spool }) => !spool.retired && (spool.printingMg === 0 || spool.id === from),
-  );
-  const likely = (tray ? likelySpools(tray, spools) : [])
-    .filter(({ spool }) => spool.printer === null || spool.id === from || spool.tag === tray?.tag)
-    .map(({ spool }) => spool.id);
-  const canUnload = from !== null && tables.spools.get(from)?.printingMg === 0;
-  const isEmpty = tray?.loaded === false;
-  const first = distinct([
-    ...(isEmpty && canUnload ? [UNLOAD] : []),
-    ...likely.toSorted((a, b) => Number(b === from) - Number(a === from)),
-    ...(keepsSpools(tables) ? [] : [NO_RECORD]),
-    ...(material !== null && hex !== null ? [ADD] : []),
-    ...(from === null ? [] : [from]),
-  ]);
-  const reported = formatReported(translator, tray);
-  const others = (value: string) =>
-    value === ADD
-      ? { value, title: t('printers.slots.add'), detail: reported, icon: <Swatch hex={hex} /> }
-      : { value, title: t(value === UNLOAD ? 'tasks.link.empty' : 'tasks.spool.noRecord') };
-  const rest = () =>
-    rankSpools(spools, { material, colour: hex }).flatMap(({ spool }) =>
-      first.includes(spool.id) ? [] : spool.id,
-    );
+  const answers = (values: Partial<Values>) =>
+    rows.flatMap((row) => {
+      const [spool = '', material = '', colour = ''] = ['spool', 'material', 'colour'].map(
+        (name) => values[name + row.slot],
+      );
+      return spool === '' ? [] : { ...row, spool, material, colour };
+    });
   return (
     <CommandForm
-      title={t('printers.slots.linkTitle', { printer: id, slot: slotLabel(printer, slot) })}
-      description={isEmpty ? t('tasks.link.reportsEmpty') : t('tasks.link.reports', { reported })}
-      submit={<LinkLabel printer={id} />}
-      schema={z.object({ spool: Id.or(z.literal(NO_RECORD)), ...FILAMENT_FIELDS })}
-      defaults={{ spool: first[0] ?? '', ...filamentValues(tables, printer, slot) }}
-      isBlocked={lacksFilament}
-      command={({ spool, ...filament }) => {
-        if (spool === NO_RECORD) return { type: 'printer.setFilament', id, slot, filament };
-        if (spool === ADD) return { type: 'printer.addSpool', id, slot, from };
-        if (spool === UNLOAD) return { type: 'spool.move', id: from ?? '' };
-        return { type: 'spool.link', id: spool, printer: id, slot };
-      }}
+      title={t('tasks.choose.title', { printer: id, count: rows.length })}
+      submit={t(useSpoolStartsPrint(id) ? 'tasks.choose.saveStart' : 'forms.save')}
+      schema={z.record(z.string(), z.string())}
+      defaults={Object.fromEntries(
+        rows.flatMap(({ slot, preselected }) =>
+          Object.entries({ spool: preselected, ...filamentValues(tables, printer, slot) }).map(
+            ([name, value]) => [name + slot, value],
+          ),
+        ),
+      )}
+      isBlocked={(values) => answers(values).length === 0 || answers(values).some(lacksFilament)}
+      command={(values) => allOf(...answers(values).map((answer) => answerCommand(id, answer)))}
     >
-      <SpoolPicker
-        inline
-        name="spool"
-        label={t('forms.fields.spool')}
-        others={others}
-        values={() => distinct([...first, ...(from === null || canUnload ? [NO_RECORD] : []), ...rest()])}
-      />
-      <FilamentFields />
+      <AlreadyDone when={rows.every(({ slot, from }) => (printer.loaded[slot - 1] ?? null) !== from)} />
+      {rows.map((row) => (
+        <SlotField key={row.slot} row={row} isOnly={rows.length === 1} />
+      ))}
     </CommandForm>
   );
 }
 
-function LinkLabel({ printer }: Readonly<{ printer: string }>) {
-  const { t } = useTranslator();
-  const starts = useSpoolStartsPrint(printer);
-  if (useWatch<Values>({ name: 'spool' }) === NO_RECORD) return t('tasks.spool.loaded', { count: 1 });
-  return t(starts ? 'tasks.link.submitStart' : 'tasks.link.submit', { count: 1 });
+function SlotField({ row, isOnly }: Readonly<{ row: SlotChoice; isOnly: boolean }>) {
+  const translator = useTranslator();
+  const { t } = translator;
+  const { slot, label, tray, offered } = row;
+  const name = `spool${slot}`;
+  const taken = Object.entries(useWatch<Values>()).flatMap(([other, value]) =>
+    other !== name && other.startsWith('spool') && !OTHER_CHOICES.has(value ?? '') ? value : [],
+  );
+  const reported = tray?.loaded === false ? t('materials.emptySlot') : formatReported(translator, tray);
+  return (
+    <>
+      <SpoolPicker
+        inline={isOnly}
+        name={name}
+        label={t('printers.slots.about', { slot: label, text: reported })}
+        others={(value) => ({
+          value,
+          title: t(OTHER_CHOICES.get(value) ?? 'tasks.choose.later'),
+          icon: value === ADD && <Swatch hex={tray?.colourHex} />,
+        })}
+        values={() => [...offered.filter((value) => !taken.includes(value)), ...(isOnly ? [] : [''])]}
+      />
+      <FilamentFields slot={slot} />
+    </>
+  );
 }
+
+const OTHER_CHOICES = new Map<string, 'printers.slots.add' | 'tasks.choose.empty' | 'tasks.spool.noRecord'>([
+  [ADD, 'printers.slots.add'],
+  [UNLOAD, 'tasks.choose.empty'],
+  [NO_RECORD, 'tasks.spool.noRecord'],
+]);

@@ -1,5 +1,5 @@
 /** The one action that finishes each thing that needs a person. */
-import { Check, Link, Play, RefreshCcw, RotateCcw, TriangleAlert, Undo2 } from 'lucide-react';
+import { Check, Play, RefreshCcw, RotateCcw, TriangleAlert, Undo2 } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { AttentionItem, ItemOf } from '#shared/attention/item.ts';
 import { MAX_BATCH, type SingleInput } from '#shared/domain/commands.ts';
@@ -29,9 +29,8 @@ import { RestartFirmware } from '../printers/controls/printer-controls.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { allOf } from './direct-start.ts';
-import { Open, Runs } from './buttons.tsx';
+import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
-import { useSpoolStartsPrint } from './spool-dialogs.tsx';
 import { UnknownSkuMenu } from './unknown-sku.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
@@ -130,7 +129,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'spoolChange':
       return <SpoolChange item={item} />;
     case 'slots':
-      return <LinkSlot printer={id} slot={item.slots[0]?.slot ?? 1} />;
+      return <ChooseSpoolButton printer={id} />;
     case 'colour': {
       const edits = item.jobs.map((job): SingleInput => ({ type: 'job.edit', id: job.id, anyColour: true }));
       return (
@@ -351,36 +350,13 @@ function Settle({ item: { print: summary, subject, reason } }: Readonly<{ item: 
   );
 }
 
-function LinkSlot({ printer, slot }: Readonly<{ printer: string; slot: number }>) {
-  return (
-    <DialogButton needs="spool.link" dialog={{ form: 'printer.linkSpool', id: printer, slot }}>
-      <Link {...ICON} />
-      {useTranslator().t('tasks.actions.link')}
-    </DialogButton>
-  );
-}
-
 function SpoolChange({ item: { subject, loads } }: Readonly<{ item: ItemOf<'spoolChange'> }>) {
   const { t } = useTranslator();
   const { id } = subject;
-  const starts = useSpoolStartsPrint(id);
   const toLoad = loads.filter(({ link }) => !link);
   const [first, second] = toLoad;
-  if (first === undefined) {
-    // The filament is in the printer already, so there is nothing to fetch.
-    const links = loads.map(({ spool, slot }): SingleInput => ({
-      type: 'spool.link',
-      id: spool,
-      printer: id,
-      slot,
-    }));
-    return (
-      <Runs needs="spool.link" command={allOf(...links)} printer={id}>
-        <Link {...ICON} />
-        {t(starts ? 'tasks.link.submitStart' : 'tasks.link.submit', { count: links.length })}
-      </Runs>
-    );
-  }
+  // The filament is in the printer already, so there is nothing to fetch.
+  if (first === undefined) return <ChooseSpoolButton printer={id} slot={loads[0]?.slot} />;
   const dialog: OpenDialog = second
     ? {
         form: 'printer.loadSpools',

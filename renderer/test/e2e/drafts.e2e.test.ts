@@ -122,7 +122,6 @@ const INPUTS: Fields = {
   estimateSeconds: '2:45',
   nozzleUm: '0.6',
   filament: 'F-1',
-  of: 'listed',
   printer: 'XL-1',
   spool: 'S-2',
   to: '',
@@ -379,12 +378,6 @@ const FORMS: {
     refused: { note: 'x'.repeat(501) },
     expectedError: /at most 500/,
   },
-  'filament.create': {
-    title: 'Add filament',
-    open: async (page) => openByButton(await head(page), 'Add filament', 'Add filament'),
-    refused: { maker: 'eSun', material: 'PLA', colour: 'RED', diameterUm: '1.75' },
-    expectedError: /already exists as F-1/,
-  },
   'filament.edit': {
     title: 'Edit filament F-1',
     open: async (page) =>
@@ -396,12 +389,6 @@ const FORMS: {
     title: 'Add spool',
     open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
     refused: { id: 'S-1', count: '1' },
-    expectedError: duplicateId,
-  },
-  'spool.create, New filament': {
-    title: 'Add spool',
-    open: async (page) => openByButton(await head(page), 'Add spool', 'Add spool'),
-    refused: { of: 'new', id: 'S-1', count: '1' },
     expectedError: duplicateId,
   },
   'spool.edit': {

@@ -44,7 +44,7 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   const reorder = page.getByRole('region', { name: 'To reorder' });
   await expectText(reorder, 'PETG Red', '20 g short for queued jobs');
   const delivery = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
-  await fill(delivery, { 'Filament to use': 'new', Material: 'PET-G', Colour: 'Rot', ID: 'S-RED' });
+  await fill(delivery, { Material: 'PET-G', Colour: 'Rot', ID: 'S-RED' });
   await submit(delivery, 'Add spool');
   await waitForDetached(reorder);
 

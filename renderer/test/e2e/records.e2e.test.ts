@@ -3,7 +3,6 @@ import { setupE2e } from '../support/e2e-fixture.ts';
 import {
   button,
   fieldOf,
-  filamentOf,
   fill,
   waitForDetached,
   goTo,
@@ -76,23 +75,24 @@ describe('creating records', () => {
     await expectText(otherPage.getByRole('main'), /added printer Goliath/);
   });
 
-  it('adds a filament and a spool of it', async () => {
+  it('adds a spool of a new filament, and another of the same', async () => {
     const page = await fixture().ui.open(2);
     await goTo(page, 'Filament');
-    const filament = await openByButton(page, 'Add filament', 'Add filament');
-    await fill(filament, {
+    const first = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
+    await fill(first, {
       Manufacturer: 'eSun',
       Material: 'ABS',
       Colour: 'Fire Engine Red',
       'Hex colour': '#C1121F',
-      ID: 'F-RED',
+      'Price per spool': '19.90',
     });
-    await submit(filament, 'Add filament');
-    const card = filamentOf(page, 'F-RED');
-    await expectText(card, /Fire Engine Red/, /eSun ABS/);
+    await submit(first, 'Add spool');
+    const card = page.getByRole('article').filter({ hasText: 'Fire Engine Red' });
+    await expectText(card, /eSun ABS/);
 
     const spool = await openByButton(card, 'Add spool', 'Add spool');
-    expect(await fieldOf(spool, 'Filament').inputValue()).toBe('F-RED');
+    await expectText(fieldOf(spool, 'Filament'), 'Fire Engine Red');
+    expect(await fieldOf(spool, 'Price per spool').inputValue()).toBe('19.90');
     await fill(spool, { 'Initial weight (g)': '1000', 'Remaining (g)': '412,5', ID: 'S-RED' });
     await submit(spool, 'Add spool');
     await expectText(spoolOf(page, 'S-RED'), /413 g of 1000 g/);
@@ -103,12 +103,16 @@ describe('creating records', () => {
     await expectText(spoolOf(page, 'S-RED'), /80 g of 1000 g/, /Low/);
   });
 
-  it('adds a spool together with a new filament', async () => {
+  it('adds a delivery of several colours from one form', async () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
-    await fill(dialog, { 'Filament to use': 'new' });
-    await fill(dialog, { Manufacturer: 'Polymaker', Material: 'PETG', Colour: 'Teal', ID: 'S-TEAL' });
+    await fill(dialog, { Manufacturer: 'Polymaker', Material: 'PETG', Colour: 'Lime', Quantity: '3' });
+    await dialog.getByLabel('Add another').check();
+    await button(dialog, 'Add spool').click();
+    await expect.poll(() => fieldOf(dialog, 'Colour').inputValue()).toBe('');
+    await dialog.getByLabel('Add another').uncheck();
+    await fill(dialog, { Colour: 'Teal', ID: 'S-TEAL' });
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ has: spoolOf(page, 'S-TEAL') });
     await expectText(card, /Teal/, /Polymaker PETG/);
@@ -202,7 +206,7 @@ describe('retiring', () => {
     const page = await fixture().ui.open(1);
     await goTo(page, 'Filament');
     const dialog = await openByButton(page.locator('header.screen-head'), 'Add spool', 'Add spool');
-    await fill(dialog, { 'Filament to use': 'new', Colour: 'Old Grey', ID: 'S-OLD' });
+    await fill(dialog, { Colour: 'Old Grey', ID: 'S-OLD' });
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ hasText: 'Old Grey' });
     await submit(
@@ -279,14 +283,5 @@ describe('refusals', () => {
     await button(dialog, 'Create job').click();
     await expectFieldError(dialog, 'Filament needed (g)', /5000 g needed/);
     expect(await fieldOf(dialog, 'File').inputValue()).toBe('big.gcode');
-  });
-
-  it('shows a duplicate filament on the colour field', async () => {
-    const page = await fixture().ui.open(3);
-    await goTo(page, 'Filament');
-    const dialog = await openByButton(page, 'Add filament', 'Add filament');
-    await fill(dialog, { Manufacturer: 'prusament', Material: 'PLA', Colour: 'GALAXY BLACK' });
-    await button(dialog, 'Add filament').click();
-    await expectFieldError(dialog, 'Colour', /already exists as F-0001/);
   });
 });

@@ -88,12 +88,10 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
 
   printer.load(1, newSpool('PLA', '#f72323'));
   await expectText(card, 'Slot A1: The printer reports PLA Red, but S-white is PLA Cotton White.');
-  const link = async (slot: string) =>
-    submit(await openByButton(card, 'Link spool…', `Which spool is in slot ${slot} of A?`), 'Link spool');
-  await link('A1');
+  const dialog = await openByButton(card, 'Choose spool', 'Choose the spools in A');
+  await expectText(dialog, 'Lava Red', 'Add as new spool');
+  await submit(dialog, 'Save');
   await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
-  await card.locator('summary').click();
-  await link('A2');
   await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', 'S-0001'] });
 
   printer.load(2, null);
@@ -101,14 +99,14 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await expect.poll(record, WAIT).toMatchObject({ loaded: ['S-red', null, null, 'S-0001'] });
 
   printer.load(1, newSpool('ABS', '#0000ff'));
-  await button(card, 'Link spool…').waitFor();
+  await button(card, 'Choose spool').waitFor();
   const response = await fetchAsOwner(`${url}/api/v2/spools/S-red/link`, {
     method: 'POST',
     headers: { 'content-type': 'application/json', 'idempotency-key': 'keep-red' },
     body: JSON.stringify({ printer: 'A', slot: 1 }),
   });
   expect(await response.json()).toMatchObject({ entity: { doubt: null } });
-  await button(card, 'Link spool…').waitFor({ state: 'detached' });
+  await button(card, 'Choose spool').waitFor({ state: 'detached' });
 
   await expectText(card, 'Differs from the record');
   await expectText(printerOf(page, 'A'), 'PLA Lava Red', 'PETG');

@@ -92,6 +92,8 @@ it('asks whether any colour will do, and explains a change by hand and another m
   await expectText(dialog, 'Load it when the print pauses');
   await dialog.getByLabel('Printer', { exact: true }).selectOption('A');
   await expectText(dialog, 'Also accepts files for');
-  await button(dialog, 'Edit the printer…').press('Enter');
+  await button(dialog, 'Edit printer').press('Enter');
   await page.getByLabel('Also accepts files for').waitFor();
+  await page.keyboard.press('Escape');
+  await expectText(dialog, 'Must be fixed first');
 });

@@ -133,28 +133,21 @@ const FORMS: Readonly<Record<string, Form>> = {
     good: { Manufacturer: 'Prusa', Model: 'MK4', Note: '' },
     bad: { Manufacturer: name, Model: name, Note: note },
   },
-  'Add filament': {
-    open: async (page) => openByButton(await on(page, 'Filament'), 'Add filament', 'Add filament'),
-    submit: 'Add filament',
-    good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '', ID: '' },
+  'Edit filament': {
+    open: async (page) =>
+      openByMenu(filamentOf(await on(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
+    submit: 'Save',
+    good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '' },
     bad: {
       Manufacturer: [tooLong(80), control],
       Colour: name,
       'Hex colour': colourValue,
-      ID: id,
       'Empty spool (g)': [...notANumber, tooHeavy, ambiguous],
       'Article number': [tooLong(80)],
       'Price per spool': [['free', /must be a number like 24\.90/]],
       'Bed (°C)': [['601', /must be at most 600 °C/]],
       'Additional colours': [['#fff', /must be a colour like #1a2b3c/]],
     },
-  },
-  'Edit filament': {
-    open: async (page) =>
-      openByMenu(filamentOf(await on(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
-    submit: 'Save',
-    good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '' },
-    bad: { Manufacturer: [tooLong(80), control], Colour: name, 'Hex colour': colourValue },
   },
   'Add spool': {
     open: async (page) => openByButton(head(await on(page, 'Filament')), 'Add spool', 'Add spool'),
@@ -168,7 +161,6 @@ const FORMS: Readonly<Record<string, Form>> = {
       Quantity: '1',
     },
     bad: {
-      Filament: [empty],
       'Initial weight (g)': [...grams, ['0', /must be more than 0/]],
       'Remaining (g)': [...notANumber, tooHeavy, ambiguous],
       Lot: [tooLong(80), control],
@@ -181,7 +173,7 @@ const FORMS: Readonly<Record<string, Form>> = {
   'Add spool of a new filament': {
     open: async (page) => openByButton(head(await on(page, 'Filament')), 'Add spool', 'Add spool'),
     submit: 'Add spool',
-    good: { 'Filament to use': 'new', Manufacturer: 'eSun', Material: 'PLA', Colour: 'Blue' },
+    good: { Manufacturer: 'eSun', Material: 'PLA', Colour: 'Blue' },
     bad: { Manufacturer: [tooLong(80), bidiOverride], Material: [empty, tooLong(40)], Colour: name },
   },
   'Move spool': {

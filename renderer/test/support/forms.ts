@@ -49,11 +49,6 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
       id: 'P-1',
       ...body,
     })),
-    'filament.create': form(
-      schemas.filamentCreate,
-      ['id', 'material', ...fieldsOf(filamentDefaults(decimal, null))],
-      (body) => ({ type: 'filament.create', ...body }),
-    ),
     'filament.edit': form(schemas.filamentEdit, fieldsOf(filamentDefaults(decimal, null)), (body) => ({
       type: 'filament.edit',
       id: 'F-1',
@@ -62,7 +57,6 @@ export const formsOf = (decimal: DecimalSeparator): Readonly<Record<string, Form
     'spool.create': form(
       schemas.spoolCreate,
       [
-        'of',
         'filament',
         ...product,
         'totalMg',

@@ -7,9 +7,10 @@
 import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
-import { filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
+import { colourSuits, filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
 import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
-import { unrecordedIn } from '../machines/slot-states.ts';
+import { materialFamily } from '../filaments/matching.ts';
+import { type Content, recordedSlots, uncountedIn } from '../machines/slot-states.ts';
 import { inQueueOrder } from './queue.ts';
 import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
@@ -54,7 +55,7 @@ export class Allocation {
   readonly #free = new Map<Id, number>();
   /** The colours by which printers describe each filament. */
   readonly #trayColours = new Map<Id, Set<string>>();
-  readonly #unrecorded: readonly Readonly<{ printer: Id; filament: Filament }>[];
+  readonly #unrecorded: readonly Readonly<{ printer: Id; content: Content }>[];
   readonly #requirements = new Map<string, Requirement>();
   /** The claims of all jobs, in queue order. */
   readonly #claims: Claim[] = [];
@@ -76,9 +77,10 @@ export class Allocation {
     }
     this.#pool = new StockPool(this.#free);
     this.#unrecorded = [...printers.values()].flatMap((printer) =>
-      unrecordedIn(printer).flatMap((filament) =>
-        filament && !printer.retired ? { printer: printer.id, filament } : [],
-      ),
+      recordedSlots({ spools, filaments }, printer).flatMap((slot, _, slots) => {
+        const content = uncountedIn(slot, slots);
+        return content && !printer.retired ? { printer: printer.id, content } : [];
+      }),
     );
     if (!keepsSpools({ spools, filaments })) return;
     const exhausted = new Set<Requirement>();
@@ -170,7 +172,9 @@ export class Allocation {
       material,
       colour,
       filaments: this.#filaments.filter(suits).map(({ id }) => id),
-      printers: this.#unrecorded.flatMap(({ printer, filament }) => (suits(filament) ? printer : [])),
+      printers: this.#unrecorded.flatMap(({ printer, content }) =>
+        content.material === materialFamily(material) && colourSuits(entry, content) ? printer : [],
+      ),
     };
     this.#requirements.set(key, requirement);
     return requirement;

@@ -99,6 +99,13 @@ export function contradicts(tray: TrayFacts | undefined, filament: Filament): bo
   return hex !== null && !mayLookLike(hex, filament);
 }
 
+/** Whether a tray's report speaks for this filament. A colour that nobody knows contradicts none, but matches none either. */
+export function resembles(tray: TrayFacts | undefined, filament: Filament): boolean {
+  const content = reportedContent(tray);
+  if (content === null || contradicts(tray, filament)) return false;
+  return content.hex === null || (filament.hex ?? colourHex(filament.colour)) !== null;
+}
+
 /** A tray's tag, unless it is only a Spoolman id that someone has entered. */
 export const rfidOf = ({ tag }: TrayFacts): string | null => (tag?.startsWith('spoolman:') ? null : tag);
 
@@ -202,7 +209,10 @@ export function slotStates(
 }
 
 /** A printer's slots, as the records have them. */
-export const recordedSlots = ({ spools, filaments }: Pick<Shop, 'spools' | 'filaments'>, printer: Printer) =>
+export const recordedSlots = (
+  { spools, filaments }: { [T in 'spools' | 'filaments']: Pick<Shop[T], 'get'> },
+  printer: Printer,
+) =>
   slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
     const spool = spools.get(id);
     const filament = filaments.get(spool?.filament ?? '');
@@ -214,6 +224,14 @@ export const unrecordedIn = (printer: Printer) =>
   slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, () => undefined).map(
     ({ unrecorded }) => unrecorded,
   );
+
+/** What a slot holds if no spool's weight counts for it: filament without a record, or other than its record. */
+export function uncountedIn(slot: SlotState, slots: readonly SlotState[]): Content | null {
+  const { unrecorded, linked, inDoubt, content, tray } = slot;
+  if (unrecorded) return content;
+  const isOpen = linked ? inDoubt && contradicts(tray, linked.filament) : content?.hex === null;
+  return isOpen && !isIdleHolder(tray, slots) ? reportedContent(tray) : null;
+}
 
 /** A spool holder beside other slots reports what was last entered, even when it is empty. */
 export const isIdleHolder = (tray: TrayFacts | undefined, slots: readonly unknown[]): boolean =>
@@ -250,7 +268,8 @@ export function likelySpools(
     const { spool, filament } = found;
     const isTagged = hasTagOf(tray, found);
     if (spool.retired || spool.printingMg > 0) return [];
-    if (!isTagged && (content === null || spool.remainingMg === 0 || disagrees(tray, found))) return [];
+    if (!isTagged && (spool.remainingMg === 0 || !resembles(tray, filament) || hasOtherTag(tray, spool.tag)))
+      return [];
     const isOtherVariant = familyOf(filament) !== content?.material;
     const distance = content?.hex ? colourDistance(content.hex, filament) : 0;
     const ranks = [!isTagged, spool.printer !== null, isOtherVariant, distance, spool.remainingMg];

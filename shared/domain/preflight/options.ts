@@ -9,6 +9,7 @@ import {
   hasOtherTag,
   isIdleHolder,
   reportedContent,
+  resembles,
   type SlotState,
   type SpoolWithFilament,
 } from '../machines/slot-states.ts';
@@ -179,10 +180,7 @@ export class OptionChecker {
 
 /** Whether the printer reports a filament like this one in a slot whose spool is not known. */
 export const mayAlreadyHold = ({ linked, inDoubt, tray }: SlotState, filament: Filament, tag: string) =>
-  (linked === undefined || inDoubt) &&
-  reportedContent(tray) !== null &&
-  !contradicts(tray, filament) &&
-  !hasOtherTag(tray, tag);
+  (linked === undefined || inDoubt) && resembles(tray, filament) && !hasOtherTag(tray, tag);
 
 export const productOf = (content: Content | null): Product => ({
   material: content?.material ?? null,

@@ -225,10 +225,7 @@ describe('fixed tools', () => {
 
   it('asks the file for the polymer, whatever the job says', () => {
     const job = { materials: [{ material: 'PETG', weightMg: 1_000 }] };
-    expect(verdict(shopWith({ job, loaded: [{ material: 'PETG' }] }))).toEqual([
-      'hard slicedMaterial',
-      'hard material',
-    ]);
+    expect(verdict(shopWith({ job, loaded: [{ material: 'PETG' }] }))).toEqual(['hard slicedMaterial']);
   });
 
   it('leaves the slots open if nothing says which one a tool uses', () => {

@@ -49,7 +49,9 @@ export function preflight(
     all.unshift({ code: 'otherPrinter', printer: job.printer });
   const blockers: Blocker[] = [];
   const manual: Blocker[] = [];
-  for (const blocker of all.concat(incompatible, mapped.blockers))
+  // No filament would do for such a job, so asking for one would mislead.
+  const isMoot = incompatible.some(({ code }) => code === 'slicedMaterial');
+  for (const blocker of all.concat(incompatible, isMoot ? [] : mapped.blockers))
     (severityOf(blocker) === 'manual' ? manual : blockers).push(blocker);
   const { mapping, changes, otherColours } = mapped;
   return { requirements, mapping, changes, otherColours, blockers, manual };

@@ -77,9 +77,10 @@ export function placementOf(
   return { printer: printer.id, spool, spools: mapping, changes, otherColours, obstacles: blockers, manual };
 }
 
-/** Returns the compatible printers, even if busy, and the blockers of the closest incompatible one. */
+/** Returns the compatible printers, even if busy, and the closest incompatible one with its blockers. */
 export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonly Printer[]) {
   const compatible: Printer[] = [];
+  let closest: Printer | undefined;
   let nearest: readonly Blocker[] = [];
   for (const printer of printers) {
     if (job.printer !== null && job.printer !== printer.id) continue;
@@ -87,12 +88,13 @@ export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonl
     // A shortage of slots can be made up for by changing spools.
     const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
     if (permanent.length === 0) compatible.push(printer);
-    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) nearest = permanent;
+    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest))
+      [closest, nearest] = [printer, permanent];
   }
   // If several printers are all the wrong model, naming one of them would be arbitrary.
   if (job.printer === null && printers.length > 1)
     nearest = nearest.map((reason) => (reason.code === 'model' ? { ...reason, has: null } : reason));
-  return { compatible, nearest };
+  return { compatible, closest, nearest };
 }
 
 /** Makes suggestions for one job at a time. It reads the shop once. */

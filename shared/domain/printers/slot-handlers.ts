@@ -38,7 +38,6 @@ export const addSpoolFromTray = command(
   {
     permission: 'filament.manage',
     summary: 'Add a spool of the filament that the printer reports in a slot, and link it to that slot.',
-    batchable: false,
   },
   ById.extend({
     slot: Slots.default(1),

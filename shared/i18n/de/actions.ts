@@ -12,7 +12,6 @@ export const actions: Translation<typeof english> = {
     queueFiles: 'Dateien einreihen …',
     addFiles: 'Dateien hinzufügen …',
     addPrinter: 'Drucker hinzufügen …',
-    addFilament: 'Filament hinzufügen …',
     addSpool: 'Spule hinzufügen …',
     weighSpool: 'Spule wiegen …',
     importFile: 'Importieren …',

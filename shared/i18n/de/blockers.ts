@@ -74,7 +74,8 @@ export const blockers: Translation<typeof english> = {
   unlinked: 'das Filament in Platz {{slot}} ist nicht bekannt',
   wrongSlot: '{{wants}} liegt in Platz {{from}}, der Werkzeug {{tool}} nicht versorgt',
   notLoaded: '{{wants}} ist nicht eingelegt',
-  notLinked: '{{wants}} in Platz {{slot}} ist nicht zugeordnet',
+  notLinked: 'für {{wants}} in Platz {{slot}} ist keine Spule gewählt',
+  anotherSpool: 'braucht eine andere Spule {{wants}}',
   withFix: '{{blocker}} ({{fix}})',
   fixes: {
     wait: 'Warten, bis der Drucker frei ist',
@@ -115,9 +116,8 @@ export const blockers: Translation<typeof english> = {
     otherSpool: 'Eine andere Spule verwenden',
     slotEmpty: 'Platz {{slot}} bestücken',
     noFilament: 'Filament laden',
-    slotInDoubt: 'Die Spule in Platz {{slot}} bestätigen',
     slotChanged: 'Erneut starten',
-    unlinked: 'Angeben, was in Platz {{slot}} ist',
+    unlinked: 'Die Spule in Platz {{slot}} wählen',
     shortfall: 'Filament zum Bestand hinzufügen',
   },
 };

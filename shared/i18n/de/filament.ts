@@ -4,7 +4,7 @@ import type { filament as english } from '../en/filament.ts';
 export const filament: Translation<typeof english> = {
   title: 'Filament',
   noneYet: 'Noch keins',
-  addFilament: 'Filament hinzufügen',
+  addReported: 'Spulen in {{printer}} hinzufügen',
   addSpool: 'Spule hinzufügen',
   addSpoolOf: 'Eine Spule {{colour}} hinzufügen',
   search: 'Filament suchen',
@@ -20,7 +20,7 @@ export const filament: Translation<typeof english> = {
   },
   empty: {
     title: 'Noch kein Filament',
-    text: 'Spulen hinzufügen, um den Bestand zu verfolgen. PrintRaft reserviert Filament für wartende Aufträge und aktualisiert den Rest nach jedem Druck.',
+    text: 'Spulen hinzufügen oder eine CSV-Datei importieren. PrintRaft zählt dann den Verbrauch jedes Drucks und warnt, bevor etwas ausgeht.',
   },
   noResults: {
     title: 'Nichts gefunden',

@@ -150,7 +150,6 @@ export const forms: Translation<typeof english> = {
     density: 'Dichte (g/cm³)',
     article: 'Artikelnummer',
     filament: 'Filament',
-    filamentIs: 'Filamentauswahl',
     count: 'Anzahl',
     location: 'Lagerort',
     shelf: 'Lagerort',
@@ -191,7 +190,6 @@ export const forms: Translation<typeof english> = {
   },
   choose: {
     printer: 'Drucker auswählen …',
-    filament: 'Filament auswählen …',
     anyThatFits: 'Beliebig, wenn passend',
     anyColour: 'Beliebige Farbe',
     onShelf: 'Ins Regal',
@@ -226,11 +224,8 @@ export const forms: Translation<typeof english> = {
     },
   },
   filament: {
-    add: 'Filament hinzufügen',
-    addDescription: 'Ein Filament ist ein Produkt. Einmal anlegen, dann Spulen dazu hinzufügen.',
     edit: 'Filament {{id}} bearbeiten',
     editDescription: 'Material: {{material}}. Das Material lässt sich nicht ändern.',
-    idHint: 'Später nicht änderbar. Leer lassen, um sie automatisch zu vergeben.',
     colourExample: 'z. B. Galaxy Black',
     hexesHint: 'Die Farbwerte eines Filaments mit mehreren Farben, durch Kommas getrennt.',
     retire: {
@@ -242,12 +237,10 @@ export const forms: Translation<typeof english> = {
   },
   spool: {
     add: 'Spule hinzufügen',
-    listed: 'Vorhandenes Filament',
+    another: 'Danach weitere hinzufügen',
     new: 'Neues Filament',
     shelfExample: 'z. B. Regal B2',
     edit: 'Spule {{id}} bearbeiten',
-    openedHint: 'Wann die Verpackung geöffnet wurde.',
-    driedHint: 'Wann zuletzt getrocknet wurde.',
     move: 'Spule {{id}} umlagern',
     moveSubmit: 'Umlagern',
     retire: {
@@ -297,9 +290,8 @@ export const forms: Translation<typeof english> = {
       supply: 'Filament auswählen',
       loadFirst_one: 'Erst eine Spule einlegen',
       loadFirst_other: 'Erst {{count}} Spulen einlegen',
-      linkFirst_one: 'Die eingelegte Spule zuordnen',
-      linkFirst_other: 'Die {{count}} eingelegten Spulen zuordnen',
-      editPrinter: 'Drucker bearbeiten…',
+      linkFirst_one: 'Diese Spule ist schon eingelegt',
+      linkFirst_other: 'Diese {{count}} Spulen sind schon eingelegt',
       asLoaded: 'Eingelegtes verwenden',
       loaded_one: 'Spule eingelegt, {{action}}',
       loaded_other: 'Spulen eingelegt, {{action}}',

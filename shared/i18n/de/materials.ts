@@ -19,7 +19,7 @@ export const materials: Translation<typeof english> = {
   bestMatch: 'Beste Übereinstimmung',
   slot: 'Platz {{slot}}',
   tool: 'Werkzeug {{number}}',
-  linkTo: 'Platz {{slot}} zuordnen',
+  linkTo: 'Vermutlich in Platz {{slot}}',
   loadInto: 'In Platz {{slot}} einlegen',
   moveInto: 'Von Platz {{from}} in Platz {{slot}} umsetzen',
   noSpool: 'Keine Spule',

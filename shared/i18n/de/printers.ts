@@ -59,16 +59,12 @@ export const printers: Translation<typeof english> = {
     printing: '{{spool}} druckt',
     about: 'Platz {{slot}}: {{text}}',
     doubt: {
-      unlinked: '{{reported}}: welche Spule?',
       differs: 'Der Drucker meldet {{reported}}, aber {{spool}} ist {{recorded}}.',
       empty: 'Der Drucker meldet kein Filament, aber hier ist {{spool}} eingetragen.',
       changed: 'Die Spule wurde gewechselt. Ist es noch {{spool}} ({{recorded}})?',
       edited: 'Ein anderes Programm hat {{spool}} geändert. Ist es {{recorded}}?',
     },
-    unlinked_one: '1 zuzuordnen',
-    unlinked_other: '{{count}} zuzuordnen',
     add: 'Als neue Spule anlegen',
-    linkTitle: 'Welche Spule ist in Platz {{slot}} von {{printer}}?',
   },
   next: {
     prefix: 'Dann:',

@@ -5,7 +5,9 @@ export const tasks: Translation<typeof english> = {
   actions: {
     changeSpool_one: 'Spule wechseln',
     changeSpool_other: 'Spulen wechseln',
-    link: 'Spule zuordnen…',
+    chooseSpool: 'Spule wählen',
+    editJob: 'Auftrag bearbeiten',
+    editPrinter: 'Drucker bearbeiten',
     partsGood: 'Die Teile sind gut',
     releaseJob: 'Freigeben',
     reprint: 'Noch einmal drucken…',
@@ -83,14 +85,12 @@ export const tasks: Translation<typeof english> = {
     loadedStart_other: 'Eingelegt, nächsten starten',
     loadedResume: 'Eingelegt, fortsetzen',
   },
-  link: {
-    reports: 'Der Drucker meldet: {{reported}}',
-    reportsEmpty: 'Der Drucker meldet kein Filament.',
+  choose: {
+    title_one: 'Spule in {{printer}} wählen',
+    title_other: 'Spulen in {{printer}} wählen',
+    later: 'Später entscheiden',
     empty: 'Keine Spule',
-    submit_one: 'Spule zuordnen',
-    submit_other: 'Spulen zuordnen',
-    submitStart_one: 'Zuordnen, nächsten starten',
-    submitStart_other: 'Zuordnen, nächsten starten',
+    saveStart: 'Speichern, nächsten starten',
   },
   failure: {
     title: 'Fehldruck auf {{printer}}',

@@ -11,7 +11,6 @@ export const actions = {
     queueFiles: 'Queue files…',
     addFiles: 'Add files…',
     addPrinter: 'Add printer…',
-    addFilament: 'Add filament…',
     addSpool: 'Add spool…',
     weighSpool: 'Weigh spool…',
     importFile: 'Import…',

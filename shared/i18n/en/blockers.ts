@@ -72,7 +72,8 @@ export const blockers = {
   unlinked: 'the filament in slot {{slot}} is not known',
   wrongSlot: '{{wants}} is in slot {{from}}, which does not feed tool {{tool}}',
   notLoaded: '{{wants}} is not loaded',
-  notLinked: '{{wants}} in slot {{slot}} is not linked',
+  notLinked: 'no spool is chosen for {{wants}} in slot {{slot}}',
+  anotherSpool: 'needs another spool of {{wants}}',
   withFix: '{{blocker}} ({{fix}})',
   fixes: {
     wait: 'Wait until the printer is free',
@@ -113,9 +114,8 @@ export const blockers = {
     otherSpool: 'Use another spool',
     slotEmpty: 'Load slot {{slot}}',
     noFilament: 'Load filament',
-    slotInDoubt: 'Confirm the spool in slot {{slot}}',
     slotChanged: 'Start it again',
-    unlinked: 'Say what is in slot {{slot}}',
+    unlinked: 'Choose the spool in slot {{slot}}',
     shortfall: 'Add filament to the stock',
   },
 } as const;

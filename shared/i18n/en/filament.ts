@@ -2,7 +2,7 @@
 export const filament = {
   title: 'Filament',
   noneYet: 'None yet',
-  addFilament: 'Add filament',
+  addReported: 'Add the spools in {{printer}}',
   addSpool: 'Add spool',
   addSpoolOf: 'Add a spool of {{colour}}',
   search: 'Search filament',
@@ -18,7 +18,7 @@ export const filament = {
   },
   empty: {
     title: 'No filament yet',
-    text: 'Add your spools to start tracking filament. PrintRaft reserves it for queued jobs and updates the remaining weight after each print.',
+    text: 'Add your spools, or import a CSV file. PrintRaft then counts what each print uses, and warns you before you run out.',
   },
   noResults: {
     title: 'No results',

@@ -152,7 +152,6 @@ export const forms = {
     density: 'Density (g/cm³)',
     article: 'Article number',
     filament: 'Filament',
-    filamentIs: 'Filament to use',
     count: 'Quantity',
     location: 'Location',
     shelf: 'Location',
@@ -193,7 +192,6 @@ export const forms = {
   },
   choose: {
     printer: 'Choose a printer…',
-    filament: 'Choose a filament…',
     anyThatFits: 'Any compatible',
     anyColour: 'Any colour',
     onShelf: 'On a shelf',
@@ -228,11 +226,8 @@ export const forms = {
     },
   },
   filament: {
-    add: 'Add filament',
-    addDescription: 'A filament is a product you buy. Add it once, then add spools of it.',
     edit: 'Edit filament {{id}}',
     editDescription: 'Material: {{material}}. The material cannot be changed.',
-    idHint: 'Cannot be changed later. Leave blank to assign one automatically.',
     colourExample: 'e.g. Galaxy Black',
     hexesHint: 'For multi-colour filament. Separate hex colours with commas.',
     retire: {
@@ -244,12 +239,10 @@ export const forms = {
   },
   spool: {
     add: 'Add spool',
-    listed: 'Existing filament',
+    another: 'Add another',
     new: 'New filament',
     shelfExample: 'e.g. Shelf B2',
     edit: 'Edit spool {{id}}',
-    openedHint: 'When the packaging was opened.',
-    driedHint: 'When the spool was last dried.',
     move: 'Move spool {{id}}',
     moveSubmit: 'Move',
     retire: {
@@ -299,9 +292,8 @@ export const forms = {
       supply: 'Choose the filament',
       loadFirst_one: 'Load a spool first',
       loadFirst_other: 'Load {{count}} spools first',
-      linkFirst_one: 'Link the spool that is loaded',
-      linkFirst_other: 'Link the {{count}} spools that are loaded',
-      editPrinter: 'Edit the printer…',
+      linkFirst_one: 'This spool is already loaded',
+      linkFirst_other: 'These {{count}} spools are already loaded',
       asLoaded: 'Use what is loaded',
       loaded_one: 'Spool is loaded, {{action}}',
       loaded_other: 'Spools are loaded, {{action}}',

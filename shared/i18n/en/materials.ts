@@ -17,7 +17,7 @@ export const materials = {
   bestMatch: 'Best match',
   slot: 'Slot {{slot}}',
   tool: 'Tool {{number}}',
-  linkTo: 'Link it to slot {{slot}}',
+  linkTo: 'Probably in slot {{slot}}',
   loadInto: 'Load it into slot {{slot}}',
   moveInto: 'Move it from slot {{from}} to slot {{slot}}',
   noSpool: 'No spool',

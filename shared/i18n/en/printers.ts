@@ -58,16 +58,12 @@ export const printers = {
     printing: '{{spool}} is in use',
     about: 'Slot {{slot}}: {{text}}',
     doubt: {
-      unlinked: '{{reported}}: which spool?',
       differs: 'The printer reports {{reported}}, but {{spool}} is {{recorded}}.',
       empty: 'The printer reports no filament, but {{spool}} is recorded here.',
       changed: 'The spool was changed. Is it still {{spool}} ({{recorded}})?',
       edited: 'Another program edited {{spool}}. Is it {{recorded}}?',
     },
-    unlinked_one: '1 to link',
-    unlinked_other: '{{count}} to link',
     add: 'Add as new spool',
-    linkTitle: 'Which spool is in slot {{slot}} of {{printer}}?',
   },
   next: {
     prefix: 'Next:',

@@ -3,7 +3,9 @@ export const tasks = {
   actions: {
     changeSpool_one: 'Change spool',
     changeSpool_other: 'Change spools',
-    link: 'Link spool…',
+    chooseSpool: 'Choose spool',
+    editJob: 'Edit job',
+    editPrinter: 'Edit printer',
     partsGood: 'The parts are good',
     releaseJob: 'Release',
     reprint: 'Print again…',
@@ -81,14 +83,12 @@ export const tasks = {
     loadedStart_other: 'Spools are loaded, start next',
     loadedResume: 'Spool is loaded, resume',
   },
-  link: {
-    reports: 'The printer reports: {{reported}}',
-    reportsEmpty: 'The printer reports no filament.',
+  choose: {
+    title_one: 'Choose the spool in {{printer}}',
+    title_other: 'Choose the spools in {{printer}}',
+    later: 'Decide later',
     empty: 'No spool',
-    submit_one: 'Link spool',
-    submit_other: 'Link spools',
-    submitStart_one: 'Link spool, start next',
-    submitStart_other: 'Link spools, start next',
+    saveStart: 'Save, start next',
   },
   failure: {
     title: 'Failed print on {{printer}}',

@@ -1,6 +1,5 @@
 /** Dialogs in use and in error states. Their initial states are in `forms.ts`. */
 import { stubRequest } from './intercept.ts';
-import { addSpool } from './forms.ts';
 import { INVITATION } from './membership.ts';
 import { submitNewJob } from './new-job.ts';
 import type { Scene } from './scene.ts';
@@ -13,15 +12,6 @@ export const DIALOGS: readonly Scene[] = [
     async act({ press, dialog }) {
       await press('Add printer');
       await dialog().locator('summary').click();
-    },
-  },
-  {
-    name: 'dialog-add-spool-new',
-    stage: 'busy',
-    screen: 'filament',
-    async act(driver) {
-      await addSpool(driver);
-      await driver.field('Filament to use').selectOption('new');
     },
   },
   {

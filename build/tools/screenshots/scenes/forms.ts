@@ -15,7 +15,7 @@ import { TASK_FORMS } from './tasks.ts';
 import { RECOVERY_FORMS } from './recovery.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
-export const addSpool = ({ page, translate }: PageDriver) =>
+const addSpool = ({ page, translate }: PageDriver) =>
   page
     .locator('.screen-actions')
     .getByRole('button', { name: translate('Add spool') })
@@ -71,12 +71,6 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
       await press('Retire printer');
       await see('.form-message p');
     },
-  },
-  'filament.create': {
-    name: 'dialog-add-filament',
-    stage: 'busy',
-    screen: 'filament',
-    act: press('Add filament'),
   },
   'filament.edit': {
     name: 'dialog-edit-filament',

@@ -62,7 +62,6 @@ function textFor(field: string): fc.Arbitrary<string> {
       { weight: 1, arbitrary: nasty },
       { weight: 1, arbitrary: fc.string() },
     );
-  if (field === 'of') return fc.constantFrom('listed', 'new', 'neither');
   if (['withReel', 'retry', 'colourRequired', 'autoDispatch'].includes(field))
     return fc.constantFrom('', 'yes');
   if (field === 'tools' || field === 'tool') return fc.constant('0');
@@ -133,7 +132,7 @@ describe('unusual text', () => {
     'a lone surrogate': 'a\ud800',
   } as const;
   // Selects and checkboxes.
-  const NON_TEXT_FIELDS = new Set(['of', 'withReel', 'retry', 'to', 'tools', 'printer', 'spool', 'filament']);
+  const NON_TEXT_FIELDS = new Set(['withReel', 'retry', 'to', 'tools', 'printer', 'spool', 'filament']);
 
   describe.each(Object.entries(formsOf('.')))('%s form', (_type, { fields, schema }) => {
     it.each(Object.entries(UNUSUAL_TEXT))(
@@ -141,8 +140,8 @@ describe('unusual text', () => {
       (_what, typed) => {
         for (const name of fields.filter((entry) => !NON_TEXT_FIELDS.has(entry)))
           for (const kind of [
-            { of: 'new', withReel: 'yes' },
-            { of: 'listed', withReel: '' },
+            { filament: '', withReel: 'yes' },
+            { filament: 'F-1', withReel: '' },
           ]) {
             const parsed = schema.safeParse({
               ...Object.fromEntries(fields.map((field) => [field, ''])),
@@ -173,15 +172,16 @@ describe('unusual text', () => {
     const { def } = schema as {
       def: {
         type: string;
-        in?: unknown;
+        in?: z.ZodType;
+        out?: unknown;
         left?: unknown;
         options?: unknown[];
         shape?: Record<string, z.ZodType>;
       };
     };
-    if (def.type === 'pipe') return fieldOf(def.in, name, kind);
+    if (def.type === 'pipe') return fieldOf(def.in?.def.type === 'transform' ? def.out : def.in, name, kind);
     if (def.type === 'intersection') return fieldOf(def.left, name, kind);
-    if (def.type === 'union') return fieldOf(def.options?.[kind.of === 'new' ? 1 : 0], name, kind);
+    if (def.type === 'union') return fieldOf(def.options?.[kind.filament === '' ? 1 : 0], name, kind);
     return def.shape?.[name];
   }
 });
@@ -310,38 +310,39 @@ describe('spool form', () => {
   });
 
   it('defaults to a full spool', () => {
-    const command = make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...amounts });
+    const command = make({ filament: 'F-1', ...emptyProduct, ...amounts });
     expect(command).toMatchObject({ filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg: 1_000_000 });
   });
 
   it('accepts optional opened and dried dates', () => {
     const withDates = { ...amounts, openedAt: '2027-03-01T08:30', driedAt: '' };
-    expect(make({ of: 'listed', filament: 'F-1', ...emptyProduct, ...withDates })).toMatchObject({
+    expect(make({ filament: 'F-1', ...emptyProduct, ...withDates })).toMatchObject({
       openedAt: new Date(2027, 2, 1, 8, 30).getTime(),
       driedAt: null,
     });
   });
 
   it('accepts any material', () => {
-    const command = make({ of: 'new', ...emptyProduct, material: 'pp-gf30', colour: 'Grey', ...amounts });
+    const command = make({ filament: '', ...emptyProduct, material: 'pp-gf30', colour: 'Grey', ...amounts });
     expect(command).toMatchObject({ filament: { product: { material: 'PP-GF30' } } });
   });
 
   it('treats a remaining weight of 0 as empty', () => {
-    expect(make({ of: 'listed', filament: 'F-1', ...amounts, remainingMg: '0' })).toMatchObject({
+    expect(make({ filament: 'F-1', ...amounts, remainingMg: '0' })).toMatchObject({
       remainingMg: 0,
     });
   });
 
-  it('ignores the selected filament when creating a new one', () => {
-    const command = make({ of: 'new', filament: 'F-1', ...emptyProduct, colour: 'Red', ...amounts });
+  it('gives a new filament the price of its first spool', () => {
+    const command = make({ filament: '', ...emptyProduct, colour: 'Red', ...amounts, priceCents: '24.90' });
     expect(command).toMatchObject({
-      filament: { product: { maker: '', material: 'PLA', colour: 'Red', hex: null } },
+      priceCents: 2_490,
+      filament: { product: { maker: '', material: 'PLA', colour: 'Red', hex: null, priceCents: 2_490 } },
     });
   });
 
   it('ignores the new-filament fields when using an existing one', () => {
-    const values = { of: 'listed', filament: 'F-1', ...emptyProduct, hex: 'no colour', ...amounts };
+    const values = { filament: 'F-1', ...emptyProduct, hex: 'no colour', ...amounts };
     expect(schemas.spoolCreate.safeParse(values).success).toBe(true);
   });
 });

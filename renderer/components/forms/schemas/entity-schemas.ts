@@ -12,6 +12,7 @@ import { editableSpoolFields } from '#shared/domain/spools/schema.ts';
 import { Id, line } from '#shared/domain/text.ts';
 import { formSchema } from '../entity-form.ts';
 import { amount, type DecimalSeparator, grams, optionalId, WHOLE } from '../parse-input.ts';
+import type { Values } from '../resolver.ts';
 
 const spool = Commands['spool.create'].shape;
 const text = z.string();
@@ -30,12 +31,11 @@ export function printerSchemas(decimal: DecimalSeparator) {
 export function filamentSchemas(decimal: DecimalSeparator) {
   return {
     filamentEdit: formSchema(editableFilamentFields, decimal),
-    filamentCreate: formSchema(filamentFields, decimal).extend({ id: optionalId }),
   };
 }
 
-/** A spool's own price and its tag come from imports, the API or a printer; the forms do not offer them. */
-export const spoolFormFields = omitFields(editableSpoolFields, 'priceCents', 'tag');
+/** A spool's tag comes from imports, the API or a printer; the forms do not offer it. */
+export const spoolFormFields = omitFields(editableSpoolFields, 'tag');
 
 /** Empty means a full spool. */
 const remaining = text.transform((typed) => (typed.trim() === '' ? undefined : typed));
@@ -68,19 +68,22 @@ export function spoolSchemas(decimal: DecimalSeparator) {
     count: amount(spool.count.unwrap(), WHOLE, decimal),
     ...spoolEdit.shape,
   };
-  /** Spools of an existing or a new filament. */
+  /** Spools of the chosen filament, or else of the one that is described. */
   const spoolCreate = z
-    .discriminatedUnion('of', [
-      z
-        .object({ of: z.literal('listed'), filament: Id, ...spools })
-        .transform(({ of: _, filament, ...rest }) => ({ ...rest, filament: { id: filament } })),
-      z
-        .object({ of: z.literal('new'), ...product.shape, ...spools })
-        .transform(({ of: _, maker, material, colour, hex, ...rest }) => ({
-          ...rest,
-          filament: { product: { maker, material, colour, hex } },
-        })),
-    ])
+    .preprocess(
+      (values: Values) => ({ ...values, isNew: values.filament === '' }),
+      z.discriminatedUnion('isNew', [
+        z
+          .object({ isNew: z.literal(false), filament: Id, ...spools })
+          .transform(({ isNew: _, filament, ...rest }) => ({ ...rest, filament: { id: filament } })),
+        z
+          .object({ isNew: z.literal(true), ...product.shape, ...spools })
+          .transform(({ isNew: _, maker, material, colour, hex, ...rest }) => ({
+            ...rest,
+            filament: { product: { maker, material, colour, hex, priceCents: rest.priceCents } },
+          })),
+      ]),
+    )
     .transform((body) => ({ ...body, remainingMg: body.remainingMg ?? body.totalMg }));
   /** The scale reading. */
   const spoolWeight = grams(spool.remainingMg, decimal);

@@ -7,8 +7,6 @@ import { materialsOf } from '../selectors.ts';
 import { ColourValueField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 
-export const emptyProduct = { maker: '', material: 'PLA', colour: '', hex: '' };
-
 /** Fields that identify a filament. The material cannot change after creation. */
 export function ProductFields({ material = true }: Readonly<{ material?: boolean }>) {
   const { t } = useTranslator();

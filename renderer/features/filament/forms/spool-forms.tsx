@@ -1,6 +1,9 @@
+import { Plus } from 'lucide-react';
 import { useState } from 'react';
-import { useWatch } from 'react-hook-form';
+import { useFormContext, useWatch } from 'react-hook-form';
+import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
+import { isHex } from '#shared/domain/filaments/matching.ts';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
@@ -8,28 +11,49 @@ import { filamentsInOrder } from '../selectors.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { spoolDefaults } from '../../../components/forms/schemas/defaults.ts';
-import { CheckboxField, DateTimeField, SelectField, TextField } from '../../../components/forms/fields.tsx';
+import { CheckboxField, DateTimeField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
-import { emptyProduct, ProductFields } from './product-fields.tsx';
-import { formatNumberInput } from '../../../components/forms/format-input.ts';
+import { ProductFields } from './product-fields.tsx';
+import { formatNumberInput, formatPriceInput } from '../../../components/forms/format-input.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import type { DecimalSeparator } from '../../../components/forms/parse-input.ts';
+import { PickerField } from '../../../components/forms/picker-field.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { Swatch } from '../../../components/swatch.tsx';
+import { openDialog } from '../../../store/ui-store.ts';
 import { buildWeighCommand } from './weigh-command.ts';
 
-/** Preselects `filament` if given. */
-export function AddSpool({ filament }: Readonly<{ filament?: string | undefined }>) {
-  const { t } = useTranslator();
+type AddSpoolProps = Readonly<{
+  /** The shop's filament to preselect. */
+  filament?: string | undefined;
+  /** What a job lacks. The colour is a name or `#rrggbb`. */
+  material?: string | undefined;
+  colour?: string | null | undefined;
+  /** What the previous spool of a delivery has in common with this one. */
+  kept?: Values | undefined;
+}>;
+
+const KEPT = ['maker', 'material', 'totalMg', 'priceCents', 'location', 'another'];
+
+/** Adds spools of one of the shop's filaments, or of a new one. */
+export function AddSpool({ filament = '', material, colour, kept }: AddSpoolProps) {
+  const translator = useTranslator();
+  const { t } = translator;
   const { spoolCreate, decimal } = useSchemas();
-  const hasFilaments = useReplica(({ tables }) => tables.filaments.size > 0);
   const defaults = {
-    of: hasFilaments ? 'listed' : 'new',
-    filament: filament ?? '',
-    ...emptyProduct,
     ...spoolDefaults(decimal, null),
-    totalMg: '1000',
+    ...usualSpool(filament, decimal),
+    filament,
+    maker: '',
+    material: material ?? 'PLA',
+    colour: formatMaterial(translator, { colour }),
+    hex: colour && isHex(colour) ? colour : '',
+    count: '1',
     remainingMg: '',
     id: '',
     location: '',
-    count: '1',
+    another: '',
+    ...kept,
   };
   return (
     <CommandForm
@@ -38,66 +62,107 @@ export function AddSpool({ filament }: Readonly<{ filament?: string | undefined 
       schema={spoolCreate}
       defaults={defaults}
       command={(body) => ({ type: 'spool.create', ...body })}
+      onSaved={(_, values) => {
+        const same = Object.entries(values).filter(([name]) => KEPT.includes(name));
+        if (values.another === 'yes') openDialog({ form: 'spool.create', kept: Object.fromEntries(same) });
+      }}
     >
       <FilamentFields />
-      <TextField name="totalMg" label={t('forms.fields.totalMg')} width={3} numeric />
-      <TextField
-        name="remainingMg"
-        label={t('forms.fields.remainingMg')}
-        width={3}
-        numeric
-        placeholder={t('forms.full')}
-      />
-      <TextField name="id" label={t('forms.fields.id')} width={3} hint={t('forms.emptyNumbered')} />
-      <TextField name="note" label={t('forms.fields.note')} width={3} />
-      <MoreFields names={['count', 'location', 'lot', 'emptyReelMg', 'openedAt', 'driedAt']}>
-        <TextField name="count" label={t('forms.fields.count')} width={3} numeric />
+      <TextField name="count" label={t('forms.fields.count')} width={2} numeric />
+      <TextField name="totalMg" label={t('forms.fields.totalMg')} width={2} numeric />
+      <TextField name="priceCents" label={t('forms.fields.price')} width={2} numeric />
+      <MoreFields
+        names={['remainingMg', 'location', 'id', 'note', 'lot', 'emptyReelMg', 'openedAt', 'driedAt']}
+      >
+        <TextField
+          name="remainingMg"
+          label={t('forms.fields.remainingMg')}
+          width={3}
+          numeric
+          placeholder={t('forms.full')}
+        />
         <TextField
           name="location"
           label={t('forms.fields.location')}
           width={3}
           placeholder={t('forms.spool.shelfExample')}
         />
-        <TextField name="lot" label={t('forms.fields.lot')} width={3} />
-        <TextField
-          name="emptyReelMg"
-          label={t('forms.fields.emptyReelMg')}
-          width={3}
-          numeric
-          placeholder={t('forms.asFilament')}
-        />
-        <DateTimeField name="openedAt" label={t('forms.fields.opened')} width={3} />
-        <DateTimeField name="driedAt" label={t('forms.fields.dried')} width={3} />
+        <SpoolDetails />
+        <TextField name="id" label={t('forms.fields.id')} placeholder={t('forms.numbered')} />
       </MoreFields>
+      <CheckboxField name="another" label={t('forms.spool.another')} />
     </CommandForm>
   );
 }
 
+/** The weight and price of a filament's next spool: those of its latest, or else its own. */
+function usualSpool(id: string, decimal: DecimalSeparator) {
+  const { spools, filaments } = useReplica.getState().tables;
+  const [latest] = [...spools.values()]
+    .filter(({ filament }) => filament === id)
+    .sort((a, b) => b.createdAt - a.createdAt);
+  const cents = latest?.priceCents ?? filaments.get(id)?.priceCents ?? null;
+  return {
+    totalMg: formatNumberInput(latest?.totalMg ?? filaments.get(id)?.netMg ?? 1_000_000, decimal, 1_000),
+    priceCents: cents === null ? '' : formatPriceInput(cents, decimal),
+  };
+}
+
 function FilamentFields() {
   const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const { setValue } = useFormContext<Values>();
   const filaments = useTable('filaments');
-  const of = useWatch<Record<string, string>>({ name: 'of' });
-  const chosen = useWatch<Record<string, string>>({ name: 'filament' });
+  const isNew = useWatch<Values>({ name: 'filament' }) === '';
+  const describe = (value: string) => {
+    const filament = filaments.get(value);
+    if (!filament) return { value, title: t('forms.spool.new'), icon: <Plus size={16} /> };
+    const { hex, colour, moreHexes } = filament;
+    return {
+      value,
+      title: productName(filament),
+      icon: <Swatch hex={hex} colour={colour} more={moreHexes} />,
+    };
+  };
+  const pick = (id: string) => {
+    for (const [name, value] of Object.entries(usualSpool(id, decimal)))
+      setValue(name, value, { shouldDirty: true });
+  };
   return (
     <>
-      <SelectField name="of" label={t('forms.fields.filamentIs')} width={6}>
-        <option value="listed">{t('forms.spool.listed')}</option>
-        <option value="new">{t('forms.spool.new')}</option>
-      </SelectField>
-      {of === 'new' ? (
-        <ProductFields />
-      ) : (
-        <SelectField name="filament" label={t('forms.fields.filament')}>
-          <option value="">{t('forms.choose.filament')}</option>
-          {filamentsInOrder(filaments)
-            .filter((option) => !option.retired || option.id === chosen)
-            .map((option) => (
-              <option key={option.id} value={option.id}>
-                {productName(option)} ({option.id})
-              </option>
-            ))}
-        </SelectField>
+      {filaments.size > 0 && (
+        <PickerField
+          name="filament"
+          label={t('forms.fields.filament')}
+          values={() => [
+            '',
+            ...filamentsInOrder(filaments).flatMap(({ id, retired }) => (retired ? [] : id)),
+          ]}
+          describe={describe}
+          onPick={pick}
+        />
       )}
+      {isNew && <ProductFields />}
+    </>
+  );
+}
+
+/** The fields that most spools leave empty. */
+function SpoolDetails() {
+  const { t } = useTranslator();
+  return (
+    <>
+      <TextField name="note" label={t('forms.fields.note')} />
+      <TextField name="lot" label={t('forms.fields.lot')} width={3} />
+      <TextField
+        name="emptyReelMg"
+        label={t('forms.fields.emptyReelMg')}
+        width={3}
+        numeric
+        placeholder={t('forms.asFilament')}
+      />
+      <DateTimeField name="openedAt" label={t('forms.fields.opened')} width={3} />
+      <DateTimeField name="driedAt" label={t('forms.fields.dried')} width={3} />
     </>
   );
 }
@@ -190,26 +255,13 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
       defaults={spoolDefaults(decimal, spool)}
       command={(body, changed) => ({ type: 'spool.edit', id: spool.id, ...pickChanged(body, changed) })}
     >
-      <TextField name="note" label={t('forms.fields.note')} />
-      <TextField name="lot" label={t('forms.fields.lot')} width={3} />
+      <SpoolDetails />
       <TextField
-        name="emptyReelMg"
-        label={t('forms.fields.emptyReelMg')}
+        name="priceCents"
+        label={t('forms.fields.price')}
         width={3}
         numeric
         placeholder={t('forms.asFilament')}
-      />
-      <DateTimeField
-        name="openedAt"
-        label={t('forms.fields.opened')}
-        width={3}
-        hint={t('forms.spool.openedHint')}
-      />
-      <DateTimeField
-        name="driedAt"
-        label={t('forms.fields.dried')}
-        width={3}
-        hint={t('forms.spool.driedHint')}
       />
     </CommandForm>
   );

@@ -1,4 +1,4 @@
-import { CircleAlert, type LucideIcon, TriangleAlert } from 'lucide-react';
+import { CircleAlert, TriangleAlert } from 'lucide-react';
 import { createContext, use, useId, useMemo } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { z } from 'zod';
@@ -9,7 +9,6 @@ import type { Variant } from '#shared/domain/jobs/variants.ts';
 import { isSubstitute } from '#shared/domain/prints/substitutes.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { Id } from '#shared/domain/text.ts';
-import { DialogButton } from '../../../components/dialog-button.tsx';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { CheckboxField, SelectField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
@@ -17,6 +16,8 @@ import { toolField } from '../../../components/forms/schemas/material-list.ts';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
+import { closeDialog, type OpenDialog, reopenAfterwards } from '../../../store/ui-store.ts';
+import { Fixes } from '../../today/cure.tsx';
 import { useNextJobs } from '../../dispatch/plan-store.ts';
 import { JobThumbnail } from '../../files/thumbnail.tsx';
 import { useQueueShop } from '../queue-store.ts';
@@ -106,21 +107,9 @@ function PlanFields({ job }: Readonly<{ job: Job }>) {
       {plan && job.part !== null && <PlateSummary variant={plan.requirements.variant} />}
       {plan && plan.supplies.length > 1 && <SupplyField plan={plan} />}
       <div role="status" className="reasons-overruled">
-        <ReasonList title={t('forms.job.start.final')} icon={CircleAlert} reasons={blockers} blocking />
-        <ReasonList
-          title={t('forms.job.start.overruled')}
-          icon={TriangleAlert}
-          reasons={warnings}
-          blocking={false}
-        />
+        <ReasonList job={job.id} printer={printer} reasons={blockers} blocking />
+        <ReasonList job={job.id} printer={printer} reasons={warnings} blocking={false} />
       </div>
-      {blockers.some(({ code }) => code === 'model') && (
-        <p>
-          <DialogButton needs="printer.edit" dialog={{ form: 'printer.edit', id: printer, expanded: true }}>
-            {t('forms.job.start.editPrinter')}
-          </DialogButton>
-        </p>
-      )}
       {blockers.length === 0 && isSubstitute(job, warnings) && (
         <>
           <p className="material-note hint">{t('jobs.substitute.toStock')}</p>
@@ -192,17 +181,25 @@ function SupplyField({ plan: { supplies, slots } }: Readonly<{ plan: StartPlan }
   );
 }
 
+/** A fix may lead to another screen, or to a dialog after which the person still wants to start. */
+function leaveFor(clicked: EventTarget, start: OpenDialog): void {
+  if (clicked instanceof HTMLAnchorElement) closeDialog();
+  else reopenAfterwards(start);
+}
+
 type ReasonListProps = Readonly<{
-  title: string;
-  icon: LucideIcon;
+  job: string;
+  printer: string;
   reasons: readonly Blocker[];
   blocking: boolean;
 }>;
 
-function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
+function ReasonList({ job, printer, reasons, blocking }: ReasonListProps) {
   const translator = useTranslator();
   const { t } = translator;
   if (reasons.length === 0) return null;
+  const title = t(blocking ? 'forms.job.start.final' : 'forms.job.start.overruled');
+  const Icon = blocking ? CircleAlert : TriangleAlert;
   const fixes = new Map(reasons.map((one) => [formatBlocker(translator, one), formatFix(translator, one)]));
   return (
     <section className="overruled" data-final={blocking} aria-label={title}>
@@ -217,6 +214,13 @@ function ReasonList({ title, icon: Icon, reasons, blocking }: ReasonListProps) {
           </li>
         ))}
       </ul>
+      <div
+        className="button-row"
+        role="presentation"
+        onClick={({ target }) => leaveFor(target, { form: 'job.start', id: job, printer })}
+      >
+        <Fixes blockers={reasons} job={job} printer={printer} except={['start', 'clearPlate']} />
+      </div>
     </section>
   );
 }

@@ -9,8 +9,6 @@ import { findPart } from '#shared/domain/parts/plates.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { Allowed } from '../../../components/allowed.tsx';
-import { DialogButton } from '../../../components/dialog-button.tsx';
 import { EmptyState } from '../../../components/empty-state.tsx';
 import { Fact } from '../../../components/fact.tsx';
 import { FileName } from '../../../components/file-name.tsx';
@@ -22,11 +20,9 @@ import { routeHref } from '../../../shell/route.ts';
 import { useClients } from '../../../store/clients.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
-import { openDialog } from '../../../store/ui-store.ts';
 import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
 import { partHref, useLibrary } from '../../files/parts.ts';
 import { PartThumbnail } from '../../files/thumbnail.tsx';
-import { PickFilesButton } from '../../files/uploads/file-picker.tsx';
 import { PastPrint } from '../../history/past-print.tsx';
 import { PrintList } from '../../history/print-list.tsx';
 import { endedPrints } from '../../history/selectors.ts';
@@ -34,7 +30,8 @@ import { OwnerFact } from '../../orders/job-owner.tsx';
 import { useSubmitter } from '../approval.tsx';
 import { FinishedJobActions } from '../archive/archive-section.tsx';
 import { JobActions } from '../job-actions.tsx';
-import { AnyColourButton, ColourNote } from '../job-colour.tsx';
+import { ColourNote } from '../job-colour.tsx';
+import { JobFixes } from '../job-fixes.tsx';
 import { JobMaterials, JobWeight } from '../job-row.tsx';
 import { JobFinish, JobLateness } from '../job-times.tsx';
 import { partsOf } from '../list-selectors.ts';
@@ -72,7 +69,7 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
                 <FileName file={job.name} />
               </h1>
             </div>
-            {current ? <JobActions job={job} /> : <FinishedJobActions job={job} />}
+            {current ? <JobActions job={job} isOnPage /> : <FinishedJobActions job={job} />}
           </header>
           <InlineNotice scope={`job:${id}`} />
           <Overview job={job} />
@@ -192,35 +189,7 @@ function Waits({ job }: JobProps) {
         {joinFacts(text, detail)}
       </p>
       <p>{notes.filter(Boolean).join(' ')}</p>
-      {blockers.length > 0 && (
-        <div className="button-row">
-          {blockers.some(({ code }) => code === 'shortfall' || code === 'noSpool' || code === 'grams') && (
-            <>
-              <DialogButton needs="spool.create" dialog={{ form: 'spool.create' }}>
-                {t('jobs.empty.addSpool')}
-              </DialogButton>
-              <AnyColourButton job={job} />
-            </>
-          )}
-          {job.part !== null && blockers.some(({ code }) => code === 'model') && (
-            <PickFilesButton target={{ part: job.part }} />
-          )}
-          {obstacle?.code === 'blocked' && obstacle.printer !== null && (
-            <a className="button" href={routeHref('printers', obstacle.printer)}>
-              {t('jobs.page.openPrinter', { printer: obstacle.printer })}
-            </a>
-          )}
-          <Allowed needs="job.edit">
-            <button
-              type="button"
-              className="button"
-              onClick={() => openDialog({ form: 'job.edit', id: job.id })}
-            >
-              {t('jobs.edit')}
-            </button>
-          </Allowed>
-        </div>
-      )}
+      <JobFixes job={job} />
     </div>
   );
 }

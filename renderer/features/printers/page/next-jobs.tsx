@@ -18,6 +18,7 @@ import { JobSummary } from '../../jobs/job-summary.tsx';
 import { jobsFor, nextOn, startLabel, type StartOption } from '../../jobs/queue-selectors.ts';
 import { useQueueShop } from '../../jobs/queue-store.ts';
 import { startOrReview } from '../../jobs/start-job.tsx';
+import { Fixes } from '../../today/cure.tsx';
 import { JobByline } from '../running-job.tsx';
 import { useDelay, useNextJob } from '../use-condition.ts';
 
@@ -119,6 +120,7 @@ function First({ printer, start, job, isNext }: FirstProps) {
             >
               {startLabel(translator, start)}
             </BusyButton>
+            <Fixes blockers={start.blockers} job={job.id} printer={printer} except={['start']} most={1} />
           </div>
         </Allowed>
       )}
