@@ -19,7 +19,6 @@ import {
 } from '../../store/ui-store.ts';
 import { closeForm } from '../../store/drafts/close-form.ts';
 import { formatOutcome } from '../../store/commands/format-outcome.ts';
-import { REFUSED } from './fields.tsx';
 import { DraftPrompt } from './draft-prompt.tsx';
 import { useDraftForm } from './use-draft-form.ts';
 import { refusedField, unwrapBatchRefusal } from './refused-field.ts';
@@ -118,8 +117,7 @@ export function CommandForm<Body>(props: CommandFormProps<Body>) {
     const shown = Object.keys(getValues()).filter((name) => element.current?.elements.namedItem(name));
     const field = refusedField(refusal, new Set(shown));
     if (field === null) setMessage(formatRefusal(translator, refusal));
-    else
-      setError(field, { type: REFUSED, message: formatRefusal(translator, refusal) }, { shouldFocus: true });
+    else setError(field, { message: formatRefusal(translator, refusal) }, { shouldFocus: true });
   };
 
   const send = async (attempt: UnconfirmedCommand) => {

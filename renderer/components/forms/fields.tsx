@@ -2,16 +2,12 @@ import { Clock } from 'lucide-react';
 import { type ChangeEvent, type ComponentProps, type ReactNode, useId, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useController, useFormContext, useWatch } from 'react-hook-form';
-import type { Translator } from '#shared/i18n/translator.ts';
 import { systemTimeZone } from '#shared/i18n/zoned-time.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useShopTimeZone } from '../../store/replica/time-zone.ts';
 import { formatIssue } from './format-issue.ts';
 import { useConcurrentEditHint } from './concurrent-edits.ts';
 import type { FormFieldError } from './resolver.ts';
-
-/** Error type whose message is a full sentence. Other errors without an issue are appended to the label. */
-export const REFUSED = 'refused';
 
 export type FieldProps = Readonly<{
   name: string;
@@ -24,9 +20,14 @@ export type FieldProps = Readonly<{
 type ControlProps = Readonly<{ id: string; 'aria-invalid': boolean; 'aria-describedby': string | undefined }>;
 
 /** The field's error in words, if it has one. */
-export function useFieldError(name: string, label: string): string | undefined {
-  const { formState } = useFormContext<Record<string, string>>();
-  return formatFieldError(useTranslator(), formState.errors[name], label, name);
+export function useFieldError(name: string, isChoice = false): string | undefined {
+  const translator = useTranslator();
+  const error: FormFieldError | undefined = useFormContext<Record<string, string>>().formState.errors[name];
+  if (!error?.issue) return error?.message;
+  const text = formatIssue(translator, error.issue, name);
+  return isChoice && text === translator.t('forms.issues.empty')
+    ? translator.t('forms.issues.unchosen')
+    : text;
 }
 
 export function Field({
@@ -37,7 +38,7 @@ export function Field({
   children,
 }: FieldProps & { children: (control: ControlProps) => ReactNode }) {
   const id = useId();
-  const errorText = useFieldError(name, label);
+  const errorText = useFieldError(name);
   const concurrentEdit = useConcurrentEditHint(name);
   const helpText = concurrentEdit ?? hint;
   const hasDescription = errorText !== undefined || helpText !== undefined;
@@ -56,18 +57,6 @@ export function Field({
       )}
     </div>
   );
-}
-
-function formatFieldError(
-  translator: Translator,
-  error: FormFieldError | undefined,
-  label: string,
-  name: string,
-): string | undefined {
-  if (!error) return undefined;
-  if (error.issue) return formatIssue(translator, error.issue, label, name);
-  if (error.message === undefined) return translator.t('forms.issues.invalid', { field: label });
-  return error.type === REFUSED ? error.message : `${label} ${error.message}.`;
 }
 
 type TextInputProps = ComponentProps<'input'> & Readonly<{ control: ControlProps; name: string }>;
@@ -203,7 +192,7 @@ type ChoiceFieldProps = Pick<SelectFieldProps, 'name' | 'label' | 'onPick'> &
 /** A few choices, each one tap away. */
 export function ChoiceField({ name, label, choices, onPick }: ChoiceFieldProps) {
   const { register } = useFormContext<Record<string, string>>();
-  const error = useFieldError(name, label);
+  const error = useFieldError(name, true);
   const errorId = useId();
   const onChange = (event: ChangeEvent<HTMLInputElement>) => onPick?.(event.target.value);
   return (

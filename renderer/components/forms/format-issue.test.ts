@@ -59,41 +59,36 @@ function* issuesOf(language: 'en' | 'de') {
 }
 
 describe('formatIssue', () => {
-  it("matches the contract's message in English", () => {
-    let compared = 0;
-    for (const { issue, name } of issuesOf('en')) {
-      if (issue.code === 'custom' && issue.message === 'Invalid input') continue;
-      compared += 1;
-      // The API writes 10000, the UI 10,000.
-      expect(formatIssue(ENGLISH, issue, 'It', name).replace(/(\d),(?=\d{3})/g, '$1')).toBe(
-        `It ${issue.message}.`,
-      );
-    }
-    expect(compared).toBeGreaterThan(500);
+  const messagesIn = (language: 'en' | 'de') =>
+    new Set(
+      [...issuesOf(language)].map(({ issue, name }) =>
+        formatIssue(language === 'en' ? ENGLISH : GERMAN, issue, name),
+      ),
+    );
+
+  it('says what to do about every bad input', () => {
+    const messages = messagesIn('en');
+    expect(messages.size).toBeGreaterThan(25);
+    for (const message of messages)
+      expect(message).toMatch(/\b(Enter|Fill|Check the|Choose|Type|Shorten|List|Use) /);
   });
 
-  it('gives a specific, fully translated message in German', () => {
-    const messages = new Set<string>();
-    for (const { issue, name } of issuesOf('de')) messages.add(formatIssue(GERMAN, issue, 'Feld', name));
-    expect(messages.size).toBeGreaterThan(30);
-    for (const message of messages) {
-      expect(message).toMatch(/^Feld.+\.$/);
-      expect(message).not.toMatch(
-        /\b(must|be|not|at (most|least)|number|than|is|write|the)\b|ist ungültig|forms\./,
-      );
-    }
+  it('gives limits in the unit that is typed', () => {
+    const limits = ['Enter 5 mm or less.', 'Enter 100 kg or less.', 'Enter more than 0.'];
+    expect([...messagesIn('en')]).toEqual(expect.arrayContaining(limits));
   });
 
-  it('formats numbers for the locale', () => {
-    const messages = [...issuesOf('de')].map(({ issue, name }) => formatIssue(GERMAN, issue, 'Feld', name));
-    expect(messages).toContain('Feld muss eine Zahl wie 120 oder 12,5 sein.');
-    expect(messages).toContain('Feld ist mehrdeutig: 1000 oder 1,0 eingeben.');
-    expect(messages).toContain('Feld: höchstens 10.000 mm.');
+  it('is fully translated, with numbers for the locale', () => {
+    const messages = [...messagesIn('de')];
+    expect(messages.join()).not.toMatch(/Enter|forms\./);
+    expect(messages).toContain('Eine Zahl wie 12,5 eingeben.');
+    expect(messages).toContain('Ist 1000 oder 1,0 gemeint? Bitte eines davon eingeben.');
+    expect(messages).toContain('Höchstens 10.000 eingeben.');
   });
 
   it('falls back to a generic message for an unknown reason', () => {
     const issue: z.core.$ZodIssue = { code: 'custom', path: [], message: 'odd', params: { reason: 'odd' } };
-    expect(formatIssue(ENGLISH, issue, 'It', 'note')).toBe('It is not valid.');
+    expect(formatIssue(ENGLISH, issue, 'note')).toBe('Check what you entered here.');
   });
 });
 

@@ -3,7 +3,6 @@
  * clients, so this uses the issue's code and bounds, and the unit implied by the field name.
  */
 import { z } from 'zod';
-import { MAX_MG } from '#shared/domain/quantities.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { MIN_PASSWORD_LENGTH } from '#shared/contract/access.ts';
 
@@ -15,6 +14,8 @@ const Params = z.discriminatedUnion('reason', [
   z.object({
     reason: z.enum([
       'empty',
+      'noItems',
+      'noParts',
       'exists',
       'duration',
       'moment',
@@ -34,59 +35,30 @@ const Params = z.discriminatedUnion('reason', [
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),
 ]);
 
-const COUNT_FIELDS = { copies: 'copies', count: 'spools', slots: 'slots' } as const;
-const LIST_FIELDS = {
-  tags: 'tags',
-  nozzlesUm: 'nozzles',
-  materials: 'materials',
-  moreHexes: 'colours',
-} as const;
-
-/** Infers a field's unit from its name. */
-function unitOf(name: string) {
-  if (isKey(COUNT_FIELDS, name)) return COUNT_FIELDS[name];
-  if (name === 'densityMgPerCm3') return 'density';
-  if (name === 'estimateSeconds') return 'seconds';
-  if (/watts$/i.test(name)) return 'watts';
-  if (name.endsWith('Mm')) return 'mm';
-  if (name.endsWith('Um')) return 'um';
-  return name.endsWith('C') ? 'celsius' : 'any';
-}
-
-const isKey = <T extends object>(table: T, key: string): key is Extract<keyof T, string> =>
-  Object.hasOwn(table, key);
-const isWeight = (name: string) => name.endsWith('Mg') || /used\d+$/.test(name);
-const isTimestamp = (name: string) => name.endsWith('At');
-
-/**
- * @param field the field's label, which starts the sentence
- * @param name the field's name in the form
- */
-export function formatIssue(translator: Translator, issue: Issue, field: string, name: string): string {
+/** Says what to do about an issue. It is shown at its field, so it does not name it. */
+export function formatIssue(translator: Translator, issue: Issue, name: string): string {
   const { t } = translator;
   switch (issue.code) {
     case 'custom':
-      return formatCustomIssue(translator, issue.params, field);
+      return formatCustomIssue(translator, issue.params);
     case 'too_small':
-      return formatTooSmall(translator, issue, field, name);
+      return formatLimit(translator, 'least', issue.origin, Number(issue.minimum), name);
     case 'too_big':
-      return formatTooBig(translator, issue, field, name);
+      return formatLimit(translator, 'most', issue.origin, Number(issue.maximum), name);
     case 'invalid_format':
-      return t('forms.issues.colour', { field });
-    case 'invalid_type': {
-      const unit = unitOf(name);
-      const isCounted = unit !== 'um' && unit !== 'density' && unit !== 'seconds';
-      return isCounted ? t(`forms.issues.whole.${unit}`, { field }) : t('forms.issues.invalid', { field });
-    }
+      return t('forms.issues.colour');
+    case 'invalid_type':
+      return t(issue.expected === 'int' ? 'forms.issues.whole' : 'forms.issues.invalid');
     default:
-      return t('forms.issues.invalid', { field });
+      return t('forms.issues.invalid');
   }
 }
 
-function formatCustomIssue({ t, number, money }: Translator, params: unknown, field: string): string {
+function formatCustomIssue({ t, number, money }: Translator, params: unknown): string {
   const { data } = Params.safeParse(params);
-  if (data === undefined) return t('forms.issues.invalid', { field });
-  if (data.reason === 'password') return t('forms.issues.password', { least: MIN_PASSWORD_LENGTH });
+  if (data === undefined) return t('forms.issues.invalid');
+  if (data.reason === 'password') return t('forms.issues.least.string', { limit: MIN_PASSWORD_LENGTH });
+  if (data.reason === 'illFormed') return t('forms.issues.controls');
   if (data.reason === 'twoWays') {
     const [whole = '', decimals = ''] = data.typed.split(/[.,]/);
     const asDecimal = Number(`${whole}.${decimals}`);
@@ -94,50 +66,48 @@ function formatCustomIssue({ t, number, money }: Translator, params: unknown, fi
     const small = Number.isInteger(asDecimal)
       ? number(asDecimal + 0.5).replace(/5$/, '0')
       : number(asDecimal);
-    return t('forms.issues.ambiguous', { field, thousands: whole + decimals, decimals: small });
+    return t('forms.issues.ambiguous', { thousands: whole + decimals, decimals: small });
   }
-  if (data.reason !== 'number' && data.reason !== 'numbers')
-    return t(`forms.issues.${data.reason}`, { field });
+  if (data.reason !== 'number' && data.reason !== 'numbers') return t(`forms.issues.${data.reason}`);
   if (data.reason === 'numbers') {
     const example = [number(0.4), number(0.6)].join(number(0.5).includes(',') ? '; ' : ', ');
-    return t('forms.issues.number.several', { field, example });
+    return t('forms.issues.numbers', { example });
   }
-  if (data.example === 'grams') return t('forms.issues.number.grams', { field, example: number(12.5) });
-  const example = { millimetres: number(0.4), density: number(1.24), money: money(2_490), whole: '3' }[
-    data.example
-  ];
-  return t('forms.issues.number.one', { field, example });
+  const examples = {
+    grams: number(12.5),
+    millimetres: number(0.4),
+    density: number(1.24),
+    money: money(2_490),
+    whole: '3',
+  };
+  return t('forms.issues.number', { example: examples[data.example] });
 }
 
-function formatTooSmall(
-  { t, number }: Translator,
-  { origin, minimum }: z.core.$ZodIssueTooSmall,
-  field: string,
+function formatLimit(
+  translator: Translator,
+  side: 'least' | 'most',
+  origin: string,
+  limit: number,
   name: string,
 ): string {
-  if (origin === 'string' && minimum > 1)
-    return t('forms.issues.tooShort', { field, least: number(Number(minimum)) });
-  if (origin === 'string') return t('forms.issues.empty', { field });
-  if (isTimestamp(name)) return t('forms.issues.tooEarly', { field });
-  if (name === 'priority') return t('forms.issues.priority', { field });
-  if (isWeight(name) || name.includes('Cents'))
-    return t(Number(minimum) > 0 ? 'forms.issues.notPositive' : 'forms.issues.negative', { field });
-  return t(`forms.issues.least.${unitOf(name)}`, { field, least: number(Number(minimum)) });
+  const { t, number } = translator;
+  const isLeast = side === 'least';
+  if (origin === 'string' || origin === 'array') {
+    if (isLeast && limit === 1) return t('forms.issues.empty');
+    return t(isLeast ? 'forms.issues.least.string' : `forms.issues.most.${origin}`, { limit: number(limit) });
+  }
+  if (name.endsWith('At')) return t('forms.issues.year');
+  const typed = asTyped(translator, name, limit);
+  // The least that can be stored, such as a milligram, would mean nothing to anyone.
+  if (isLeast && limit === 1 && typed !== undefined) return t('forms.issues.positive');
+  return t(`forms.issues.${side}.number`, { limit: typed ?? number(limit) });
 }
 
-function formatTooBig(
-  { t, number }: Translator,
-  { origin, maximum }: z.core.$ZodIssueTooBig,
-  field: string,
-  name: string,
-): string {
-  const most = number(Number(maximum));
-  if (origin === 'string') return t('forms.issues.tooLong', { field, most });
-  if (origin === 'array')
-    return t(`forms.issues.tooMany.${isKey(LIST_FIELDS, name) ? LIST_FIELDS[name] : 'any'}`, { field, most });
-  if (isTimestamp(name)) return t('forms.issues.tooLate', { field });
-  if (name === 'priority') return t('forms.issues.priority', { field });
-  if (name.includes('Cents')) return t('forms.issues.priceTooHigh', { field });
-  if (isWeight(name)) return t('forms.issues.tooHeavy', { field, most: number(MAX_MG / 1_000_000) });
-  return t(`forms.issues.most.${unitOf(name)}`, { field, most });
+/** A stored value in the unit that its field is typed in. Undefined if the two are the same. */
+function asTyped(translator: Translator, name: string, value: number): string | undefined {
+  if (/(Mg|used\d+)$/.test(name)) return translator.roundedWeight(value);
+  if (name.endsWith('Um')) return translator.millimetres(value);
+  if (name.includes('Cents')) return translator.money(value);
+  if (name === 'densityMgPerCm3') return translator.number(value / 1_000);
+  return name === 'estimateSeconds' ? translator.printTime(value * 1_000) : undefined;
 }

@@ -14,7 +14,7 @@ const german = grams(mg, ',');
 /** Returns the first issue in English, or `accepted`. */
 function errorFor(schema: z.ZodType, typed: unknown): string {
   const [issue] = schema.safeParse(typed).error?.issues ?? [];
-  return issue ? formatIssue(ENGLISH, issue, 'It', 'weightMg') : 'accepted';
+  return issue ? formatIssue(ENGLISH, issue, 'weightMg') : 'accepted';
 }
 
 describe('grams', () => {
@@ -46,7 +46,7 @@ describe('grams', () => {
     '1 2',
     '.5',
   ])('rejects %s', (typed) => {
-    expect(errorFor(amount, typed)).toBe('It must be a number like 120 or 12.5.');
+    expect(errorFor(amount, typed)).toBe('Enter a number like 12.5.');
   });
 
   it.each([
@@ -54,8 +54,8 @@ describe('grams', () => {
     ['1,000', '1.000'],
     [' 999,125 ', '999.125'],
   ])('rejects as ambiguous %s in English and %s in German', (english, other) => {
-    expect(errorFor(amount, english)).toMatch(/^It is ambiguous: enter \d+ or \d+\.\d+\.$/);
-    expect(errorFor(german, other)).toContain('is ambiguous');
+    expect(errorFor(amount, english)).toMatch(/^Do you mean \d+ or \d+\.\d+\?/);
+    expect(errorFor(german, other)).toContain('Do you mean');
     // With the locale's own decimal separator there is no ambiguity.
     expect(amount.parse(other)).toBe(german.parse(english));
   });
@@ -67,19 +67,19 @@ describe('grams', () => {
       expect(schema.parse('1.25')).toBe(1_250);
       expect(schema.parse('1,25')).toBe(1_250);
       expect(schema.parse('1000')).toBe(1_000_000);
-      expect(errorFor(schema, '1.000.000')).toMatch(/must be a number/);
+      expect(errorFor(schema, '1.000.000')).toMatch(/Enter a number/);
     }
   });
 
   it('reports arbitrarily large values as too large', () => {
-    expect(errorFor(amount, '100000.001')).toBe('It must be at most 100 kg.');
-    expect(errorFor(amount, '999999999999999')).toBe('It must be at most 100 kg.');
-    expect(errorFor(amount, '9'.repeat(400))).toBe('It must be at most 100 kg.');
+    expect(errorFor(amount, '100000.001')).toBe('Enter 100 kg or less.');
+    expect(errorFor(amount, '999999999999999')).toBe('Enter 100 kg or less.');
+    expect(errorFor(amount, '9'.repeat(400))).toBe('Enter 100 kg or less.');
   });
 
   it('reports blank input as empty', () => {
-    expect(errorFor(amount, '')).toBe('It must not be empty.');
-    expect(errorFor(amount, '   ')).toBe('It must not be empty.');
+    expect(errorFor(amount, '')).toBe('Fill this in.');
+    expect(errorFor(amount, '   ')).toBe('Fill this in.');
   });
 
   it('round-trips any formatted amount', () => {
@@ -111,10 +111,10 @@ describe('optionalId', () => {
 
   it("trims the id and applies the contract's rules", () => {
     expect(optionalId.parse(' MK4S-1 ')).toBe('MK4S-1');
-    expect(errorFor(optionalId, 'x'.repeat(65))).toBe('It must be at most 64 characters.');
-    expect(errorFor(optionalId, '__proto__')).toBe('It is a reserved word.');
-    expect(errorFor(optionalId, 'a\u0000b')).toBe('It must not contain control characters.');
-    expect(errorFor(optionalId, '\ud800')).toBe('It must be well-formed Unicode.');
+    expect(errorFor(optionalId, 'x'.repeat(65))).toBe('Shorten this to 64 characters.');
+    expect(errorFor(optionalId, '__proto__')).toBe('It uses this word itself.');
+    expect(errorFor(optionalId, 'a\u0000b')).toBe('Type this again: it has hidden characters.');
+    expect(errorFor(optionalId, '\ud800')).toBe('Type this again: it has hidden characters.');
   });
 });
 
@@ -139,9 +139,7 @@ describe('amounts', () => {
   });
 
   it('shows an example for invalid input', () => {
-    expect(errorFor(amounts(schema, MILLIMETRES, '.'), '0.4 and 0.6')).toBe(
-      'It must be numbers like 0.4, 0.6.',
-    );
+    expect(errorFor(amounts(schema, MILLIMETRES, '.'), '0.4 and 0.6')).toBe('Enter numbers like 0.4, 0.6.');
   });
 });
 
@@ -149,7 +147,7 @@ it('blankAsNull parses blank input as null', () => {
   const known = blankAsNull(z.string().max(2).nullable());
   expect(known.parse(' ')).toBeNull();
   expect(known.parse(' ab ')).toBe('ab');
-  expect(errorFor(known, 'abc')).toBe('It must be at most 2 characters.');
+  expect(errorFor(known, 'abc')).toBe('Shorten this to 2 characters.');
 });
 
 it('list round-trips items that contain commas', () => {

@@ -90,7 +90,7 @@ export function PickerField(props: PickerProps) {
 /** The list itself, for a dialog that is about this choice. The highlighted row is the choice, and Enter submits it. */
 export function PickerList(props: PickerProps) {
   const { chosen, choose, register } = useChoice(props);
-  const error = useFieldError(props.name, props.label);
+  const error = useFieldError(props.name, true);
   const errorId = useId();
   return (
     <div className="field picker-inline">

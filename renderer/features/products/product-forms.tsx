@@ -33,7 +33,7 @@ import { NamedSwatch } from '../orders/line-name.tsx';
 
 function useProductSchema() {
   const { decimal } = useSchemas();
-  const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, PartsPerProduct).transform(
+  const parts = linesSchema(decimal, useLibrary(), MAX_PRODUCT_PARTS, 'noParts', PartsPerProduct).transform(
     ({ lines }) => ({ parts: lines.map(newLine).map(({ priceCents: _, ...part }) => part) }),
   );
   return formSchema(productFields, decimal).and(parts);

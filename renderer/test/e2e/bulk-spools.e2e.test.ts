@@ -219,12 +219,12 @@ describe('bulk actions', () => {
     await expectText(dialog, first, '1 of 2');
     await page.keyboard.type('abc');
     await page.keyboard.press('Enter');
-    await expectText(dialog.getByRole('alert'), 'must be a number like 120');
+    await expectText(dialog.getByRole('alert'), 'Enter a number like 12.5');
     const field = dialog.getByRole('textbox', { name: 'Remaining (g)' });
     expect(await field.inputValue()).toBe('abc');
     await field.fill('1,000');
     await page.keyboard.press('Enter');
-    await expectText(dialog.getByRole('alert'), 'is ambiguous');
+    await expectText(dialog.getByRole('alert'), 'Do you mean');
     await field.fill('412,5');
     await page.keyboard.press('Enter');
     await expectText(dialog, second, '2 of 2', `${first}: 412.5 g left.`);

@@ -155,7 +155,7 @@ describe('form input', () => {
     await fill(dialog, { Due: '' });
     await fieldOf(dialog, 'Due').pressSequentially('0101');
     await submitButton(dialog).click();
-    await expectFieldError(dialog, 'Due', /is incomplete/);
+    await expectFieldError(dialog, 'Due', /Enter a day/);
   });
 
   it("takes due dates in the shop's time zone, with or without a time", async () => {

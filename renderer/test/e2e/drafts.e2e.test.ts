@@ -153,7 +153,7 @@ const INPUTS: Fields = {
 
 type Form = Readonly<{
   open: (page: Page) => Promise<Locator>;
-  title: string;
+  title: string | RegExp;
   /** The workstation to open the form on, if it matters. */
   at?: number;
   /** Values that make the submission fail, by a shop refusal if possible. */
@@ -260,19 +260,19 @@ const FORMS: {
     title: 'Edit printer MK4S-1',
     open: (page) => openByMenu(printerOf(page, 'MK4S-1'), 'MK4S-1', 'Edit', 'Edit printer MK4S-1'),
     refused: { maker: '' },
-    expectedError: /must not be empty/,
+    expectedError: /Fill this in/,
   },
   'file.edit': {
     title: 'Edit file',
     open: async (page) => openByMenu(await fileRow(page), 'spacer', 'Edit file', 'Edit file'),
     refused: { name: '' },
-    expectedError: /must not be empty/,
+    expectedError: /Fill this in/,
   },
   'part.edit': {
     title: 'Rename',
     open: async (page) => openByMenu(await fileRow(page), 'spacer', 'Rename', 'Rename'),
     refused: { name: '' },
-    expectedError: /must not be empty/,
+    expectedError: /Fill this in/,
   },
   'order.create': {
     title: 'New order',
@@ -284,14 +284,14 @@ const FORMS: {
       'linen1-priceCents': '2.5',
       'linen1-material': 'PETG',
     },
-    expectedError: /already exists/,
+    expectedError: /already in use/,
   },
   'order.edit': {
     title: 'Edit order O-1',
     open: async (page) =>
       openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
     refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
-    expectedError: /at least/,
+    expectedError: /or more/,
   },
   'product.create': {
     title: 'New product',
@@ -302,13 +302,13 @@ const FORMS: {
       'linen1-colour': 'Teal',
       'linen1-material': 'PETG',
     },
-    expectedError: /at least/,
+    expectedError: /or more/,
   },
   'product.edit': {
     title: 'Edit Spacer',
     open: async (page) => openByMenu(await productRow(page), 'Spacer', 'Edit', 'Edit Spacer'),
     refused: { ...PRODUCT_INPUTS, 'line0-quantity': '0', 'line0-colour': 'Teal', 'line0-material': 'PETG' },
-    expectedError: /at least/,
+    expectedError: /or more/,
   },
   'part.count': {
     title: 'Count stock of spacer',
@@ -318,38 +318,38 @@ const FORMS: {
       return openByButton(page, 'Count…', 'Count stock of spacer');
     },
     refused: { 'PT-0001/': '2', 'PT-0001/PLA': '3', colour: 'Teal', stock: '-1' },
-    expectedError: /at least 0/,
+    expectedError: /Enter 0 or more/,
   },
   'product.count': {
     title: 'Count stock of Spacer',
     open: async (page) =>
       openByButton(await productRow(page), 'Count stock of Spacer', 'Count stock of Spacer'),
     refused: { 'PT-0001/PLA': '-1' },
-    expectedError: /at least 0/,
+    expectedError: /Enter 0 or more/,
   },
   'files.move': {
     title: 'Move 1 file',
     open: async (page) => openByButton(await selectedFile(page), 'Move to folder…', 'Move 1 file'),
     refused: { folder: 'x'.repeat(90) },
-    expectedError: /at most/,
+    expectedError: /Shorten this/,
   },
   'files.tag': {
     title: 'Tag 1 file',
     open: async (page) => openByButton(await selectedFile(page), 'Tag…', 'Tag 1 file'),
     refused: { addTags: 'x'.repeat(90) },
-    expectedError: /at most/,
+    expectedError: /Shorten this/,
   },
   'file.queue': {
     title: 'Queue spacer.gcode',
     open: async (page) => openByButton(await fileRow(page), 'Add to queue', 'Queue spacer.gcode'),
     refused: { 'plate1-tool0-material': 'x'.repeat(90) },
-    expectedError: /at most/,
+    expectedError: /Shorten this/,
   },
   'cost.settings': {
     open: async (page) => openByButton(await screen(page, 'Reports'), 'Cost settings', 'Cost settings'),
     title: 'Cost settings',
     refused: { currency: 'USD', hourlyRateCents: '-1' },
-    expectedError: /negative/,
+    expectedError: /or more/,
   },
   'dispatch.settings': {
     open: async (page) => {
@@ -358,32 +358,32 @@ const FORMS: {
     },
     title: 'Auto-start settings',
     refused: { failureLimit: '101' },
-    expectedError: /Failure limit .*100/,
+    expectedError: /Enter 100 or less/,
   },
   'task.create': {
     title: 'Add maintenance task for XL-1',
     open: async (page) => openByButton(await maintenance(page), 'Add task', 'Add maintenance task for XL-1'),
     refused: { note: 'x'.repeat(501) },
-    expectedError: /at most 500/,
+    expectedError: /Shorten this to 500/,
   },
   'task.edit': {
     title: 'Edit maintenance task',
     open: async (page) => openByMenu(await maintenance(page), 'Oil', 'Edit', 'Edit maintenance task'),
     refused: { note: 'x'.repeat(501) },
-    expectedError: /at most 500/,
+    expectedError: /Shorten this to 500/,
   },
   'task.complete': {
     title: 'Oil on XL-1',
     open: async (page) => openByButton(await maintenance(page), 'Mark as done: Oil', 'Oil on XL-1'),
     refused: { note: 'x'.repeat(501) },
-    expectedError: /at most 500/,
+    expectedError: /Shorten this to 500/,
   },
   'filament.edit': {
-    title: 'Edit filament F-1',
+    title: /^Edit filament /,
     open: async (page) =>
-      openByMenu(filamentOf(await screen(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
+      openByMenu(filamentOf(await screen(page, 'Filament'), 'F-1'), 'F-1', 'Edit', /^Edit filament /),
     refused: { hex: 'teal' },
-    expectedError: /must be a colour/,
+    expectedError: /Enter a colour/,
   },
   'spool.create': {
     title: 'Add spool',
@@ -392,28 +392,28 @@ const FORMS: {
     expectedError: duplicateId,
   },
   'spool.edit': {
-    title: 'Edit spool S-2',
-    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Edit', 'Edit spool S-2'),
+    title: /^Edit spool /,
+    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Edit', /^Edit spool /),
     refused: { emptyReelMg: '1,000' },
-    expectedError: /is ambiguous: enter 1000 or 1\.0/,
+    expectedError: /Do you mean 1000 or 1\.0/,
   },
   'spool.weigh': {
-    title: 'Weigh spool S-2',
-    open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', 'Weigh spool S-2'),
+    title: /^Weigh spool /,
+    open: async (page) => openByButton(await spoolRow(page, 'S-2'), 'Weigh', /^Weigh spool /),
     refused: { grossMg: '100' },
-    expectedError: /S-2 weighs 187\.5 g when empty/,
+    expectedError: / weighs 187\.5 g when empty/,
   },
   'spool.move': {
-    title: 'Move spool S-2',
-    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Move…', 'Move spool S-2'),
+    title: /^Move spool /,
+    open: async (page) => openByMenu(await spoolRow(page, 'S-2'), 'S-2', 'Move…', /^Move spool /),
     refused: { location: 'x'.repeat(81) },
-    expectedError: /at most 80 characters/,
+    expectedError: /Shorten this to 80/,
   },
   'job.repeat': {
     title: 'Print again',
     open: async (page) => openByMenu(await job(page, 'J-2'), 'b.gcode', 'Print again', 'Print again'),
     refused: { copies: '0' },
-    expectedError: /at least 1/,
+    expectedError: /Enter 1 or more/,
   },
   'job.create': {
     title: 'New job',
@@ -445,19 +445,19 @@ const FORMS: {
     open: (page) =>
       openByMenu(printerOf(page, 'XL-1'), 'XL-1', 'Finish with details…', 'Finish a.gcode on XL-1'),
     refused: { usedMg: '-1' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'print.fail': {
     title: 'Failed print on XL-1',
     open: (page) => openByButton(printerOf(page, 'XL-1'), 'Failed…', 'Failed print on XL-1'),
     refused: { usedMg: '-1' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'printer.changeSpool': {
     title: 'Spool for XL-1',
     open: async (page) => openByMenu(await job(page, 'J-1'), 'a.gcode', 'Change spool…', 'Spool for XL-1'),
     refused: { usedMg: '-1' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'job.reject': {
     title: 'Reject parts of c.gcode',
@@ -476,7 +476,7 @@ const FORMS: {
       return dialog;
     },
     refused: { row0_usedMg: '-1', row0_spool: 'S-2', duration: '1:05', outcome: 'failed' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'job.decline': {
     title: 'Decline job d.gcode?',
@@ -488,25 +488,25 @@ const FORMS: {
     title: 'Cancel job a.gcode?',
     open: async (page) => openByMenu(await job(page, 'J-1'), 'a.gcode', 'Cancel job', 'Cancel job a.gcode?'),
     refused: { used0: 'much' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'spools.move': {
     title: 'Move 2 spools',
     open: (page) => withTwoSpools(page, 'Move to…', 'Move 2 spools'),
     refused: { location: 'x'.repeat(81) },
-    expectedError: /at most 80 characters/,
+    expectedError: /Shorten this to 80/,
   },
   'spools.edit': {
     title: 'Edit 2 spools',
     open: (page) => withTwoSpools(page, 'Edit…', 'Edit 2 spools'),
     refused: { lot: 'x'.repeat(81) },
-    expectedError: /at most 80 characters/,
+    expectedError: /Shorten this to 80/,
   },
   'spools.weigh': {
     title: 'Weigh spools',
     open: (page) => withTwoSpools(page, 'Weigh one by one…', 'Weigh spools'),
     refused: { weight: 'abc' },
-    expectedError: /must be a number like 120/,
+    expectedError: /Enter a number like 12.5/,
   },
   'shop.invite': {
     title: 'Add a workstation',
@@ -600,7 +600,7 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
 /** Waits for the dialog to show the given values, and returns it. */
 async function expectRestored(
   page: Page,
-  title: string,
+  title: string | RegExp,
   values: Readonly<Record<string, string>>,
 ): Promise<Locator> {
   const dialog = dialogOf(page, title);
@@ -710,7 +710,7 @@ describe.skipIf(isApp)('two tabs', () => {
     await expectText(reopened.locator('.unfinished'), /You have an unsaved draft/);
     expect((await readFields(reopened)).note).toBe('');
     await button(reopened, 'Restore draft').click();
-    const dialog = await expectRestored(other, 'Edit spool S-2', values);
+    const dialog = await expectRestored(other, /^Edit spool /, values);
 
     await button(dialog.locator('footer'), 'Close').click();
     await waitForDetached(dialog);

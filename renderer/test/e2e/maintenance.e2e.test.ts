@@ -51,7 +51,7 @@ it('logs a due task from Today, and adds a preset to every printer of a model', 
   const form = await openByButton(page, 'Add task', 'Add maintenance task for P1');
   await fill(form, { Task: 'oil' });
   await button(form, 'Add task').click();
-  await expectFieldError(form, 'Task', /already exists/);
+  await expectFieldError(form, 'Task', /already in use/);
   await fill(form, { Preset: 'nozzle', 'Add to': 'model' });
   await submit(form, 'Add task');
   expect(await get('tasks')).toMatchObject({

@@ -78,7 +78,7 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
   }
   await keyboard.press('Tab');
   await keyboard.press('Enter');
-  await expectFieldError(form, 'Material', 'must not be empty');
+  await expectFieldError(form, 'Material', 'Fill this in');
   await keyboard.insertText('PETG');
   await expectText(form.getByRole('region', { name: 'Estimate' }), 'Expected finish');
   await keyboard.press('Enter');

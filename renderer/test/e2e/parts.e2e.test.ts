@@ -105,6 +105,7 @@ it('takes the figures from the plate for the chosen material', async () => {
   await goTo(page, 'Jobs');
   const form = await openByButton(page.getByRole('main'), 'New job', 'New job');
   await fill(form, { Part: 'mixed' });
+  await form.getByText('More', { exact: true }).click();
   await expectText(form, 'are for the Creality K1C');
   await fill(form, { Material: 'PETG' });
   await expectText(form, 'are for the Original Prusa MK4S');

@@ -59,7 +59,7 @@ it('asks about a print, proposes its spool, and corrects, assigns and undoes it'
     'Assign to job': 'J',
   });
   await button(dialog, 'Accept').click();
-  await expectFieldError(dialog, 'Used (g) (2)', /must be a number/);
+  await expectFieldError(dialog, 'Used (g) (2)', /Enter a number/);
   await fill(dialog, { 'Used (g) (2)': '25' });
   await submit(dialog, 'Accept');
   await button(card, 'Check').waitFor({ state: 'detached' });

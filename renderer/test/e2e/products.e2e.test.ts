@@ -57,7 +57,7 @@ it('makes a product from dropped files by keyboard, and keeps its stock by colou
   await keyboard.press('Tab');
   await keyboard.type('2');
   await keyboard.press('Enter');
-  await expectFieldError(form, 'Material', /must not be empty/);
+  await expectFieldError(form, 'Material', /Fill this in/);
   await keyboard.type('PLA');
   await keyboard.press('Enter');
   await expectText(row, 'KIT', '12.50', '3 parts');

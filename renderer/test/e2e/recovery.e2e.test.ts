@@ -176,7 +176,7 @@ describe('a shop of one', () => {
     const save = await openByButton(office, 'Save a backup…', 'Save a backup');
     await fill(save, { Passphrase: 'short' });
     await button(save, 'Save backup').click();
-    await expectText(save, 'Passphrase must have at least 8 characters.');
+    await expectText(save, 'Use at least 8 characters.');
     await fill(save, { Passphrase: PASSPHRASE, 'Repeat passphrase': PASSPHRASE });
     if (inApp) await answerDialogs(office, file);
     const download = inApp ? null : office.waitForEvent('download');

@@ -41,37 +41,35 @@ const fixture = setupE2e([
 ]);
 
 /** A few cases of each kind. The schema unit tests cover the rules exhaustively. */
-const empty = ['', /must not be empty/] as const;
-const control = ['a\u0007b', /must not contain control characters/] as const;
-const bidiOverride = ['a\u202eb', /must not contain control characters/] as const;
-const tooLong = (limit: number) => ['x'.repeat(limit + 1), `must be at most ${limit} characters`] as const;
-const id = [['__proto__', /is a reserved word/], control, tooLong(64)] as const;
+const empty = ['', /Fill this in/] as const;
+const control = ['a\u0007b', /Type this again: it has hidden characters/] as const;
+const bidiOverride = ['a\u202eb', /Type this again: it has hidden characters/] as const;
+const tooLong = (limit: number) => ['x'.repeat(limit + 1), `Shorten this to ${limit} characters`] as const;
+const id = [['__proto__', /uses this word itself/], control, tooLong(64)] as const;
 const name = [empty, tooLong(80), bidiOverride] as const;
 const note = [tooLong(500), control] as const;
-const notANumber = ['-1', '1e308', 'NaN'].map(
-  (text) => [text, /must be a number like 120 or 12\.5/] as const,
-);
-const tooHeavy = ['9'.repeat(400), /must be at most 100 kg/] as const;
+const notANumber = ['-1', '1e308', 'NaN'].map((text) => [text, /Enter a number like 12.5/] as const);
+const tooHeavy = ['9'.repeat(400), /Enter 100 kg or less/] as const;
 const grams = [...notANumber, tooHeavy, empty] as const;
 const slots = [
-  ['', /must not be empty/],
-  ['none', /must be a number like 3/],
-  ['65', /must be at most 64 slots/],
+  ['', /Fill this in/],
+  ['none', /Enter a number like 3/],
+  ['65', /Enter 64 or less/],
 ] as const;
 const nozzles = [
-  ['0.4 and 0.6', /must be/],
-  ['0.4, 9', /must be at most 5000/],
+  ['0.4 and 0.6', /Enter numbers/],
+  ['0.4, 9', /Enter 5 mm or less/],
 ] as const;
 const copies = [
-  ['', /must not be empty/],
-  ['0', /must be at least 1 copy/],
-  ['1.5', /must be a whole number/],
+  ['', /Fill this in/],
+  ['0', /Enter 1 or more/],
+  ['1.5', /Enter a whole number/],
 ] as const;
-const material = [['', /Material must not be empty/]] as const;
+const material = [['', /Fill this in/]] as const;
 const measure = [
-  ['wide', /must be a number like 3/],
-  ['1.5', /must be a whole number/],
-  ['0', /must be at least 1 mm/],
+  ['wide', /Enter a number like 3/],
+  ['1.5', /Enter a whole number/],
+  ['0', /Enter 1 or more/],
 ] as const;
 const tags = [
   tooLong(40),
@@ -79,11 +77,11 @@ const tags = [
   [Array.from({ length: 21 }, (_, n) => `t${n}`).join(','), /at most 20 tags/],
 ] as const;
 const count = [
-  ['0', /must be at least 1 spool\./],
-  ['501', /must be at most 500 spools/],
+  ['0', /Enter 1 or more\./],
+  ['501', /Enter 500 or less/],
 ] as const;
-const ambiguous = ['1,000', /is ambiguous: enter 1000 or 1\.0/] as const;
-const colourValue = ['red', '#12345'].map((text) => [text, /must be a colour/] as const);
+const ambiguous = ['1,000', /Do you mean 1000 or 1\.0/] as const;
+const colourValue = ['red', '#12345'].map((text) => [text, /Enter a colour/] as const);
 
 type InvalidCases = readonly (readonly [value: string, reason: string | RegExp])[];
 type Form = Readonly<{
@@ -144,9 +142,9 @@ const FORMS: Readonly<Record<string, Form>> = {
       'Hex colour': colourValue,
       'Empty spool (g)': [...notANumber, tooHeavy, ambiguous],
       'Article number': [tooLong(80)],
-      'Price per spool': [['free', /must be a number like 24\.90/]],
-      'Bed (°C)': [['601', /must be at most 600 °C/]],
-      'Additional colours': [['#fff', /must be a colour like #1a2b3c/]],
+      'Price per spool': [['free', /Enter a number like 24\.90/]],
+      'Bed (°C)': [['601', /Enter 600 or less/]],
+      'Additional colours': [['#fff', /Enter a colour like #1a2b3c/]],
     },
   },
   'Add spool': {
@@ -203,7 +201,7 @@ const FORMS: Readonly<Record<string, Form>> = {
     good: { File: 'b.gcode', Printer: 'MK4S-1', Spool: 'S-1', 'Filament needed (g)': '10', ID: '', Note: '' },
     bad: {
       File: [empty, tooLong(1024), control],
-      'Filament needed (g)': [...grams, ['0', /must be more than 0/]],
+      'Filament needed (g)': [...grams, ['0', /Enter more than 0/]],
       ID: id,
       Note: note,
     },
@@ -224,8 +222,8 @@ const FORMS: Readonly<Record<string, Form>> = {
       Copies: copies,
       Customer: [tooLong(80), control],
       Tags: tags,
-      'Print time': [['1 hour', /must be hours and minutes like 2:30/]],
-      'Nozzle (mm)': [['0.4mm', /must be a number like 0\.4/]],
+      'Print time': [['1 hour', /Enter hours and minutes, like 2:30/]],
+      'Nozzle (mm)': [['0.4mm', /Enter a number like 0\.4/]],
       'Build plate': [tooLong(40)],
     },
   },

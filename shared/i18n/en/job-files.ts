@@ -3,7 +3,7 @@ export const jobFiles = {
   none: 'No file',
   deleted: 'Deleted file',
   part: 'Part',
-  ownPlates: 'Each printer uses its own plate. The figures here are for the {{name}}.',
+  ownPlates: 'Each printer uses its own plate. The weight and time here are for the {{name}}.',
   setByOrder: 'The order sets the quantity, material and colour. To change them, edit the order.',
   setByStock: 'The product sets the quantity, material and colour. To change them, edit the product.',
   noSuchModel: 'No printer matches. Clear this, or add it to a printer under “Also accepts files for”.',

@@ -134,7 +134,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     screen: 'jobs',
     async act({ press, field }) {
       await press('New job');
-      await pick(field('Spool'), 'S-0005');
+      await field('Material').fill('PLA');
     },
   },
   'job.edit': {

@@ -6,6 +6,7 @@ export const submitNewJob = async (driver: PageDriver, grams: string) => {
   const { press, field } = driver;
   await press('New job');
   await field('File').fill('tray.gcode');
+  await driver.page.locator('.more-fields summary').click();
   await field('Printer').selectOption('P1S-1');
   await pick(field('Spool'), grams === '250' ? 'S-0008' : 'S-0005');
   await field('Filament needed (g)').fill(grams);

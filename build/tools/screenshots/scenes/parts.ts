@@ -16,7 +16,6 @@ export const PARTS: readonly Scene[] = [
       await press('New job');
       await field('Part').click();
       await page.getByRole('option', { name: 'parts-box #2' }).click();
-      await field('Sliced for').fill('Bambu Lab H2S');
     },
   },
 ];

@@ -112,7 +112,7 @@ describe.each(Object.entries(formsOf('.')))('%s form', (type, entry) => {
         for (const issue of entry.schema.safeParse(values).error?.issues ?? []) {
           if (values.of === 'neither') return;
           expect(entry.fields).toContain(issue.path[0]);
-          expect(formatIssue(ENGLISH, issue, 'It', String(issue.path[0]))).toMatch(/^It (must|is|can) .+\.$/);
+          expect(formatIssue(ENGLISH, issue, String(issue.path[0]))).not.toBe('Check what you entered here.');
         }
       }),
       { numRuns: fuzzRuns(300) },
@@ -157,7 +157,7 @@ describe('unusual text', () => {
                 JSON.stringify(typed).toLowerCase().slice(1, -1),
               );
             for (const issue of fieldIssues)
-              expect(formatIssue(ENGLISH, issue, 'It', name)).toMatch(/^It (must|is) .+\.$/);
+              expect(formatIssue(ENGLISH, issue, name)).not.toBe('Check what you entered here.');
           }
       },
     );

@@ -97,9 +97,8 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     }
     const { data: mg, error } = spoolWeight.safeParse(weighing.weight);
     if (mg === undefined) {
-      const label = t(weighing.withReel ? 'filament.weighing.gross' : 'filament.weighing.net');
       const [issue] = error.issues;
-      setErrorMessage(issue ? formatIssue(translator, issue, label, 'remainingMg') : null);
+      setErrorMessage(issue ? formatIssue(translator, issue, 'remainingMg') : null);
       return;
     }
     const weight = weighing.withReel ? { grossMg: mg } : { remainingMg: mg };

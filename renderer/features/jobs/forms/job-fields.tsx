@@ -1,38 +1,78 @@
 import type { ReactNode } from 'react';
+import { useFormContext } from 'react-hook-form';
 import { PLATES } from '#shared/domain/machines/plates.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { priorityOptions, formatPriority } from '../../../lib/format-job.ts';
 import { DeadlineField, SelectField, SuggestField, TextField } from '../../../components/forms/fields.tsx';
 import { MoreFields } from '../../../components/forms/more-fields.tsx';
 import { CustomerField } from '../../orders/customer-field.tsx';
+import type { Values } from '../../../components/forms/resolver.ts';
+import { type FixedMaterials, RareMaterialFields, useRareMaterialFields } from './material-fields.tsx';
+import { ModelField, useFormPlate } from './part-fields.tsx';
+import { PartsField } from './parts-forms.tsx';
 import { PrinterOptions } from './record-options.tsx';
 
-const MORE_FIELDS = ['id', 'nozzleUm', 'plate', 'tags', 'widthMm', 'depthMm', 'heightMm'];
+const MORE_FIELDS = [
+  'printer',
+  'estimateSeconds',
+  'customer',
+  'priority',
+  'note',
+  'printerModel',
+  'nozzleUm',
+  'plate',
+  'tags',
+  'widthMm',
+  'depthMm',
+  'heightMm',
+  'id',
+];
 
-/**
- * Printer, schedule and customer, with the printer requirements collapsed.
- * @param priority the job's current priority
- * @param children further fields for the collapsed section
- */
-export function OrderFields({ priority, children }: Readonly<{ priority: number; children?: ReactNode }>) {
+type OrderFieldsProps = Readonly<{
+  /** The job's current priority. */
+  priority: number;
+  /** False for a job whose quantity is set elsewhere. */
+  hasQuantity?: boolean;
+  /** Further fields for the collapsed section. */
+  children?: ReactNode;
+}> &
+  FixedMaterials;
+
+/** The due date, and collapsed below it what most jobs leave as it is. */
+export function OrderFields({ priority, hasQuantity = true, fixed, children }: OrderFieldsProps) {
   const { t } = useTranslator();
+  const hasPrinter = Boolean(useFormContext<Values>().formState.defaultValues?.printer);
+  const isByHand = useFormPlate() === undefined;
+  const names = [...MORE_FIELDS, ...useRareMaterialFields(), ...(isByHand ? ['parts', 'partsPerPlate'] : [])];
+  const printer = (
+    <SelectField name="printer" label={t('forms.fields.printer')}>
+      <PrinterOptions none={t('forms.choose.anyThatFits')} />
+    </SelectField>
+  );
   return (
     <>
-      <SelectField name="printer" label={t('forms.fields.printer')} width={4}>
-        <PrinterOptions none={t('forms.choose.anyThatFits')} />
-      </SelectField>
-      <TextField
-        name="estimateSeconds"
-        label={t('forms.fields.estimate')}
-        width={2}
-        placeholder={t('forms.example', { example: '2:30' })}
-        numeric
-      />
-      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />
-      <PriorityField priority={priority} />
-      <CustomerField width={3} />
-      <TextField name="note" label={t('forms.fields.note')} width={3} />
-      <MoreFields names={MORE_FIELDS}>
+      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={3} />
+      {hasPrinter && printer}
+      <MoreFields names={names.filter((name) => name !== 'printer' || !hasPrinter)}>
+        <CustomerField width={4} />
+        <PriorityField priority={priority} />
+        <TextField name="note" label={t('forms.fields.note')} />
+        {!hasPrinter && printer}
+        <RareMaterialFields fixed={fixed} />
+        {isByHand && hasQuantity && (
+          <>
+            <PartsField />
+            <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={3} numeric />
+          </>
+        )}
+        <TextField
+          name="estimateSeconds"
+          label={t('forms.fields.estimate')}
+          width={3}
+          placeholder={t('forms.example', { example: '2:30' })}
+          numeric
+        />
+        <ModelField />
         <TextField
           name="nozzleUm"
           label={t('forms.fields.nozzle')}

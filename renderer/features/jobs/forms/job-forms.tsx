@@ -80,6 +80,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
   // Keep the form and its input if the job ends meanwhile; the shop refuses edits that no longer apply.
   const [wasOpen] = useState(isOpen(job.status));
   if (!wasOpen) return <EditEndedJob job={job} />;
+  const fixed = isOwned(job) ? job.materials : undefined;
   return (
     <CommandForm
       title={t('forms.job.edit', { job: id })}
@@ -101,7 +102,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       }}
     >
       <PartFields anyColour={job.anyColour} canChoose={job.part === null && !job.recordOnly} />
-      <MaterialFields fixed={isOwned(job) ? job.materials : undefined} />
+      <MaterialFields fixed={fixed} />
       {isOwned(job) ? (
         <p className="material-note hint">
           {t(job.order === null ? 'jobFiles.setByStock' : 'jobFiles.setByOrder')}
@@ -109,7 +110,7 @@ export function EditJob({ job }: Readonly<{ job: Job }>) {
       ) : (
         <QuantityFields job={id} />
       )}
-      <OrderFields priority={job.priority} />
+      <OrderFields priority={job.priority} hasQuantity={!isOwned(job)} fixed={fixed} />
     </CommandForm>
   );
 }

@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react';
-import { useRef } from 'react';
+import { Fragment, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
@@ -20,19 +20,21 @@ import { SpoolLabel } from '../../filament/spool-label.tsx';
 import { SpoolPicker } from '../../today/record-pickers.tsx';
 import { rankedIds } from '../../today/spool-ranking.ts';
 import { MaterialChips } from '../material-chips.tsx';
+import { useFormPlate } from './part-fields.tsx';
 
 const useValue = (name: string): string => useWatch<Partial<Values>>({ name }) ?? '';
 
-/**
- * The materials of one copy. A single material appears as plain fields, several as numbered groups.
- * @param fixed materials and colours that cannot be changed, so that only a spool of them can be chosen
- */
-export function MaterialFields({ fixed }: Readonly<{ fixed?: readonly JobMaterial[] | undefined }>) {
+/** `fixed` has materials and colours that cannot be changed, so that only a spool of them can be chosen. */
+export type FixedMaterials = Readonly<{ fixed?: readonly JobMaterial[] | undefined }>;
+
+/** The materials of one copy. A single material appears as plain fields, several as numbered groups. */
+export function MaterialFields({ fixed }: FixedMaterials) {
   const { t, number } = useTranslator();
   const { setValue, setFocus, getValues } = useFormContext<Values>();
   const tools = parseTools(useValue('tools'));
   const addButton = useRef<HTMLButtonElement>(null);
   const isList = tools.length > 1;
+  const plate = useFormPlate();
 
   // Renders at once, so that the focus can move to a new element.
   const update = (values: Values) =>
@@ -82,7 +84,7 @@ export function MaterialFields({ fixed }: Readonly<{ fixed?: readonly JobMateria
           </div>
         );
       })}
-      {!fixed && tools.length < MAX_TOOLS && (
+      {!fixed && tools.length < (plate?.filaments.length || MAX_TOOLS) && (
         <button ref={addButton} type="button" className="button quiet small" onClick={add}>
           <Plus size={14} />
           {t('materials.add')}
@@ -102,13 +104,7 @@ function MaterialRow({ tool, fixed }: Readonly<{ tool: number; fixed: JobMateria
   const colour = useValue(name('colour')).trim();
   const requiredColour = useValue(name('colourRequired')) === 'yes' && colour !== '' ? colour : null;
   const isMissing = spool === '' && material !== '' && !isStocked(filaments, material, requiredColour);
-  const spoolIds = () => {
-    const { tables } = useReplica.getState();
-    return rankedIds(tables, { material, colour }).filter((id) => {
-      const filament = filaments.get(tables.spools.get(id)?.filament ?? '');
-      return !fixed || (filament && filamentSuits(fixed, filament));
-    });
-  };
+  const isRare = useRareMaterialFields().includes(name('weightMg'));
   return (
     <>
       {spool !== '' ? (
@@ -136,14 +132,7 @@ function MaterialRow({ tool, fixed }: Readonly<{ tool: number; fixed: JobMateria
           />
         </>
       )}
-      <TextField name={name('weightMg')} label={t('forms.fields.needed')} width={3} numeric />
-      <SpoolPicker
-        name={name('spool')}
-        label={t('forms.fields.spool')}
-        width={3}
-        others={(value) => ({ value, title: value || t('forms.choose.anyThatFits') })}
-        values={() => ['', ...spoolIds()]}
-      />
+      {!isRare && <TextField name={name('weightMg')} label={t('forms.fields.needed')} width={3} numeric />}
       {!fixed && spool === '' && colour !== '' && (
         <CheckboxField name={name('colourRequired')} label={t('materials.colourRequired')} />
       )}
@@ -154,6 +143,51 @@ function MaterialRow({ tool, fixed }: Readonly<{ tool: number; fixed: JobMateria
       )}
     </>
   );
+}
+
+/** The names of the fields that few jobs need: the spools, and the weights that the file states. */
+export function useRareMaterialFields(): readonly string[] {
+  const stated = useFormPlate()?.filaments.filter(({ weightMg }) => weightMg !== null) ?? [];
+  return [
+    ...parseTools(useValue('tools')).map((tool) => toolField(tool, 'spool')),
+    ...stated.map(({ tool }) => toolField(tool, 'weightMg')),
+  ];
+}
+
+export function RareMaterialFields({ fixed }: FixedMaterials) {
+  const { t, number } = useTranslator();
+  const { getValues } = useFormContext<Values>();
+  const tools = parseTools(useValue('tools'));
+  const rare = useRareMaterialFields();
+  const spoolIds = (tool: number) => {
+    const { tables } = useReplica.getState();
+    const typed = (field: string) => getValues(toolField(tool, field)).trim();
+    const required = fixed?.find((entry) => entry.tool === tool);
+    return rankedIds(tables, { material: typed('material'), colour: typed('colour') }).filter((id) => {
+      const filament = tables.filaments.get(tables.spools.get(id)?.filament ?? '');
+      return !required || (filament && filamentSuits(required, filament));
+    });
+  };
+  return tools.map((tool) => {
+    const numbered = (label: string) =>
+      tools.length > 1 ? t('usage.fields.numbered', { label, number: number(tool + 1) }) : label;
+    const weight = toolField(tool, 'weightMg');
+    const hasWeight = rare.includes(weight);
+    return (
+      <Fragment key={tool}>
+        <SpoolPicker
+          name={toolField(tool, 'spool')}
+          label={numbered(t('forms.fields.spool'))}
+          width={hasWeight ? 3 : 6}
+          others={(value) => ({ value, title: value || t('forms.choose.anyThatFits') })}
+          values={() => ['', ...spoolIds(tool)]}
+        />
+        {hasWeight && (
+          <TextField name={weight} label={numbered(t('forms.fields.needed'))} width={3} numeric />
+        )}
+      </Fragment>
+    );
+  });
 }
 
 /** Live remaining weight of the selected spool. */

@@ -34,11 +34,10 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { decimal } = useSchemas();
-  const { setValue, getValues, clearErrors, formState } = useFormContext<Values>();
+  const { setValue, getValues, clearErrors } = useFormContext<Values>();
   const library = useLibrary();
   const part = useWatch<Values>({ name: 'part' });
   const plate = useFormPlate();
-  const hasSeveral = platesOf(library, findPart(library, part)).length > 1;
 
   const fill = (values: Values) => {
     for (const [name, value] of Object.entries(values)) setValue(name, value, { shouldDirty: true });
@@ -68,14 +67,12 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
   });
   useEffect(() => followPlate(), [part, plate?.fileId, plate?.plateIndex]);
 
-  const hasModel = plate ? !hasSeveral : Boolean(formState.defaultValues?.printerModel);
   return (
     <>
       {canChoose && library.files.size > 0 && (
         <PickerField
           name="part"
           label={t('jobFiles.part')}
-          width={plate && hasModel ? 3 : 6}
           values={() => ['', ...printableParts(library)]}
           describe={(value) =>
             value ? partOption(translator, library, value) : { value, title: t('jobFiles.none') }
@@ -87,17 +84,8 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
         <TextField
           name="file"
           label={t('forms.fields.file')}
-          width={hasModel ? 3 : 6}
           placeholder={t('forms.example', { example: 'bracket-v3.gcode' })}
         />
-      )}
-      {hasModel && <ModelField />}
-      {plate && hasSeveral && (
-        <p className="material-note hint">
-          {t('jobFiles.ownPlates', {
-            name: plate.file.printerModel ? translator.modelName(plate.file.printerModel) : plate.file.name,
-          })}
-        </p>
       )}
       {plate?.filaments
         .filter(({ weightMg }) => weightMg === null)
@@ -108,14 +96,25 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
   );
 }
 
-/** Shows a hint if no printer matches the model that the file was sliced for. */
-function ModelField() {
-  const { t } = useTranslator();
+/** The model that the file was sliced for, with a hint if no printer matches. A part with several plates has no one model. */
+export function ModelField() {
+  const { t, modelName } = useTranslator();
+  const library = useLibrary();
+  const plate = useFormPlate();
+  const part = useWatch<Values>({ name: 'part' });
   const model = useWatch<Values>({ name: 'printerModel' });
   const isUnmatched = useReplica(({ tables }) => {
     const printers = [...tables.printers.values()].filter(({ retired }) => !retired);
     return printers.length > 0 && !printers.some((printer) => fitsModel(model, printer));
   });
+  if (plate && platesOf(library, findPart(library, part)).length > 1) {
+    const { printerModel, name } = plate.file;
+    return (
+      <p className="material-note hint">
+        {t('jobFiles.ownPlates', { name: printerModel ? modelName(printerModel) : name })}
+      </p>
+    );
+  }
   return (
     <TextField
       name="printerModel"

@@ -26,32 +26,39 @@ export function QuantityFields({ job }: Readonly<{ job?: string }>) {
   const plate = useFormPlate();
   const [parts = '', typed] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
   const partsPerPlate = plate ? String(plate.quantity) : typed;
-  const width = plate ? 3 : 2;
   const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
   return (
     <>
       {parts.trim() === '' ? (
-        <TextField name="copies" label={t('forms.fields.copies')} width={width} numeric />
+        <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
       ) : (
-        <div className="field" data-width={width}>
+        <div className="field" data-width={3}>
           <label htmlFor={id}>{t('parts.plates')}</label>
           <output id={id}>{amount && number(requiredCopies({ ...amount, copies: 1 }, prints))}</output>
         </div>
       )}
-      {!plate && <TextField name="partsPerPlate" label={t('forms.fields.partsPerPlate')} width={2} numeric />}
-      <TextField
-        name="parts"
-        label={t('forms.fields.parts')}
-        width={width}
-        placeholder={t('parts.optional')}
-        numeric
-      />
       {plate && (
-        <div className="field">
-          <PlateQuantity plate={plate} />
-        </div>
+        <>
+          <PartsField />
+          <div className="field">
+            <PlateQuantity plate={plate} />
+          </div>
+        </>
       )}
     </>
+  );
+}
+
+export function PartsField() {
+  const { t } = useTranslator();
+  return (
+    <TextField
+      name="parts"
+      label={t('forms.fields.parts')}
+      width={3}
+      placeholder={t('parts.optional')}
+      numeric
+    />
   );
 }
 

@@ -42,13 +42,19 @@ function lineSchema(decimal: DecimalSeparator, quantity: typeof Parts, missing: 
 
 /**
  * Parses the lines of an order or a product.
+ * @param reason what to say if there is no line
  * @param quantity the rule for a line's quantity
  */
-export function linesSchema(decimal: DecimalSeparator, library: Library, maxLines: number, quantity = Parts) {
+export function linesSchema(
+  decimal: DecimalSeparator,
+  library: Library,
+  maxLines: number,
+  reason: 'noItems' | 'noParts',
+  quantity = Parts,
+) {
   return z.custom<Partial<Values>>().transform((values, context) => {
     const keys = lineKeys(values);
-    if (keys.length === 0)
-      context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason: 'empty' } });
+    if (keys.length === 0) context.addIssue({ code: 'custom', path: [ADD_FIELD], params: { reason } });
     for (const issue of z.array(z.string()).max(maxLines).safeParse(keys).error?.issues ?? [])
       context.addIssue({ ...issue, path: [ADD_FIELD] });
     const lines = keys.flatMap((key) => {
@@ -81,7 +87,7 @@ export function orderSchema(decimal: DecimalSeparator, shop: Library & Pick<Shop
       text === null || ![...shop.orders.values()].some((one) => one.externalId === text && one.id !== id),
     { params: { reason: 'exists' } },
   );
-  return fields.extend({ externalId }).and(linesSchema(decimal, shop, MAX_ORDER_LINES));
+  return fields.extend({ externalId }).and(linesSchema(decimal, shop, MAX_ORDER_LINES, 'noItems'));
 }
 
 type OrderBody = z.output<ReturnType<typeof orderSchema>>;
