@@ -1,5 +1,5 @@
 /** Formats field names and values for the activity log. */
-import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
+import { formatMadeOf, formatMaterial } from '#shared/contract/blocker-messages.ts';
 import type { LoggedTable } from '#shared/domain/activity/activity.ts';
 import type { JobMaterial, Product } from '#shared/domain/model.ts';
 import type { OrderLine } from '#shared/domain/orders/schema.ts';
@@ -11,7 +11,7 @@ import { forms } from '#shared/i18n/en/forms.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { formatMaterialNeed, formatPriority } from './format-job.ts';
-import { partName } from '../store/replica/names.ts';
+import { filamentName, filamentOn, jobName, partName } from '../store/replica/names.ts';
 import { shopTimeZone } from '../store/replica/time-zone.ts';
 
 /** Ordering and derived fields, which are of no interest to users. */
@@ -36,6 +36,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'ownColourRule',
     'askedColours',
     'stockKey',
+    'fileId',
   ]),
   prints: new Set([
     'id',
@@ -53,6 +54,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
     'attempt',
     'decision',
     'madeOf',
+    'fileId',
   ]),
 };
 
@@ -84,7 +86,10 @@ export function formatFieldValue(translator: Translator, field: string, value: u
   if (field === 'printer') return translator.printerName(value);
   if (field === 'part' || field === 'mergedInto') return partName(value);
   if (field === 'ejectSnippet') return t('ejection.lines', { count: value.split('\n').length });
-  if (field === 'fileId') return value.slice(0, 8);
+  if (field === 'spool') return filamentOn(value);
+  if (field === 'filament') return filamentName(value);
+  if (field === 'job') return jobName(value);
+  if (field === 'colour') return formatMaterial(translator, { colour: value });
   return STATE_FIELDS.has(field) && isState(value) ? t(`fields.states.${value}`) : value;
 }
 
@@ -122,7 +127,10 @@ function formatFigures({ t, grams }: Translator, figures: readonly Figure[]): st
   const texts = figures
     .filter((figure) => !isRemoved(figure))
     .map(({ spool, usedMg }) =>
-      t('usage.figure', { grams: grams(usedMg), spool: spool ?? t('usage.unknownSpool') }),
+      t('usage.figure', {
+        grams: grams(usedMg),
+        spool: spool === null ? t('usage.unknownSpool') : filamentOn(spool),
+      }),
     );
   return texts.join(' + ') || t('fields.nothing');
 }

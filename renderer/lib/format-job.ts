@@ -39,7 +39,7 @@ export function formatMaterialNeed(translator: Translator, need: Partial<JobMate
 
 /** Says which spools will run out and what follows them; empty if none will. */
 export function formatRunOut(
-  { t, grams, andList }: Translator,
+  { t, grams, andList, spoolName }: Translator,
   materials: readonly Pick<MappedMaterial, 'spool' | 'plannedMg' | 'next'>[],
 ): string {
   return materials
@@ -48,7 +48,7 @@ export function formatRunOut(
       t('materials.runsOut', {
         spool: spool ?? '',
         weight: grams(plannedMg),
-        next: andList(next.map((later) => later.spool)),
+        next: andList(next.map((later) => spoolName(later.spool))),
       }),
     )
     .join(' ');

@@ -141,7 +141,11 @@ export function formatBlocker(translator: Translator, blocker: Blocker): string 
         product: product(blocker),
       });
     case 'runsOut':
-      return t('blockers.runsOut', { spool: blocker.spool, left: grams(blocker.leftMg), next: blocker.next });
+      return t('blockers.runsOut', {
+        spool: blocker.spool,
+        left: grams(blocker.leftMg),
+        next: translator.spoolName(blocker.next),
+      });
     default:
       return t(`blockers.${blocker.code}`);
   }

@@ -15,7 +15,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notFound: ({ t }, { kind, id }) => t('refusals.notFound', { no: t(`kinds.no.${kind}`), id }),
   retired: ({ t }, { kind, id }) => t('refusals.retired', { the: t(`kinds.the.${kind}`), id }),
   notRetired: ({ t }, { kind, id }) => t('refusals.notRetired', { the: t(`kinds.the.${kind}`), id }),
-  duplicateProduct: ({ t }, { id }) => t('refusals.duplicateProduct', { id }),
+  duplicateProduct: ({ t, filamentName }, { id }) => t('refusals.duplicateProduct', { id: filamentName(id) }),
   inUse: ({ t }, { kind, id, by }) => t(`refusals.inUse.${by}`, { the: t(`kinds.the.${kind}`), id }),
   insufficientFilament: (translator, { spool, availableMg, requiredMg }) =>
     translator.t('refusals.insufficientFilament', {
@@ -163,7 +163,8 @@ export function formatRefusal(translator: Translator, refusal: Refusal): string 
   const { params } = refusal;
   if (!('kind' in params) || refusal.code === 'duplicateId') return format(translator, params);
   const { kind, id } = params;
-  const isNamed = kind === 'printer' || kind === 'job' || kind === 'print';
+  const isNamed =
+    kind === 'printer' || kind === 'job' || kind === 'print' || kind === 'spool' || kind === 'filament';
   return format(translator, isNamed ? { ...params, id: translator[`${kind}Name`](id) } : params);
 }
 

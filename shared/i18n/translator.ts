@@ -6,7 +6,9 @@ import { isolateRtl } from './bidi.ts';
 import type { ResolvedLocale } from './language.ts';
 
 /** What to call a record, given its id, or a printer model, given a slicer's id for it. */
-export type Names = Readonly<Record<`${'printer' | 'job' | 'print' | 'model'}Name`, (id: string) => string>>;
+export type Names = Readonly<
+  Record<`${'printer' | 'job' | 'print' | 'spool' | 'filament' | 'model'}Name`, (id: string) => string>
+>;
 
 export type Translator = ResolvedLocale &
   Formats &
@@ -18,7 +20,7 @@ export type Translator = ResolvedLocale &
     isolate: (name: string) => string;
   }>;
 
-const NAMED_PARAMS = ['printer', 'job', 'print'] as const;
+const NAMED_PARAMS = ['printer', 'job', 'print', 'spool'] as const;
 
 /** @param isolate prepares each interpolated value for embedding in a sentence */
 export function createTranslator({ language, locale }: ResolvedLocale, isolate = isolateRtl): Translator {
@@ -39,14 +41,16 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
     printerName: (id) => id,
     jobName: (id) => id,
     printName: (id) => id,
+    spoolName: (id) => id,
+    filamentName: (id) => id,
     modelName: (id) => id,
     ...createFormats(locale, catalogue.t, isolate),
   };
 }
 
 /**
- * Returns a translator that shows records by name, also where the `printer`, `job` or `print` parameter of a text is
- * an id.
+ * Returns a translator that shows records by name, also where the `printer`, `job`, `print` or `spool` parameter of a
+ * text is an id.
  * @param translator from `createTranslator`, which shows their ids
  */
 export function withNames(translator: Translator, names: Partial<Names>): Translator {

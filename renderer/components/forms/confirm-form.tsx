@@ -28,10 +28,10 @@ export function ConfirmForm({ title, description, submit, command }: ConfirmForm
 }
 
 export function RetireForm({ kind, id }: Readonly<{ kind: 'printer' | 'filament' | 'spool'; id: string }>) {
-  const { t } = useTranslator();
+  const { t, filamentName } = useTranslator();
   return (
     <ConfirmForm
-      title={t(`forms.${kind}.retire.title`, { id, printer: id })}
+      title={t(`forms.${kind}.retire.title`, { id: filamentName(id), printer: id, spool: id })}
       description={t(`forms.${kind}.retire.description`)}
       submit={t(`forms.${kind}.retire.submit`)}
       command={{ type: `${kind}.retire`, id }}

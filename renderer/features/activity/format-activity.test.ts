@@ -45,17 +45,17 @@ const shop: readonly CommandInput[] = [
 const CASES: readonly (readonly [CommandInput, string])[] = [
   ...shop.map((command, at): [CommandInput, string] => [
     command,
-    ['added filament F-1: Prusament PLA Red', 'added spool S-1', 'added printer P-1'][at]!,
+    ['added filament F-1', 'added spool S-1', 'added printer P-1'][at]!,
   ]),
   [
     { type: 'spool.create', filament: { id: 'F-1' }, totalMg: 1_000_000, remainingMg: 1_000_000, count: 3 },
-    'added 3 spools, S-0001 to S-0003',
+    'added 3 spools of S-0001',
   ],
   [
     { type: 'filament.edit', id: 'F-1', priceCents: 2_490, nozzleC: 215 },
-    'edited filament F-1: price none → 24.90, nozzle temperature none → 215 °C',
+    'edited filament F-1: price set to 24.90, nozzle temperature set to 215 °C',
   ],
-  [{ type: 'spool.edit', id: 'S-1', note: 'dry' }, 'edited spool S-1: note none → dry'],
+  [{ type: 'spool.edit', id: 'S-1', note: 'dry' }, 'edited spool S-1: note set to dry'],
   [{ type: 'spool.weigh', id: 'S-1', remainingMg: 398_000 }, 'weighed spool S-1: 412 g → 398 g'],
   [
     { type: 'spool.weigh', id: 'S-1', remainingMg: 397_500, note: 'dried' },
@@ -67,7 +67,7 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'spool.move', id: 'S-1', location: 'Shelf C' }, 'moved spool S-1 to Shelf C'],
   [
     { type: 'printer.edit', id: 'P-1', nozzlesUm: [400, 600], tags: ['a'] },
-    'edited printer P-1: nozzles none → 0.4, 0.6 mm, tags none → a',
+    'edited printer P-1: nozzles set to 0.4, 0.6 mm, tags set to a',
   ],
   [{ type: 'printer.maintain', id: 'P-1', on: true }, 'started maintenance on P-1'],
   [{ type: 'printer.maintain', id: 'P-1', on: false }, 'ended maintenance on P-1'],
@@ -79,7 +79,7 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
     { type: 'job.create', id: 'J-2', file: 'b.gcode', weightMg: 10_000, material: 'PLA' },
     'added job b.gcode',
   ],
-  [{ type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 }, 'edited job J-1: print time none → 2 h 05 min'],
+  [{ type: 'job.edit', id: 'J-1', estimateSeconds: 7_500 }, 'edited job J-1: print time set to 2 h 05 min'],
   [{ type: 'job.move', id: 'J-2', before: 'J-1' }, 'moved job J-2'],
   [{ type: 'job.hold', id: 'J-2', held: true }, 'put job J-2 on hold'],
   [{ type: 'job.hold', id: 'J-2', held: false }, 'resumed job J-2'],
@@ -92,12 +92,12 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'printer.clear', id: 'P-1' }, 'cleared the plate on P-1'],
   [{ type: 'job.start', id: 'J-1', printer: 'P-1', spool: 'S-1' }, 'started job J-1 on P-1 with S-1'],
   [{ type: 'job.finish', id: 'J-1' }, 'finished job J-1 on P-1: 10 g used'],
-  [{ type: 'activity.undo', id: '27' }, 'undid entry 27: job J-1: status Queued → Printing'],
-  [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status Printing → Queued'],
+  [{ type: 'activity.undo', id: '27' }, 'undid entry 27: job J-1: status changed from Queued to Printing'],
+  [{ type: 'activity.undo', id: '28' }, 'undid entry 28: job J-1: status changed from Printing to Queued'],
   [{ type: 'job.reject', id: 'J-1', reason: 'Warped' }, 'rejected 1 part of job J-1 (Warped)'],
   [{ type: 'job.cancel', id: 'J-1' }, 'cancelled job J-1'],
   [{ type: 'job.repeat', job: 'J-1' }, 'queued a.gcode again'],
-  [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note dry → none'],
+  [{ type: 'activity.undo', id: '6' }, 'undid entry 6: spool S-1: note removed'],
   [{ type: 'spool.retire', id: 'S-0003' }, 'retired spool S-0003'],
   [{ type: 'spool.restore', id: 'S-0003' }, 'restored spool S-0003'],
   [job('J-8', { approval: 'pending' }), 'added job J-8.gcode'],
@@ -107,7 +107,7 @@ const CASES: readonly (readonly [CommandInput, string])[] = [
   [{ type: 'task.create', id: 'M', printer: 'P-1', name: 'Oil' }, 'added maintenance task “Oil (P-1)”'],
   [
     { type: 'task.edit', id: 'M', everyDays: 7 },
-    'edited maintenance task “Oil (P-1)”: interval in days none → 7',
+    'edited maintenance task “Oil (P-1)”: interval in days set to 7',
   ],
   [{ type: 'task.complete', id: 'M', note: 'Dry' }, 'completed maintenance task “Oil (P-1)”: Dry'],
   [{ type: 'task.retire', id: 'M' }, 'removed maintenance task “Oil (P-1)”'],
@@ -127,8 +127,8 @@ describe('formatActivity', () => {
       { type: 'job.edit', id: 'J-1', materials: [pla, petg] },
     ]);
     expect(edits.map((edit) => formatAction(ENGLISH, edit))).toEqual([
-      'edited job J-1: filament needed 70 g → 80 g',
-      'edited job J-1: materials 80 g PLA → 80 g PLA + 20 g PETG Red (colour preferred)',
+      'edited job J-1: filament needed changed from 70 g to 80 g',
+      'edited job J-1: materials changed from 80 g PLA to 80 g PLA + 20 g PETG Red (colour preferred)',
     ]);
   });
 
@@ -174,7 +174,7 @@ describe('formatActivity', () => {
       'Ada accepted the figures of print P-0001',
       'Ada weighed spool S1: 900 g → 890 g (applied to print P-0001)',
       'Ada weighed spool S1: no change',
-      'Ada corrected print P-0001: filament 110 g from S1 → 110 g from S2, print time 1 h 00 min → 10 min',
+      'Ada corrected print P-0001: filament changed from 110 g from S1 to 110 g from S2, print time changed from 1 h 00 min to 10 min',
       'Ada assigned print P-0001 to job J',
       'Ada removed print P-0001 from job J',
     ]);
@@ -225,7 +225,7 @@ describe('formatActivity', () => {
     ).archive;
     expect(['1', '2', '3'].map((entry) => formatAction(ENGLISH, activity.get(entry)!))).toEqual([
       'added file lid.gcode',
-      'edited file lid.gcode: name lid.gcode → cap.gcode',
+      'edited file lid.gcode: name changed from lid.gcode to cap.gcode',
       'deleted file cap.gcode',
     ]);
   });
@@ -303,7 +303,9 @@ describe('formatActivity', () => {
       undoes: null,
       changes: [change],
     };
-    expect(formatActivity(ENGLISH, entry)).toBe('Ada changed job J-1: glow 1 → {"bright":true}');
+    expect(formatActivity(ENGLISH, entry)).toBe(
+      'Ada changed job J-1: glow changed from 1 to {"bright":true}',
+    );
   });
 
   it.each([
@@ -362,8 +364,8 @@ describe('formatActivity', () => {
     ]).slice(-5);
     const text = more.map((activity) => formatAction(ENGLISH, activity));
     expect(text[0]).toBe('started job J-1 on P-2 with S-1');
-    expect(text[1]).toBe('edited job J-1: priority High → Urgent');
-    expect(text[4]).toBe('undid entry 10: printer P-1: state idle → plate to clear');
+    expect(text[1]).toBe('edited job J-1: priority changed from High to Urgent');
+    expect(text[4]).toBe('undid entry 10: printer P-1: state changed from idle to plate to clear');
   });
 
   it('splits out printers without changing the sentence', () => {
@@ -397,14 +399,14 @@ describe('in German', () => {
     expect(text).toEqual(
       expect.arrayContaining([
         'Ada hat Filament F-1 hinzugefügt: Prusament PLA Red',
-        'Ada hat 3 Spulen hinzugefügt, S-0001 bis S-0003',
-        'Ada hat Filament F-1 bearbeitet: Preis nichts → 24,90, Düsentemperatur nichts → 215 °C',
+        'Ada hat 3 Spulen S-0001 hinzugefügt',
+        'Ada hat Filament F-1 bearbeitet: Preis auf 24,90 gesetzt, Düsentemperatur auf 215 °C gesetzt',
         'Ada hat Spule S-1 gewogen: 398 g → 397,5 g (dried)',
         'Ada hat Spule S-1 in P-1 eingelegt, Platz 1',
         'Ada hat P-1 wieder in Betrieb genommen',
         'Ada hat Auftrag J-2 fortgesetzt',
         'Ada hat Fehldruck von Auftrag J-1 auf P-1 verbucht: 5 g verbraucht',
-        'Ada hat Eintrag 6 rückgängig gemacht: Spule S-1: Notiz dry → nichts',
+        'Ada hat Eintrag 6 rückgängig gemacht: Spule S-1: Notiz entfernt',
       ]),
     );
   });
@@ -424,5 +426,5 @@ it('names the jobs and spools that the window knows', () => {
     activitiesFor(commands)
       .slice(-2)
       .map((one) => formatAction(ENGLISH, one)),
-  ).toEqual(['started job Bracket on P-1 with PLA Red', 'edited spool PLA Red (S-1): note none → dry']);
+  ).toEqual(['started job Bracket on P-1 with PLA Red', 'edited spool PLA Red: note set to dry']);
 });

@@ -1,4 +1,4 @@
-/** Formats an activity as a sentence: `Ada weighed spool S-0007: 412 g → 398 g`. */
+/** Formats an activity as a sentence: `Ada weighed spool PLA Red: 412 g → 398 g`. */
 import { isPrinterAction, type LoggedTable } from '#shared/domain/activity/activity.ts';
 import { runName } from '#shared/domain/prints/names.ts';
 import { ENTITIES } from '#shared/domain/entities.ts';
@@ -10,9 +10,8 @@ import type { Task } from '#shared/domain/maintenance/schema.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
 import { formatChanges, withDetail, formatFieldChanges, primaryChanges } from './format-changes.ts';
 import { formatOrderAction } from './format-order-activity.ts';
-import { jobName, partName, printName } from '../../store/replica/names.ts';
+import { filamentName, filamentOn, jobName, partName, printName } from '../../store/replica/names.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { filamentOn, spoolName } from './record-names.ts';
 import { formatFieldValue } from '../../lib/format-field.ts';
 import type { Actor } from '#shared/domain/results.ts';
 import type { PrinterAction } from '#shared/domain/printers/connection-schema.ts';
@@ -43,12 +42,12 @@ export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activit
   return workstation === '' ? t('activity.who.somebody') : t('activity.who.at', { workstation });
 }
 
-/** Addresses the actor, in languages that do so: `You weighed spool S-0007: …`. */
+/** Addresses the actor, in languages that do so: `You weighed spool PLA Red: …`. */
 export function formatOwnAction(translator: Translator, activity: Activity): string {
   return translator.t('activity.own', { phrase: formatAction(translator, activity) });
 }
 
-/** Describes the user's undo of an activity: `You undid “weighed spool S-0007: …”`. */
+/** Describes the user's undo of an activity: `You undid “weighed spool PLA Red: …”`. */
 export function formatOwnUndo(translator: Translator, original: Activity): string {
   return translator.t('activity.ownUndo', { phrase: formatAction(translator, original) });
 }
@@ -116,9 +115,10 @@ const after = (activity: Activity, table: LoggedTable, field: string) =>
   find(activity, table)?.after?.[field];
 const text = (value: unknown) => (typeof value === 'string' ? value : '');
 
-function nameOf({ translator, printer }: FormatContext, table: LoggedTable, id: string): string {
+function nameOf({ printer }: FormatContext, table: LoggedTable, id: string): string {
   if (table === 'printers') return printer(id);
-  if (table === 'spools') return spoolName(translator, id);
+  if (table === 'spools') return filamentOn(id);
+  if (table === 'filaments') return filamentName(id);
   if (table === 'prints') return printName(id);
   if (table === 'parts') return partName(id);
   return table === 'jobs' ? jobName(id) : id;
@@ -173,31 +173,16 @@ const edited =
   };
 
 const added =
-  (table: 'filaments' | 'printers', detail: (activity: Activity) => string = () => ''): ActionFormatter =>
-  (context, activity) => {
-    const id = named(context, activity, table);
-    return withDetail(
-      context.translator,
-      context.translator.t(`activity.phrases.added.${table}`, { id }),
-      detail(activity),
-    );
-  };
+  (table: 'filaments' | 'printers'): ActionFormatter =>
+  (context, activity) =>
+    context.translator.t(`activity.phrases.added.${table}`, { id: named(context, activity, table) });
 
-const productOf = (activity: Activity) =>
-  ['maker', 'material', 'colour']
-    .map((field) => text(after(activity, 'filaments', field)))
-    .filter((part) => part !== '')
-    .join(' ');
-
-const addedSpools: ActionFormatter = ({ translator: { t, number } }, activity) => {
-  const ids = activity.changes.flatMap(({ table, id, before }) =>
-    table === 'spools' && before === null ? [id] : [],
-  );
-  const first = ids[0] ?? '';
-  const last = ids.at(-1) ?? '';
-  return ids.length > 1
-    ? t('activity.phrases.addedSpools', { number: number(ids.length), first, last })
-    : t('activity.phrases.added.spools', { id: first });
+const addedSpools: ActionFormatter = ({ translator: { t, number } }, { changes }) => {
+  const spools = changes.filter(({ table, before }) => table === 'spools' && before === null);
+  const id = filamentOn(spools[0]?.id ?? '');
+  return spools.length > 1
+    ? t('activity.phrases.addedSpools', { number: number(spools.length), id })
+    : t('activity.phrases.added.spools', { id });
 };
 
 const importedFromFolder: ActionFormatter = ({ translator: { t, andList } }, { changes }) => {
@@ -212,7 +197,7 @@ const weighed: ActionFormatter = ({ translator }, activity) => {
   const [was = '', is = ''] = [change?.before, change?.after].map((side) =>
     formatFieldValue(translator, 'remainingMg', side?.remainingMg),
   );
-  const id = spoolName(translator, change?.id ?? '');
+  const id = filamentOn(change?.id ?? '');
   const message =
     change?.after?.remainingMg === undefined
       ? translator.t('usage.phrases.sameWeight', { id })
@@ -226,7 +211,7 @@ const backdated: ActionFormatter = ({ translator }, activity) => {
   const prints = activity.changes.filter(({ table, after }) => table === 'prints' && after?.usage);
   const [was = [], is = []] = [prints[0]?.before, prints[0]?.after].map((side) => spoolsOf(side?.usage));
   const id = is.find((spool, index) => spool !== was[index]) ?? idOf(activity, 'spools');
-  return translator.t('usage.phrases.backdated', { id: spoolName(translator, id), count: prints.length });
+  return translator.t('usage.phrases.backdated', { id: filamentOn(id), count: prints.length });
 };
 
 const corrected: ActionFormatter = ({ translator }, activity) => {
@@ -263,7 +248,7 @@ const moved: ActionFormatter = ({ translator, printer }, activity) => {
   const change = find(activity, 'spools');
   const was = change?.before ?? {};
   const is = change?.after ?? {};
-  const id = spoolName(translator, change?.id ?? '');
+  const id = filamentOn(change?.id ?? '');
   const slot = formatFieldValue(translator, 'slot', is.slot ?? was.slot);
   if (text(is.printer) !== '')
     return t('activity.phrases.loaded', { id, printer: printer(text(is.printer)), slot });
@@ -299,9 +284,7 @@ const started: ActionFormatter = ({ translator, printer }, activity) => {
       // Starting another copy of a running job changes no job field.
       id: jobName(idOf(activity, 'jobs') || text(after(activity, 'prints', 'job'))),
       printer: printer(text(after(activity, 'prints', 'printer'))),
-      spool: translator.andList(
-        spools.map((id) => filamentOn(translator, id) || translator.t('materials.unknownSpool')),
-      ),
+      spool: translator.andList(spools.map((id) => filamentOn(id) || translator.t('materials.unknownSpool'))),
     },
   );
 };
@@ -316,7 +299,7 @@ const changedSpool: ActionFormatter = ({ translator, printer }, activity) => {
   const is = text(current[position]);
   // The new spool takes the old one's slot unless it was already loaded.
   const into = activity.changes.find(({ table, id }) => table === 'spools' && id === is)?.after?.printer;
-  const spools = { was: spoolName(translator, was), is: spoolName(translator, is) };
+  const spools = { was: filamentOn(was), is: filamentOn(is) };
   return text(into) === ''
     ? t('activity.phrases.changedSpool', spools)
     : t('activity.phrases.changedSpoolOn', { ...spools, printer: printer(text(into)) });
@@ -330,7 +313,7 @@ const replacedSpool: ActionFormatter = (context, activity) => {
     return (after(activity, 'prints', 'materials') ? changedSpool : edited('spools'))(context, activity);
   if (old === undefined) return moved(context, { ...activity, changes: [loaded] });
   const printer = context.printer(text(loaded.after?.printer));
-  const [was = '', is = ''] = [old, loaded].map(({ id }) => spoolName(context.translator, id));
+  const [was = '', is = ''] = [old, loaded].map(({ id }) => filamentOn(id));
   return context.translator.t('activity.phrases.replacedSpool', { was, is, printer });
 };
 
@@ -411,11 +394,11 @@ function formatPrinterEvent(context: FormatContext, activity: Activity, action: 
   const key = control === 'set-light' || control === 'set-power' ? `${control.slice(4)}-${values}` : control;
   if (Object.hasOwn(en.controls.log, key))
     return t(`controls.log.${key as keyof typeof en.controls.log}`, { printer, values });
+  const formatNote =
+    action === 'printer.confirmSpool' ? filamentOn : action.startsWith('printer.run') ? runName : String;
   const message = t(`activity.phrases.connected.${action}`, {
     printer,
-    name:
-      (action.startsWith('printer.run') ? runName(activity.note) : activity.note) ||
-      t('activity.phrases.connected.unnamed'),
+    name: formatNote(activity.note) || t('activity.phrases.connected.unnamed'),
   });
   if (action === 'print.fail' || action === 'print.cancel')
     return withDetail(context.translator, message, activity.note);
@@ -433,7 +416,7 @@ const newJobOf = (activity: Activity) =>
 
 /** The actions whose text takes more than a phrase from `activityPhrases`. */
 const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
-  'filament.create': added('filaments', productOf),
+  'filament.create': added('filaments'),
   'filament.edit': edited('filaments'),
   'spool.create': addedSpools,
   'spool.edit': edited('spools'),
@@ -444,14 +427,14 @@ const FORMATTERS: Readonly<Record<string, ActionFormatter>> = {
   'spool.link': moved,
   'printer.changeSpool': replacedSpool,
   'printer.addSpool': addedSpools,
-  'spoolman.addFilament': added('filaments', productOf),
+  'spoolman.addFilament': added('filaments'),
   'spoolman.updateFilament': edited('filaments'),
   'spoolman.deleteFilament': (context, activity) =>
     fromCatalogue(context, { ...activity, action: 'filament.retire' }),
   'spoolman.addSpool': addedSpools,
   'spoolman.updateSpool': updatedByClient,
   'spoolman.use': ({ translator }, activity) =>
-    translator.t('activity.phrases.reportedUse', { id: spoolName(translator, idOf(activity, 'spools')) }),
+    translator.t('activity.phrases.reportedUse', { id: filamentOn(idOf(activity, 'spools')) }),
   'printer.create': added('printers'),
   'printer.edit': edited('printers'),
   'printer.identify': edited('printers'),

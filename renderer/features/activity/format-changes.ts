@@ -22,19 +22,19 @@ function redundantFields(
   return isSummarised || readsTheSame ? ['materials'] : SUMMARY_FIELDS;
 }
 
-/** Formats the user-visible fields of a change: `note none → for Ada`. */
+/** Formats the user-visible fields of a change: `note set to dry`. */
 export function formatFieldChanges(translator: Translator, change: ActivityChange): string {
   const { table, before, after } = change;
   const redundant = redundantFields(translator, change);
   return Object.keys(after ?? {})
     .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
-    .map((field) =>
-      translator.t('activity.change', {
-        field: fieldName(translator, field),
-        was: formatFieldValue(translator, field, before?.[field]),
-        is: formatFieldValue(translator, field, after?.[field]),
-      }),
-    )
+    .map((field) => {
+      const [was, is] = [before, after].map((side) => formatFieldValue(translator, field, side?.[field]));
+      const nothing = translator.t('fields.nothing');
+      const isSet = was === nothing || was === is || typeof after?.[field] === 'boolean';
+      const key = is === nothing ? 'cleared' : isSet ? 'set' : 'change';
+      return translator.t(`activity.${key}`, { field: fieldName(translator, field), was, is });
+    })
     .join(', ');
 }
 

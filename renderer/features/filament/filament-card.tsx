@@ -95,7 +95,6 @@ const FilamentHeader = memo(function FilamentHeader({
           {maker !== '' && `${maker} `}
           <span className="material">{material}</span>{' '}
           {diameterUm !== USUAL_DIAMETER_UM && `${millimetres(diameterUm)} `}
-          <span className="id">{id}</span>
         </p>
       </div>
       <SavingIndicator subject="filament" id={id} />

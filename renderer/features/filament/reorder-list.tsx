@@ -41,9 +41,7 @@ export function ReorderList() {
           <li key={filament.id}>
             <span className="product">
               <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />
-              <span className="truncate">
-                {productName(filament)} <span className="id muted">{filament.id}</span>
-              </span>
+              <span className="truncate">{productName(filament)}</span>
             </span>
             {filament.article !== '' && <span className="muted truncate">{filament.article}</span>}
             <div className="reorder-left">

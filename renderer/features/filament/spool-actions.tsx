@@ -42,7 +42,7 @@ export function SpoolActions({ spool }: Readonly<{ spool: Spool }>) {
             type="button"
             className="button icon quiet"
             aria-label={t('filament.spool.weigh')}
-            title={t('filament.spool.weighIt', { id })}
+            title={t('filament.spool.weighIt', { spool: id })}
             onClick={() => openDialog({ form: 'spool.weigh', id })}
           >
             <Scale size={15} />

@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
-import { commonText, batchFor, formatSpoolIds } from './spool-batch.ts';
+import { commonText, batchFor, formatSpoolNames } from './spool-batch.ts';
 
 const ids = (count: number) => Array.from({ length: count }, (_, n) => `S-${n + 1}`);
 
 it('lists spool ids and truncates a long list', () => {
-  expect(formatSpoolIds(ENGLISH, ids(3))).toBe('S-1, S-2 and S-3');
-  expect(formatSpoolIds(ENGLISH, ids(1_000))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 and 994 more');
+  expect(formatSpoolNames(ENGLISH, ids(3))).toBe('S-1, S-2 and S-3');
+  expect(formatSpoolNames(ENGLISH, ids(1_000))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 and 994 more');
   const german = createTranslator({ language: 'de', locale: 'de' });
-  expect(formatSpoolIds(german, ids(8))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 und 2 weitere');
+  expect(formatSpoolNames(german, ids(8))).toBe('S-1, S-2, S-3, S-4, S-5, S-6 und 2 weitere');
 });
 
 it('builds a valid batch in spool order', () => {

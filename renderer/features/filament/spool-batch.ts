@@ -1,16 +1,21 @@
 /** Helpers for bulk spool actions, which are sent as one atomic batch. */
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 
-/** Further ids are only counted. */
+/** Further names are only counted. */
 const MAX_LISTED = 6;
 
-/** Returns `S-1, S-2 and S-3`, truncating a long list. */
-export function formatSpoolIds({ t, andList: all, number }: Translator, ids: readonly string[]): string {
-  if (ids.length <= MAX_LISTED + 1) return all(ids);
+/** Returns `PLA Red and PLA Blue (Shelf B)`, truncating a long list. */
+export function formatSpoolNames(
+  { t, andList: all, number, spoolName }: Translator,
+  ids: readonly string[],
+): string {
+  const names = distinct(ids.map(spoolName));
+  if (names.length <= MAX_LISTED + 1) return all(names);
   return t('filament.bulk.which', {
-    first: ids.slice(0, MAX_LISTED).join(', '),
-    more: number(ids.length - MAX_LISTED),
+    first: names.slice(0, MAX_LISTED).join(', '),
+    more: number(names.length - MAX_LISTED),
   });
 }
 

@@ -32,9 +32,7 @@ export const SpoolRow = memo(function SpoolRow({
       data-state={retired ? 'retired' : 'usable'}
     >
       <th role="rowheader" scope="row" className="spool-id">
-        <a className="id" href={routeHref('filament', id)}>
-          {id}
-        </a>
+        <a href={routeHref('filament', id)}>{place || t('filament.spool.spool')}</a>
       </th>
       <td role="cell" className="spool-level">
         <SpoolBar spool={spool} />
@@ -45,7 +43,6 @@ export const SpoolRow = memo(function SpoolRow({
           {reservedMg > 0 && (
             <span className="reserved">{t('filament.spool.reserved', { amount: roughly(reservedMg) })}</span>
           )}
-          {place !== '' && <span className="spool-place">{place}</span>}
           {lot !== '' && <span className="muted">{t('filament.spool.lot', { lot })}</span>}
           {note !== '' && (
             <span className="muted truncate" title={note}>

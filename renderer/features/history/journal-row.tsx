@@ -118,11 +118,7 @@ function Facts({ line }: Pick<Props, 'line'>) {
     <p className="muted">
       <Timestamp at={row.at} />
       {isLedger && printer && <a href={routeHref('printers', printer.id)}>{printerName(printer.id)}</a>}
-      {!isLedger && print?.job && (
-        <a className="id" href={routeHref('jobs', print.job)}>
-          {print.job}
-        </a>
-      )}
+      {!isLedger && print?.job && <a href={routeHref('jobs', print.job)}>{t('jobs.columns.name')}</a>}
       {facts.map((fact, n) => fact && <span key={n}>{fact}</span>)}
     </p>
   );

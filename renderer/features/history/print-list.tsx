@@ -19,9 +19,7 @@ export function PrintList({ filter, empty }: PrintListProps) {
       {print.job === null ? (
         t('reports.noJob')
       ) : (
-        <a className="id" href={routeHref('jobs', print.job)}>
-          {print.job}
-        </a>
+        <a href={routeHref('jobs', print.job)}>{t('jobs.columns.name')}</a>
       )}
       {' · '}
       <a href={routeHref('printers', print.printer)}>{printerName(print.printer)}</a>

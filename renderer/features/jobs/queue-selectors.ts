@@ -22,6 +22,7 @@ import type { MappedMaterial } from '#shared/domain/preflight/mapping.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { chosenSpools, factsOf, needsLoad, type QueueShop } from './start-plan.ts';
 import { weakMemo } from '../../lib/collections.ts';
+import { spoolName } from '../../store/replica/names.ts';
 
 /** One way to start a job. */
 export type StartOption = Readonly<{
@@ -241,7 +242,9 @@ export function startOptions(translator: Translator, shop: QueueShop, job: strin
 
 /** Returns `S-0001, S-0002`. */
 export const formatSpools = (materials: readonly Pick<MappedMaterial, 'spool'>[]): string =>
-  distinct(materials.flatMap(({ spool }) => spool || [])).join(', ');
+  distinct(materials.flatMap(({ spool }) => spool || []))
+    .map(spoolName)
+    .join(', ');
 
 /** Lists the spools that must be loaded first; empty if there are none. */
 export const formatSpoolsToLoad = ({ spools, toLink }: StartOption): string =>

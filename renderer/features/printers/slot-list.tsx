@@ -18,6 +18,7 @@ import { recordedSlots } from '#shared/domain/machines/slot-states.ts';
 import { ChooseSpoolButton } from '../today/buttons.tsx';
 import { slotsToChoose } from '../today/slot-choices.ts';
 import { formatQuestion } from './slot-selectors.ts';
+import { filamentOn } from '../../store/replica/names.ts';
 
 /** A printer's spool slots with buttons to load, change and unload. They are collapsed if its trays are already shown. */
 export function SlotList({ printer }: Readonly<{ printer: Printer }>) {
@@ -166,10 +167,14 @@ function LoadedSpool({
   return (
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
-      <span className="truncate slot-label" title={`${id}: ${filament?.maker ?? ''}`}>
+      <span className="truncate slot-label" title={filament?.maker}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>
-      <a className="amount" href={routeHref('filament', id)} title={t('history.spool.title', { id })}>
+      <a
+        className="amount"
+        href={routeHref('filament', id)}
+        title={t('history.spool.title', { id: filamentOn(id) })}
+      >
         {spool && (spool.spoolman.weightUnknown ? '?' : roughly(spool.remainingMg))}
       </a>
       <Allowed needs="printer.changeSpool">

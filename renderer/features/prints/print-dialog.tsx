@@ -184,7 +184,7 @@ function JobField({ print }: PrintProps) {
       <option value="">{t('usage.fields.noJob')}</option>
       {options.map(({ id, name, customer }) => (
         <option key={id} value={id}>
-          {joinFacts(name, customer, id)}
+          {joinFacts(name, customer)}
         </option>
       ))}
     </SelectField>

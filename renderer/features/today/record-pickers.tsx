@@ -43,10 +43,10 @@ export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerPro
       return {
         value,
         title: productName(filament),
-        detail: joinFacts(spool.retired ? t('tasks.picker.retired') : place, reserved, value),
+        detail: joinFacts(spool.retired ? t('tasks.picker.retired') : place, reserved),
         amount: spool.spoolman.weightUnknown ? '?' : roundedWeight(spool.remainingMg),
         icon: <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />,
-        terms: `${spool.lot} ${spool.note}`,
+        terms: `${value} ${spool.lot} ${spool.note}`,
         group: JSON.stringify([filament.id, spool.remainingMg, spool.reservedMg, place, spool.retired]),
       };
     },

@@ -26,7 +26,8 @@ export function formatPending(
   };
 }
 
-function formatTarget({ t, printerName }: Translator, command: CommandInput): string {
+function formatTarget(translator: Translator, command: CommandInput): string {
+  const { t } = translator;
   switch (command.type) {
     case 'batch':
       // An import creates records, whereas a bulk action changes existing ones.
@@ -93,7 +94,7 @@ function formatTarget({ t, printerName }: Translator, command: CommandInput): st
       // The command type's prefix is the record type.
       const subject = command.type.split('.')[0] as RecordType;
       return t(`shell.pending.subject.${subject}`, {
-        id: subject === 'printer' ? printerName(command.id) : command.id,
+        id: translator[`${subject}Name`](command.id),
         job: command.id,
       });
     }

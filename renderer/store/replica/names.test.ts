@@ -1,9 +1,9 @@
 import { beforeAll, expect, it } from 'vitest';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { ENGLISH, withNames } from '#shared/i18n/translator.ts';
-import { aJob, aPrint, aPrinter } from '../../test/support/records.ts';
+import { aFilament, aSpool, aJob, aPrint, aPrinter } from '../../test/support/records.ts';
 import { formatPending } from '../commands/format-pending.ts';
-import { trackNames } from './names.ts';
+import { spoolName, trackNames } from './names.ts';
 import { useReplica } from './replica-store.ts';
 
 let translator = ENGLISH;
@@ -41,5 +41,18 @@ it('keeps an id that is taken or unknown', () => {
 it('names the job that is being saved', () => {
   expect(formatPending(translator, [{ type: 'job.hold', id: 'J-1', held: true }]).subject).toBe(
     'job lid.gcode',
+  );
+});
+
+it('calls a spool by its filament, and by its place unless it is loaded', () => {
+  const spools = table(
+    aSpool({ id: 'S-1', location: 'Shelf B' }),
+    aSpool({ id: 'S-2', printer: 'P', slot: 1 }),
+  );
+  useReplica.setState(({ tables }) => ({ tables: { ...tables, spools, filaments: table(aFilament()) } }));
+  const translator = withNames(ENGLISH, { spoolName });
+  expect(translator.t('forms.spool.move', { spool: 'S-1' })).toBe('Move spool PLA Galaxy Black (Shelf B)');
+  expect(formatRefusal(translator, { code: 'retired', params: { kind: 'spool', id: 'S-2' } })).toBe(
+    'Spool PLA Galaxy Black is retired.',
   );
 });

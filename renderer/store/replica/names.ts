@@ -1,6 +1,7 @@
-/** What this window calls printers, jobs, parts and prints. A record that it does not have keeps its id. */
+/** What this window calls its records. A record that it does not have keeps its id. */
 import type { StoreApi } from 'zustand';
 import { shallow } from 'zustand/shallow';
+import { productName } from '#shared/contract/refusal-messages.ts';
 import { modelName } from '#shared/domain/machines/models.ts';
 import { nameOfPrint } from '#shared/domain/prints/names.ts';
 import type { Names } from '#shared/i18n/translator.ts';
@@ -16,6 +17,27 @@ export function printName(id: string): string {
   return (print && nameOfPrint(tables, print)) || id;
 }
 
+/** `Prusament PLA Galaxy Black`. */
+export function filamentName(id: string): string {
+  const filament = useReplica.getState().tables.filaments.get(id);
+  return filament ? productName(filament) : id;
+}
+
+/** `PLA Galaxy Black`, for sentences about the past, in which the spool's present place would mislead. */
+export function filamentOn(spool: string): string {
+  const { spools, filaments } = useReplica.getState().tables;
+  const filament = filaments.get(spools.get(spool)?.filament ?? '');
+  return filament ? productName({ ...filament, maker: '' }) : spool;
+}
+
+/** `PLA Galaxy Black (Shelf B)`. A loaded spool is mentioned together with its printer, so it needs no place. */
+export function spoolName(id: string): string {
+  const spool = useReplica.getState().tables.spools.get(id);
+  return spool?.printer === null && spool.location !== ''
+    ? `${filamentOn(id)} (${spool.location})`
+    : filamentOn(id);
+}
+
 function shopModelName(slicedFor: string): string {
   const printers = [...useReplica.getState().tables.printers.values()].filter(({ retired }) => !retired);
   return modelName(slicedFor, printers);
@@ -28,7 +50,14 @@ function shopModelName(slicedFor: string): string {
 export function trackNames(replica: StoreApi<Replica>, onChange: (names: Names) => void): void {
   let known = new Map<string, string>();
   const report = () =>
-    onChange({ printerName: (id) => known.get(id) ?? id, jobName, printName, modelName: shopModelName });
+    onChange({
+      printerName: (id) => known.get(id) ?? id,
+      jobName,
+      printName,
+      spoolName,
+      filamentName,
+      modelName: shopModelName,
+    });
   report();
   replica.subscribe(({ tables: { printers } }, previous) => {
     if (printers === previous.tables.printers) return;

@@ -39,7 +39,7 @@ describe('Activity screen', () => {
     await expectText(line, /added 12 spools at once/);
     expect(await line.getByRole('listitem').count()).toBe(0);
     await line.getByText('added 12 spools at once').click();
-    await expectText(line, /added spool S-0001/, /added spool S-0012/);
+    await expectText(line, /(added spool P[^]*){12}/);
   });
 
   it('undoes the whole group with one click', async () => {
@@ -58,7 +58,7 @@ describe('Activity screen', () => {
     await goTo(page, 'Activity');
     await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Printers' });
     await page.getByLabel('Time', { exact: true }).selectOption({ label: 'Today' });
-    await expectText(page.getByRole('main'), /edited printer MK4S-1: note none → By the door/);
+    await expectText(page.getByRole('main'), /edited printer MK4S-1: note set to By the door/);
     // The filtered list renders asynchronously.
     await waitForDetached(page.getByText('added 12 spools at once'));
   });

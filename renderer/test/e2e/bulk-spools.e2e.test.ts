@@ -42,7 +42,10 @@ const columnHeader = (page: Page, name: string) =>
   list(page).getByRole('columnheader', { name, exact: true });
 
 /** Row ids in display order. */
-const idsIn = (page: Page) => list(page).locator('tbody th').allInnerTexts();
+const idsIn = (page: Page) =>
+  list(page)
+    .locator('tbody th a')
+    .evaluateAll((links) => links.map((link) => link.getAttribute('href')?.split('/').at(-1)));
 
 /** Sorting is deferred; `aria-sort` updates together with the rows. */
 const sortedBy = (page: Page, name: string, direction: 'ascending' | 'descending') =>
@@ -56,9 +59,9 @@ async function openList(number: number): Promise<Page> {
   return page;
 }
 
-/** The desktop window keeps its search and selection between tests. */
+/** The desktop window keeps its search and selection between tests. A search brings out the ID column. */
 async function resetList(page: Page): Promise<void> {
-  await page.getByRole('searchbox', { name: 'Search filament' }).fill('');
+  await page.getByRole('searchbox', { name: 'Search filament' }).fill('S-');
   const clear = button(page, 'Clear selection');
   if ((await clear.count()) > 0) await clear.click();
 }
@@ -127,7 +130,7 @@ describe('bulk actions', () => {
     await button(bar(page), 'Move to…').press('Enter');
     const dialog = dialogOf(page, 'Move 3 spools');
     await dialog.waitFor();
-    await expectText(dialog, 'S-1, S-2 and S-3');
+    await expectText(dialog, 'Azure');
     await page.keyboard.type('Shelf C7');
     await page.keyboard.press('Enter');
     await waitForDetached(dialog);
@@ -151,7 +154,7 @@ describe('bulk actions', () => {
     await button(bar(page), 'Retire…').click();
     const confirmation = dialogOf(page, 'Retire 5 spools?');
     await button(confirmation, 'Retire 5 spools').click();
-    await expectText(confirmation.getByRole('alert'), /Spool S-10 still has jobs\./);
+    await expectText(confirmation.getByRole('alert'), /Spool P.+ still has jobs\./);
     await button(confirmation.locator('footer'), 'Close').click();
     await waitForDetached(confirmation);
     await expectText(bar(page), '5 selected');

@@ -110,7 +110,7 @@ describe('concurrent changes', () => {
 
   it('the weigh form warns if a print changes the remaining weight', async () => {
     const row = spoolOf(await screen('Filament'), 'S-weigh');
-    const dialog = await openByButton(row, 'Weigh', 'Weigh spool S-weigh');
+    const dialog = await openByButton(row, 'Weigh', /^Weigh spool /);
     await runElsewhere({ type: 'job.finish', id: 'J-weigh' });
     await expectText(dialog, 'Someone else just changed this to: 850');
   });
@@ -140,7 +140,7 @@ describe('concurrent changes', () => {
 
   it('a move is refused if the selected slot is taken', async () => {
     const row = spoolOf(await screen('Filament'), 'S-mine');
-    const dialog = await openByMenu(row, 'S-mine', 'Move…', 'Move spool S-mine');
+    const dialog = await openByMenu(row, 'S-mine', 'Move…', /^Move spool /);
     await dialog.getByRole('combobox').selectOption('P-slot/1');
     await runElsewhere({ type: 'spool.move', id: 'S-theirs', printer: 'P-slot', slot: 1 });
     await expect.poll(() => dialog.page().locator('main').textContent()).toContain('P-slot');

@@ -70,7 +70,7 @@ describe('focus', () => {
     await goTo(page, 'Filament');
     await goTo(otherPage, 'Filament');
     await button(spoolOf(page, 'S-2'), 'Weigh').focus();
-    const confirmation = await openByMenu(spoolOf(otherPage, 'S-2'), 'S-2', 'Retire', 'Retire spool S-2?');
+    const confirmation = await openByMenu(spoolOf(otherPage, 'S-2'), 'S-2', 'Retire', /^Retire spool /);
     await submit(confirmation, 'Retire spool');
     await waitForDetached(spoolOf(page, 'S-2'));
     await hasFocus(spoolOf(page, 'S-3'));

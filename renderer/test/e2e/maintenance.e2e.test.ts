@@ -79,7 +79,7 @@ it('opens a scanned spool without running shortcuts, and loads it in place of an
   await scan(page, 'S-0001');
   await dialogOf(page, 'Spool S-0001').waitFor();
   await scan(page, 'S-0002');
-  const form = await openByButton(dialogOf(page, 'Spool S-0002'), 'Load or move', 'Move spool S-0002');
+  const form = await openByButton(dialogOf(page, 'Spool S-0002'), 'Load or move', /^Move spool /);
   await fill(form, { 'Move to': 'P1/1' });
   await submit(form, 'Move');
   expect(await get('printers/P1')).toMatchObject({ loaded: ['S-0002'] });
@@ -106,7 +106,7 @@ it('leaves an open form as it is when a spool is scanned', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Jobs');
   await scan(page, 'S-0001');
-  const form = await openByButton(page, 'Weigh', 'Weigh spool S-0001');
+  const form = await openByButton(page, 'Weigh', /^Weigh spool /);
   const note = form.locator('[name=note]');
   await note.focus();
   await scan(page, 'S-0002');

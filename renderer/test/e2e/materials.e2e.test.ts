@@ -50,7 +50,7 @@ it('queues two materials before one is in stock, then prints them and deducts fr
 
   await goTo(page, 'Jobs');
   const start = await openByButton(row, 'Start', 'Start sign.gcode');
-  await expectText(start, /S-PLA PLA\+ Gray\s+Slot 2/, /S-RED PET-G Rot\s+Load it into slot 1/);
+  await expectText(start, /PLA\+ Gray\s+Slot 2/, /PET-G Rot\s+Load it into slot 1/);
   await submit(start, 'Spool is loaded, start');
   await toastOf(page, 'with PLA+ Gray and PET-G Rot').waitFor();
 
@@ -61,7 +61,7 @@ it('queues two materials before one is in stock, then prints them and deducts fr
   await toastOf(page, 'into XL-1 in place of PET-G Rot').waitFor();
 
   const finish = await openByMenu(row, 'sign.gcode', 'Finish with details…', 'Finish sign.gcode on XL-1');
-  await fill(finish, { 'Used from S-PLA (g)': '82' });
+  await fill(finish, { 'Used from PLA+ Gray (g)': '82' });
   await submit(finish, 'Finish');
   await goTo(page, 'Filament');
   await expectText(spoolOf(page, 'S-PLA'), '918 g');

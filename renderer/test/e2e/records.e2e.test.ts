@@ -97,7 +97,7 @@ describe('creating records', () => {
     await submit(spool, 'Add spool');
     await expectText(spoolOf(page, 'S-RED'), /413 g of 1000 g/);
 
-    const weigh = await openByButton(spoolOf(page, 'S-RED'), 'Weigh', 'Weigh spool S-RED');
+    const weigh = await openByButton(spoolOf(page, 'S-RED'), 'Weigh', /^Weigh spool /);
     await fill(weigh, { 'Remaining (g)': '80' });
     await submit(weigh, 'Save weight');
     await expectText(spoolOf(page, 'S-RED'), /80 g of 1000 g/, /Low/);
@@ -210,12 +210,12 @@ describe('retiring', () => {
     await submit(dialog, 'Add spool');
     const card = page.getByRole('article').filter({ hasText: 'Old Grey' });
     await submit(
-      await openByMenu(spoolOf(page, 'S-OLD'), 'S-OLD', 'Retire', 'Retire spool S-OLD?'),
+      await openByMenu(spoolOf(page, 'S-OLD'), 'S-OLD', 'Retire', /^Retire spool /),
       'Retire spool',
     );
     await waitForDetached(spoolOf(page, 'S-OLD'));
     const id = (await card.getAttribute('aria-label'))?.replace('Filament ', '') ?? '';
-    await submit(await openByMenu(card, id, 'Retire', `Retire filament ${id}?`), 'Retire filament');
+    await submit(await openByMenu(card, id, 'Retire', /^Retire filament /), 'Retire filament');
     await waitForDetached(card);
     await page.getByRole('checkbox', { name: 'Show retired' }).check();
     await expectText(spoolOf(page, 'S-OLD'), /Retired/);

@@ -76,7 +76,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await submit(job, 'Create job');
   const row = jobOf(page, 'J-CLIP');
   await expectText(row, 'Ready on XL-1, Teal', /0 of 2/, /PETG Teal/, /200 g/, '4 h 00 min');
-  expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with S-TEAL');
+  expect(await button(row, 'Start').getAttribute('title')).toBe('Start on XL-1 with PETG Teal');
 
   // Start and fail a print. It has just begun, so the suggested usage is low; correct it.
   await button(row, 'Start').click();
@@ -113,7 +113,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(spoolOf(page, 'S-TEAL'), /788 g of 1000 g/, /In XL-1, slot 2/);
 
   // Undo a weighing from its toast, and an edit from the Activity screen.
-  const weigh = await openByButton(spoolOf(page, 'S-TEAL'), 'Weigh', 'Weigh spool S-TEAL');
+  const weigh = await openByButton(spoolOf(page, 'S-TEAL'), 'Weigh', /^Weigh spool /);
   await fill(weigh, { 'Remaining (g)': '78', Note: 'misread' });
   await submit(weigh, 'Save weight');
   await expectText(spoolOf(page, 'S-TEAL'), /78 g of 1000 g/);
@@ -130,20 +130,20 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   await expectText(
     main,
     /Ada added printer XL-1/,
-    /Ada loaded spool PETG Teal \(S-TEAL\) into XL-1, slot 2/,
+    /Ada loaded spool PETG Teal into XL-1, slot 2/,
     /Ada added job clip\.gcode/,
     /Ada started job clip\.gcode on XL-1 with PETG Teal/,
     /Ada recorded a failed print of job clip\.gcode on XL-1: 12\.5 g used/,
     /Ada cleared the plate on XL-1/,
     /Ada finished job clip\.gcode on XL-1: 100 g used/,
     /Ada undid “finished job clip\.gcode on XL-1/,
-    /Ada weighed spool PETG Teal \(S-TEAL\): 787\.5 g → 78 g \(misread\)/,
-    /Ada undid “weighed spool PETG Teal \(S-TEAL\): 787\.5 g → 78 g/,
-    /Ada edited printer XL-1: note none → By the door/,
+    /Ada weighed spool PETG Teal: 787\.5 g → 78 g \(misread\)/,
+    /Ada undid “weighed spool PETG Teal: 787\.5 g → 78 g/,
+    /Ada edited printer XL-1: note set to By the door/,
   );
   const entry = main.getByRole('listitem').filter({ hasText: 'Ada edited printer XL-1' });
   await button(entry, 'Undo').click();
-  await expectText(main, /Ada undid “edited printer XL-1: note none → By the door”/);
+  await expectText(main, /Ada undid “edited printer XL-1: note set to By the door”/);
   await expectText(entry.first(), /undone/);
   await goTo(page, 'Printers');
   await expect.poll(() => card.innerText()).not.toContain('By the door');
@@ -164,7 +164,7 @@ it('runs a full shift, from selecting an operator to reviewing and undoing activ
   const otherPage = await ui.open(2);
   await goTo(otherPage, 'Activity');
   await otherPage.getByRole('searchbox', { name: 'Search activity' }).fill('weighed');
-  await expectText(otherPage.getByRole('main'), /Ada weighed spool PETG Teal \(S-TEAL\)/);
+  await expectText(otherPage.getByRole('main'), /Ada weighed spool PETG Teal/);
   await expect.poll(() => otherPage.getByRole('main').innerText()).not.toContain('cleared the plate');
 });
 
@@ -175,7 +175,7 @@ it('starts and ends printer maintenance', async () => {
   await expectText(card, /Maintenance/);
   await choose(page, 'XL-1', 'End maintenance');
   await expectText(card, /Idle/);
-  const unload = button(await openPanel(page, 'XL-1'), 'Unload S-TEAL');
+  const unload = button(await openPanel(page, 'XL-1'), 'Unload PETG Teal');
   await unload.click();
   await waitForDetached(unload);
 });

@@ -131,7 +131,7 @@ describe('undo', () => {
     await page.keyboard.type('teal');
     await palette.getByRole('option', { name: 'S-TEAL', selected: true }).waitFor();
     await page.keyboard.press('Enter');
-    const dialog = dialogOf(page, 'Weigh spool S-TEAL');
+    const dialog = dialogOf(page, /^Weigh spool /);
     await dialog.waitFor();
     // The current weight is preselected, so typing replaces it.
     await page.keyboard.type(grams);
@@ -144,7 +144,7 @@ describe('undo', () => {
     await goTo(page, 'Filament');
     await weigh(page, '78');
     const toasts = toastsOf(page);
-    await expectText(toasts, /You weighed spool .+ \(S-TEAL\): 800 g → 78 g/);
+    await expectText(toasts, /You weighed spool .+: 800 g → 78 g/);
     await page.keyboard.press('F8');
     await expect
       .poll(() => toasts.evaluate((region) => region.contains(document.activeElement)), {

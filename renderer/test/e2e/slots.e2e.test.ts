@@ -87,7 +87,7 @@ it('sets a tray, asks about a changed one, and follows a tag', async () => {
   await card.getByText('Slot A1: The printer reports').waitFor({ state: 'detached' });
 
   printer.load(1, newSpool('PLA', '#f72323'));
-  await expectText(card, 'Slot A1: The printer reports PLA Red, but S-white is PLA Cotton White.');
+  await expectText(card, 'Slot A1: The printer reports PLA Red, but the spool is PLA Cotton White.');
   const dialog = await openByButton(card, 'Choose spool', 'Choose the spools in A');
   await expectText(dialog, 'Lava Red', 'Add as new spool');
   await submit(dialog, 'Save');

@@ -176,21 +176,20 @@ const FORMS: Readonly<Record<string, Form>> = {
   },
   'Move spool': {
     open: async (page) =>
-      openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Move…', 'Move spool S-1'),
+      openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Move…', /^Move spool /),
     submit: 'Move',
     good: { Location: '' },
     bad: { Location: [tooLong(80), control, bidiOverride] },
   },
   'Edit spool': {
     open: async (page) =>
-      openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Edit', 'Edit spool S-1'),
+      openByMenu(spoolOf(await on(page, 'Filament'), 'S-1'), 'S-1', 'Edit', /^Edit spool /),
     submit: 'Save',
     good: { Note: '' },
     bad: { Note: note },
   },
   'Weigh spool': {
-    open: async (page) =>
-      openByButton(spoolOf(await on(page, 'Filament'), 'S-1'), 'Weigh', 'Weigh spool S-1'),
+    open: async (page) => openByButton(spoolOf(await on(page, 'Filament'), 'S-1'), 'Weigh', /^Weigh spool /),
     submit: 'Save weight',
     good: { 'Remaining (g)': '400' },
     bad: { 'Remaining (g)': grams },

@@ -93,10 +93,15 @@ export const toastOf = (page: Page, text: string) =>
 export const button = (within: Page | Locator, name: string) =>
   within.getByRole('button', { name, exact: true });
 
-export const dialogOf = (page: Page, title: string) => page.getByRole('dialog', { name: title, exact: true });
+export const dialogOf = (page: Page, title: string | RegExp) =>
+  page.getByRole('dialog', { name: title, exact: true });
 
 /** Clicks a button and waits for its dialog. */
-export async function openByButton(within: Page | Locator, name: string, title: string): Promise<Locator> {
+export async function openByButton(
+  within: Page | Locator,
+  name: string,
+  title: string | RegExp,
+): Promise<Locator> {
   await button(within, name).click();
   const dialog = dialogOf('goto' in within ? within : within.page(), title);
   await dialog.waitFor();
@@ -104,7 +109,12 @@ export async function openByButton(within: Page | Locator, name: string, title: 
 }
 
 /** Opens a dialog from a record's menu. */
-export async function openByMenu(card: Locator, name: string, item: string, title: string): Promise<Locator> {
+export async function openByMenu(
+  card: Locator,
+  name: string,
+  item: string,
+  title: string | RegExp,
+): Promise<Locator> {
   await button(card, `More actions for ${name}`).click();
   await card.page().getByRole('menuitem', { name: item, exact: true }).click();
   const dialog = dialogOf(card.page(), title);

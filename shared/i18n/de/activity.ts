@@ -78,7 +78,7 @@ export const activity: Translation<typeof english> = {
       printers: 'Drucker {{id}} hinzugefügt',
       jobs: 'Auftrag {{id}} hinzugefügt',
     },
-    addedSpools: '{{number}} Spulen hinzugefügt, {{first}} bis {{last}}',
+    addedSpools: '{{number}} Spulen {{id}} hinzugefügt',
     edited: {
       filaments: 'Filament {{id}} bearbeitet',
       spools: 'Spule {{id}} bearbeitet',
@@ -211,5 +211,7 @@ export const activity: Translation<typeof english> = {
     jobs: 'Auftrag {{id}}',
     prints: 'Druck {{id}}',
   },
-  change: '{{field}} {{was}} → {{is}}',
+  set: '{{field}} auf {{is}} gesetzt',
+  cleared: '{{field}} entfernt',
+  change: '{{field}} von {{was}} auf {{is}} geändert',
 };

@@ -21,12 +21,12 @@ export const forms: Translation<typeof english> = {
     lost: 'Das Formular wurde abgeschickt, aber möglicherweise nicht gespeichert. Bitte vor dem erneuten Abschicken prüfen.',
   },
   gone: {
-    task: 'Die Aufgabe {{id}} gibt es nicht mehr.',
+    task: 'Diese Aufgabe gibt es nicht mehr.',
     title: 'Nicht mehr verfügbar',
-    filament: 'Das Filament {{id}} gibt es nicht mehr.',
-    spool: 'Die Spule {{id}} gibt es nicht mehr.',
-    printer: 'Den Drucker {{id}} gibt es nicht mehr.',
-    job: 'Den Auftrag {{id}} gibt es nicht mehr.',
+    filament: 'Dieses Filament gibt es nicht mehr.',
+    spool: 'Diese Spule gibt es nicht mehr.',
+    printer: 'Diesen Drucker gibt es nicht mehr.',
+    job: 'Diesen Auftrag gibt es nicht mehr.',
     order: 'Die Bestellung {{id}} gibt es nicht mehr.',
     part: 'Dieses Teil gibt es nicht mehr.',
     product: 'Dieses Produkt gibt es nicht mehr.',
@@ -156,7 +156,7 @@ export const forms: Translation<typeof english> = {
     inSlot: '{{printer}}, Platz {{slot}}',
     printerState: '{{printer}} — {{state}} — {{name}}',
     printerWaiting: '{{printer}} — {{state}}, {{waiting}} wartend — {{name}}',
-    spoolFree: '{{spool}} — {{name}} — {{free}} frei',
+    spoolFree: '{{name}}, {{free}} frei',
     state: {
       printing: 'im Druck',
       free: 'frei',
@@ -198,17 +198,17 @@ export const forms: Translation<typeof english> = {
     another: 'Danach weitere hinzufügen',
     new: 'Neues Filament',
     shelfExample: 'z. B. Regal B2',
-    edit: 'Spule {{id}} bearbeiten',
-    move: 'Spule {{id}} umlagern',
+    edit: 'Spule {{spool}} bearbeiten',
+    move: 'Spule {{spool}} umlagern',
     moveSubmit: 'Umlagern',
     retire: {
-      title: 'Spule {{id}} ausmustern?',
+      title: 'Spule {{spool}} ausmustern?',
       description:
         'Kein Auftrag kann sie mehr nutzen, bis sie jemand zurückholt. Eine Spule mit offenen Aufträgen lässt sich nicht ausmustern.',
       submit: 'Spule ausmustern',
     },
     weigh: {
-      title: 'Spule {{id}} wiegen',
+      title: 'Spule {{spool}} wiegen',
       description: 'Das gemessene Gewicht ersetzt das eingetragene. Anfangsgewicht: {{total}}.',
       reserved:
         'Das gemessene Gewicht ersetzt das eingetragene. Anfangsgewicht: {{total}}. {{reserved}} sind für offene Aufträge reserviert.',

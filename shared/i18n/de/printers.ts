@@ -59,10 +59,10 @@ export const printers: Translation<typeof english> = {
     printing: '{{spool}} druckt',
     about: 'Platz {{slot}}: {{text}}',
     doubt: {
-      differs: 'Der Drucker meldet {{reported}}, aber {{spool}} ist {{recorded}}.',
+      differs: 'Der Drucker meldet {{reported}}, aber die Spule ist {{recorded}}.',
       empty: 'Der Drucker meldet kein Filament, aber hier ist {{spool}} eingetragen.',
-      changed: 'Die Spule wurde gewechselt. Ist es noch {{spool}} ({{recorded}})?',
-      edited: 'Ein anderes Programm hat {{spool}} geändert. Ist es {{recorded}}?',
+      changed: 'Die Spule wurde gewechselt. Ist es noch {{recorded}}?',
+      edited: 'Ein anderes Programm hat die Spule bearbeitet. Ist es {{recorded}}?',
     },
     add: 'Als neue Spule anlegen',
   },

@@ -80,7 +80,7 @@ export const activity = {
       printers: 'added printer {{id}}',
       jobs: 'added job {{id}}',
     },
-    addedSpools: 'added {{number}} spools, {{first}} to {{last}}',
+    addedSpools: 'added {{number}} spools of {{id}}',
     edited: {
       filaments: 'edited filament {{id}}',
       spools: 'edited spool {{id}}',
@@ -212,5 +212,7 @@ export const activity = {
     jobs: 'job {{id}}',
     prints: 'print {{id}}',
   },
-  change: '{{field}} {{was}} → {{is}}',
+  set: '{{field}} set to {{is}}',
+  cleared: '{{field}} removed',
+  change: '{{field}} changed from {{was}} to {{is}}',
 } as const;

@@ -6,7 +6,7 @@ export const fields = {
   density: '{{number}} g/cm³',
   celsius: '{{number}} °C',
   mm: '{{numbers}} mm',
-  /** Used mid-sentence: “note nothing → dry”. */
+  /** Used mid-sentence: “note set to dry”. */
   names: {
     tag: 'RFID tag',
     maker: 'manufacturer',
@@ -88,7 +88,7 @@ export const fields = {
     estimateSeconds: 'print time',
     customer: 'customer',
     externalId: 'external ID',
-    lines: 'lines',
+    lines: 'items',
     sku: 'SKU',
     aliases: 'other SKUs',
     minimumStock: 'minimum stock',

@@ -21,12 +21,12 @@ export const forms = {
     lost: 'This form was submitted, but may not have been saved. Check before you submit it again.',
   },
   gone: {
-    task: 'Task {{id}} no longer exists.',
+    task: 'This task no longer exists.',
     title: 'No longer available',
-    filament: 'Filament {{id}} no longer exists.',
-    spool: 'Spool {{id}} no longer exists.',
-    printer: 'Printer {{id}} no longer exists.',
-    job: 'Job {{id}} no longer exists.',
+    filament: 'This filament no longer exists.',
+    spool: 'This spool no longer exists.',
+    printer: 'This printer no longer exists.',
+    job: 'This job no longer exists.',
     order: 'Order {{id}} no longer exists.',
     part: 'This part no longer exists.',
     product: 'This product no longer exists.',
@@ -158,7 +158,7 @@ export const forms = {
     inSlot: '{{printer}}, slot {{slot}}',
     printerState: '{{printer}} — {{state}} — {{name}}',
     printerWaiting: '{{printer}} — {{state}}, {{waiting}} queued — {{name}}',
-    spoolFree: '{{spool}} — {{name}} — {{free}} free',
+    spoolFree: '{{name}}, {{free}} free',
     state: {
       printing: 'printing',
       free: 'idle',
@@ -200,17 +200,17 @@ export const forms = {
     another: 'Add another',
     new: 'New filament',
     shelfExample: 'e.g. Shelf B2',
-    edit: 'Edit spool {{id}}',
-    move: 'Move spool {{id}}',
+    edit: 'Edit spool {{spool}}',
+    move: 'Move spool {{spool}}',
     moveSubmit: 'Move',
     retire: {
-      title: 'Retire spool {{id}}?',
+      title: 'Retire spool {{spool}}?',
       description:
         'This spool cannot be used until you restore it. A spool with open jobs cannot be retired.',
       submit: 'Retire spool',
     },
     weigh: {
-      title: 'Weigh spool {{id}}',
+      title: 'Weigh spool {{spool}}',
       description: 'The measured weight replaces the recorded one. Initial weight: {{total}}.',
       reserved:
         'The measured weight replaces the recorded one. Initial weight: {{total}}. {{reserved}} reserved for open jobs.',

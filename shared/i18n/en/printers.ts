@@ -58,10 +58,10 @@ export const printers = {
     printing: '{{spool}} is in use',
     about: 'Slot {{slot}}: {{text}}',
     doubt: {
-      differs: 'The printer reports {{reported}}, but {{spool}} is {{recorded}}.',
+      differs: 'The printer reports {{reported}}, but the spool is {{recorded}}.',
       empty: 'The printer reports no filament, but {{spool}} is recorded here.',
-      changed: 'The spool was changed. Is it still {{spool}} ({{recorded}})?',
-      edited: 'Another program edited {{spool}}. Is it {{recorded}}?',
+      changed: 'The spool was changed. Is it still {{recorded}}?',
+      edited: 'Another program edited the spool. Is it {{recorded}}?',
     },
     add: 'Add as new spool',
   },

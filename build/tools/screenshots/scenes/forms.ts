@@ -1,5 +1,4 @@
 /** Every form in its initial state. The type requires a scene for each form. */
-import { pick } from '#renderer/test/support/pick.ts';
 import type { OpenDialog } from '#renderer/store/ui-store.ts';
 import type { PageDriver } from '../page-driver.ts';
 import { CONNECT_FORMS, withFoundPrinters } from './connect.ts';

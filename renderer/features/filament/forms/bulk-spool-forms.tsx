@@ -5,7 +5,7 @@ import { Commands } from '#shared/domain/commands.ts';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useTable } from '../../../store/replica/replica-store.ts';
-import { commonText, batchFor, formatSpoolIds } from '../spool-batch.ts';
+import { commonText, batchFor, formatSpoolNames } from '../spool-batch.ts';
 import { pickChanged } from '../../../components/forms/pick-changed.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { ConfirmForm } from '../../../components/forms/confirm-form.tsx';
@@ -45,7 +45,7 @@ export function MoveSpools({ ids }: BulkProps) {
   return (
     <CommandForm
       title={t('filament.bulk.moveTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.bulk.allOrNothing', { which: formatSpoolIds(translator, ids) })}
+      description={t('filament.bulk.allOrNothing', { which: formatSpoolNames(translator, ids) })}
       submit={t('filament.bulk.moveSubmit')}
       schema={moveSchema}
       defaults={{ location }}
@@ -67,7 +67,7 @@ export function EditSpools({ ids }: BulkProps) {
   return (
     <CommandForm
       title={t('filament.bulk.editTitle', { count: ids.length, spools: number(ids.length) })}
-      description={t('filament.bulk.allOrNothing', { which: formatSpoolIds(translator, ids) })}
+      description={t('filament.bulk.allOrNothing', { which: formatSpoolNames(translator, ids) })}
       submit={t('filament.bulk.save')}
       schema={editSchema}
       defaults={{ note, lot, openedNow: '', driedNow: '' }}
@@ -100,7 +100,7 @@ export function RetireSpools({ ids }: BulkProps) {
   return (
     <ConfirmForm
       title={t('filament.bulk.retireTitle', countParams)}
-      description={t('filament.bulk.retireText', { which: formatSpoolIds(translator, ids) })}
+      description={t('filament.bulk.retireText', { which: formatSpoolNames(translator, ids) })}
       submit={t('filament.bulk.retireSubmit', countParams)}
       command={batchFor(ids, (id) => ({ type: 'spool.retire', id }))}
     />

@@ -5,6 +5,7 @@ import { CommandForm } from '../../../components/forms/command-form.tsx';
 import { filamentDefaults } from '../../../components/forms/schemas/defaults.ts';
 import { ProductDetails, ProductFields } from './product-fields.tsx';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { filamentName } from '../../../store/replica/names.ts';
 
 export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
   const { t } = useTranslator();
@@ -12,7 +13,7 @@ export function EditFilament({ filament }: Readonly<{ filament: Filament }>) {
   const { id, material } = filament;
   return (
     <CommandForm
-      title={t('forms.filament.edit', { id })}
+      title={t('forms.filament.edit', { id: filamentName(id) })}
       description={t('forms.filament.editDescription', { material })}
       submit={t('forms.save')}
       edits

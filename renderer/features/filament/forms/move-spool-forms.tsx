@@ -16,7 +16,7 @@ export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
   const [printersAtOpen] = useState(printers);
   return (
     <CommandForm
-      title={t('forms.spool.move', { id })}
+      title={t('forms.spool.move', { spool: id })}
       submit={t('forms.spool.moveSubmit')}
       schema={spoolMove}
       defaults={{ to: printer === null ? '' : `${printer}/${slot ?? 1}`, location }}

@@ -183,7 +183,7 @@ export function WeighSpool({ spool }: Readonly<{ spool: Spool }>) {
   const total = grams(spool.totalMg);
   return (
     <CommandForm
-      title={t('forms.spool.weigh.title', { id })}
+      title={t('forms.spool.weigh.title', { spool: id })}
       description={
         spool.spoolman.weightUnknown
           ? t('filament.spool.unweighed')
@@ -248,7 +248,7 @@ export function EditSpool({ spool }: Readonly<{ spool: Spool }>) {
   const { spoolEdit, decimal } = useSchemas();
   return (
     <CommandForm
-      title={t('forms.spool.edit', { id: spool.id })}
+      title={t('forms.spool.edit', { spool: spool.id })}
       submit={t('forms.save')}
       edits
       schema={spoolEdit}

@@ -71,7 +71,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     if (outcome.kind === 'accepted') {
       if (!isOpen) return;
       const left = useReplica.getState().tables.spools.get(id)?.remainingMg ?? 0;
-      setSaved(t('filament.weighing.saved', { id, left: translator.grams(left) }));
+      setSaved(t('filament.weighing.saved', { spool: id, left: translator.grams(left) }));
       update(goToSpool(weighing, weighing.at + 1, weighing.weighed + 1));
       return;
     }
@@ -79,7 +79,7 @@ export function useWeighing(ids: readonly string[]): WeighingController {
     const nextUnconfirmed = outcome.kind === 'unknown' ? attempt : null;
     if (!isOpen) {
       notify('page', {
-        text: `${t('filament.spool.weighIt', { id })}: ${text}`,
+        text: `${t('filament.spool.weighIt', { spool: id })}: ${text}`,
         unconfirmed: nextUnconfirmed,
       });
       return;

@@ -49,7 +49,7 @@ export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
           </div>
           {spool === undefined || spool.retired ? (
             <p role="alert">
-              {t('filament.weighing.gone', { id })} {controller.errorMessage}
+              {t('filament.weighing.gone', { spool: id })} {controller.errorMessage}
             </p>
           ) : (
             <WeightFields key={id} spool={spool} controller={controller} />

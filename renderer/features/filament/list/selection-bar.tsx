@@ -135,10 +135,10 @@ function useRestore(): readonly [boolean, (ids: readonly string[]) => void] {
     if (outcome.kind === 'accepted') return;
     const { refusal } = outcome.kind === 'refused' ? outcome : { refusal: null };
     const text =
-      // The refusal may only name a retired filament, so add the spool's id.
+      // The refusal may only name a retired filament, so name the spool.
       refusal?.code === 'inBatch'
         ? translator.t('filament.bulk.refusedFor', {
-            id: ids[refusal.params.at] ?? '',
+            spool: ids[refusal.params.at] ?? '',
             reason: formatRefusal(translator, refusal.params.refusal),
           })
         : formatOutcome(translator, outcome);

@@ -21,16 +21,20 @@ import { sortBy, updateSelection, useSpoolList } from '../spool-list-store.ts';
 
 const spoolId = ({ spool }: SpoolEntry) => spool.id;
 
-type SpoolTableProps = Readonly<{ entries: readonly SpoolEntry[]; order: SpoolOrder }>;
+/** Ids are shown only during a search, in which someone may be looking for the one on a label. */
+type SpoolTableProps = Readonly<{ entries: readonly SpoolEntry[]; order: SpoolOrder; showsIds: boolean }>;
 
-export function SpoolTable({ entries, order }: SpoolTableProps) {
+export function SpoolTable({ entries, order, showsIds }: SpoolTableProps) {
   const translator = useTranslator();
   const { t } = translator;
   const ids = useSpoolList(({ selection }) => selection.ids);
   const unused = useReplica(useShallow(({ tables }) => unusedColumns(tables.spools)));
   const columns = useMemo(
-    () => spoolColumns(translator).filter(({ sortKey }) => !sortKey || !unused.includes(sortKey)),
-    [translator, unused],
+    () =>
+      spoolColumns(translator).filter(({ sortKey }) =>
+        sortKey === 'id' ? showsIds : !sortKey || !unused.includes(sortKey),
+      ),
+    [translator, unused, showsIds],
   );
   return (
     <DataTable
@@ -59,16 +63,16 @@ function spoolColumns(translator: Translator): Column<SpoolEntry, SpoolColumn>[]
   const { t, day, roundedWeight } = translator;
   const header = (id: SpoolColumn) => ({ id, sortKey: id, label: t(`filament.list.columns.${id}`) });
   return [
-    { ...header('product'), width: 'minmax(8rem, 3fr)', cell: (entry) => <Product {...entry} /> },
+    {
+      ...header('product'),
+      width: 'minmax(8rem, 3fr)',
+      isRowHeader: true,
+      cell: (entry) => <Product {...entry} />,
+    },
     {
       ...header('id'),
       width: 'minmax(4.6rem, 1.5fr)',
-      isRowHeader: true,
-      cell: ({ spool }) => (
-        <a className="id" href={routeHref('filament', spool.id)}>
-          {spool.id}
-        </a>
-      ),
+      cell: ({ spool }) => <span className="id">{spool.id}</span>,
     },
     {
       ...header('remaining'),
@@ -132,9 +136,7 @@ function Product({ spool, filament }: SpoolEntry) {
     <span className="product">
       <Swatch hex={hex} colour={colour} more={moreHexes} />
       <span className="product-text">
-        <span className="truncate" title={spool.filament}>
-          {colour}
-        </span>
+        <a href={routeHref('filament', spool.id)}>{colour}</a>
         <span className="muted truncate">
           <span className="material">{material}</span> {maker}
         </span>

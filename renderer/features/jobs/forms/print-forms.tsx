@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { productName } from '#shared/contract/refusal-messages.ts';
 import { expectedUsageMg } from '#shared/domain/prints/usage.ts';
 import { reservationsOf } from '#shared/domain/prints/schema.ts';
 import { readingWhenEnded } from '#shared/domain/prints/checkpoint.ts';
@@ -8,7 +7,7 @@ import type { Translator } from '#shared/i18n/translator.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
 import { estimateUsedMg, reportedFraction } from '../../printers/progress-selectors.ts';
 import { formatSpools, runningPrints } from '../queue-selectors.ts';
 import { CommandForm } from '../../../components/forms/command-form.tsx';
@@ -98,16 +97,6 @@ export function useEndingUsage(job: Job | undefined, isDone: boolean) {
   };
 }
 
-/** Returns a function that gives a spool's id with its filament's name. */
-function useSpoolName() {
-  const spools = useTable('spools');
-  const filaments = useTable('filaments');
-  return (id: string) => {
-    const filament = filaments.get(spools.get(id)?.filament ?? '');
-    return filament ? `${id} — ${productName(filament)}` : id;
-  };
-}
-
 type UsageFieldsProps = Readonly<{
   print: Print;
   defaults: Values;
@@ -121,7 +110,6 @@ type UsageFieldsProps = Readonly<{
 export function UsageFields({ print: { materials, printer }, defaults, field, hint = '' }: UsageFieldsProps) {
   const translator = useTranslator();
   const { t } = translator;
-  const spoolName = useSpoolName();
   const labelOf = (material: PrintMaterial) => {
     if (materials.length === 1) return field ? t('forms.fields.usedOn', { printer }) : t('forms.fields.used');
     const spool = formatSpools([material, ...material.next]) || t('materials.unknownSpool');
@@ -129,11 +117,7 @@ export function UsageFields({ print: { materials, printer }, defaults, field, hi
   };
   return materials.map((material) => {
     const name = toolField(material.tool, field ?? 'usedMg');
-    const hints = [
-      material.spool && `${spoolName(material.spool)}.`,
-      formatRunOut(translator, [material]),
-      material === materials.at(-1) ? hint : '',
-    ];
+    const hints = [formatRunOut(translator, [material]), material === materials.at(-1) ? hint : ''];
     return (
       <TextField
         key={name}

@@ -108,7 +108,6 @@ function formatContent(translator: Translator, { linked, inDoubt, content, empty
   const { t, roundedWeight } = translator;
   if (linked && !inDoubt)
     return t('forms.choose.spoolFree', {
-      spool: linked.spool.id,
       name: productName(linked.filament),
       free: roundedWeight(Math.max(0, freeMg(linked.spool))),
     });
