@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { ENGLISH, withNames } from '#shared/i18n/translator.ts';
-import { aFilament, aSpool, aJob, aPrint, aPrinter } from '../../test/support/records.ts';
+import { aFilament, aSpool, aJob, aPrint, aPrinter, table } from '../../test/support/records.ts';
 import { formatPending } from '../commands/format-pending.ts';
 import { spoolName, trackNames } from './names.ts';
 import { useReplica } from './replica-store.ts';

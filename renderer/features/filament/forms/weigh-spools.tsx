@@ -11,6 +11,7 @@ import { useReplica } from '../../../store/replica/replica-store.ts';
 import { formatOutcome } from '../../../store/commands/format-outcome.ts';
 import { DraftPrompt } from '../../../components/forms/draft-prompt.tsx';
 import { useWeighing, type WeighingController } from './use-weighing.ts';
+import { formatSpoolLocation } from '../selectors.ts';
 
 /** Weighs spools one by one; Enter saves and advances. Each weight is a separate command. */
 export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
@@ -43,6 +44,7 @@ export function WeighSpools({ ids }: Readonly<{ ids: readonly string[] }>) {
           <DraftPrompt />
           <div className="weighing-spool">
             <SpoolLabel id={id} />
+            {spool && formatSpoolLocation(translator, spool)}
             <span className="muted">
               {t('filament.weighing.step', { at: number(at + 1), all: number(ids.length) })}
             </span>
