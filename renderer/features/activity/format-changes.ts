@@ -29,7 +29,9 @@ export function formatFieldChanges(translator: Translator, change: ActivityChang
   return Object.keys(after ?? {})
     .filter((field) => isVisibleField(table, field) && !redundant.includes(field))
     .map((field) => {
-      const [was, is] = [before, after].map((side) => formatFieldValue(translator, field, side?.[field]));
+      const [was = '', is = ''] = [before, after].map((side) =>
+        formatFieldValue(translator, field, side?.[field]),
+      );
       const nothing = translator.t('fields.nothing');
       const isSet = was === nothing || was === is || typeof after?.[field] === 'boolean';
       const key = is === nothing ? 'cleared' : isSet ? 'set' : 'change';

@@ -9,7 +9,7 @@ import { knownSpelling, suggestCustomers } from './customers.ts';
 const MAX_SUGGESTIONS = 50;
 
 /** Suggests the customers of earlier orders and jobs. Its form must pass its body through `withKnownCustomer`. */
-export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 6 }>) {
+export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 4 | 6 }>) {
   const { t } = useTranslator();
   const current = useFormContext<Values>().formState.defaultValues?.customer;
   const typed = (useWatch<Partial<Values>>({ name: 'customer' }) ?? '').trim();
