@@ -51,7 +51,7 @@ export function OrderFields({ priority, hasQuantity = true, fixed, children }: O
   );
   return (
     <>
-      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={3} />
+      <DeadlineField name="dueAt" label={t('forms.fields.due')} width={4} />
       {hasPrinter && printer}
       <MoreFields names={names.filter((name) => name !== 'printer' || !hasPrinter)}>
         <CustomerField width={4} />

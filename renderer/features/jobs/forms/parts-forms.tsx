@@ -26,13 +26,14 @@ export function QuantityFields({ job }: Readonly<{ job?: string }>) {
   const plate = useFormPlate();
   const [parts = '', typed] = useWatch<Values>({ name: ['parts', 'partsPerPlate'] });
   const partsPerPlate = plate ? String(plate.quantity) : typed;
+  const width = plate ? 3 : 2;
   const amount = useSchemas().jobParts.safeParse({ parts, partsPerPlate }).data;
   return (
     <>
       {parts.trim() === '' ? (
-        <TextField name="copies" label={t('forms.fields.copies')} width={3} numeric />
+        <TextField name="copies" label={t('forms.fields.copies')} width={width} numeric />
       ) : (
-        <div className="field" data-width={3}>
+        <div className="field" data-width={width}>
           <label htmlFor={id}>{t('parts.plates')}</label>
           <output id={id}>{amount && number(requiredCopies({ ...amount, copies: 1 }, prints))}</output>
         </div>
