@@ -47,6 +47,8 @@ export function formatIssue(translator: Translator, issue: Issue, name: string):
       return formatLimit(translator, 'most', issue.origin, Number(issue.maximum), name);
     case 'invalid_format':
       return t('forms.issues.colour');
+    case 'invalid_value':
+      return t('forms.issues.unchosen');
     case 'invalid_type':
       return t(issue.expected === 'int' ? 'forms.issues.whole' : 'forms.issues.invalid');
     default:

@@ -112,7 +112,7 @@ describe('optionalId', () => {
   it("trims the id and applies the contract's rules", () => {
     expect(optionalId.parse(' MK4S-1 ')).toBe('MK4S-1');
     expect(errorFor(optionalId, 'x'.repeat(65))).toBe('Shorten this to 64 characters.');
-    expect(errorFor(optionalId, '__proto__')).toBe('It uses this word itself.');
+    expect(errorFor(optionalId, '__proto__')).toBe('PrintRaft uses this word itself. Choose another.');
     expect(errorFor(optionalId, 'a\u0000b')).toBe('Type this again: it has hidden characters.');
     expect(errorFor(optionalId, '\ud800')).toBe('Type this again: it has hidden characters.');
   });

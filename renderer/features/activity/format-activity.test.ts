@@ -171,7 +171,7 @@ describe('formatActivity', () => {
       { type: 'print.assign', id, job: null },
     ];
     expect(commands.map(describe)).toEqual([
-      'Ada accepted the figures of print P-0001',
+      'Ada confirmed the filament and time of print P-0001',
       'Ada weighed spool S1: 900 g → 890 g (applied to print P-0001)',
       'Ada weighed spool S1: no change',
       'Ada corrected print P-0001: filament changed from 110 g from S1 to 110 g from S2, print time changed from 1 h 00 min to 10 min',
@@ -398,14 +398,14 @@ describe('in German', () => {
   it('reads naturally after a name', () => {
     expect(text).toEqual(
       expect.arrayContaining([
-        'Ada hat Filament F-1 hinzugefügt: Prusament PLA Red',
+        'Ada hat Filament F-1 hinzugefügt',
         'Ada hat 3 Spulen S-0001 hinzugefügt',
         'Ada hat Filament F-1 bearbeitet: Preis auf 24,90 gesetzt, Düsentemperatur auf 215 °C gesetzt',
         'Ada hat Spule S-1 gewogen: 398 g → 397,5 g (dried)',
         'Ada hat Spule S-1 in P-1 eingelegt, Platz 1',
         'Ada hat P-1 wieder in Betrieb genommen',
         'Ada hat Auftrag J-2 fortgesetzt',
-        'Ada hat Fehldruck von Auftrag J-1 auf P-1 verbucht: 5 g verbraucht',
+        'Ada hat Fehldruck von Auftrag J-1 auf P-1 eingetragen: 5 g verbraucht',
         'Ada hat Eintrag 6 rückgängig gemacht: Spule S-1: Notiz entfernt',
       ]),
     );

@@ -133,7 +133,7 @@ const FORMS: Readonly<Record<string, Form>> = {
   },
   'Edit filament': {
     open: async (page) =>
-      openByMenu(filamentOf(await on(page, 'Filament'), 'F-1'), 'F-1', 'Edit', 'Edit filament F-1'),
+      openByMenu(filamentOf(await on(page, 'Filament'), 'F-1'), 'F-1', 'Edit', /^Edit filament /),
     submit: 'Save',
     good: { Manufacturer: 'eSun', Colour: 'Blue', 'Hex colour': '' },
     bad: {
@@ -159,7 +159,7 @@ const FORMS: Readonly<Record<string, Form>> = {
       Quantity: '1',
     },
     bad: {
-      'Initial weight (g)': [...grams, ['0', /must be more than 0/]],
+      'Initial weight (g)': [...grams, ['0', /Enter more than 0/]],
       'Remaining (g)': [...notANumber, tooHeavy, ambiguous],
       Lot: [tooLong(80), control],
       Location: [tooLong(80)],
