@@ -37,6 +37,7 @@ export const TIERS = {
         'electron/test/system/power.system.test.ts',
         'electron/test/system/recovery.system.test.ts',
         'electron/test/system/rollback.system.test.ts',
+        'electron/test/system/windows.system.test.ts',
         'build/tools/golden/next-version.system.test.ts',
       ],
     },

@@ -134,7 +134,7 @@ export function runDesktop(options: DesktopOptions): (code: number) => void {
 
 async function open(options: DesktopOptions, quitState: QuitState, linkInbox: LinkInbox): Promise<void> {
   const { log, build, profileRoot } = options;
-  const settings = openSettings(join(profileRoot, 'desktop', 'settings.json'));
+  const settings = await openSettings(join(profileRoot, 'desktop', 'settings.json'));
   const translatorStore = createTranslatorStore(settings, () => app.getPreferredSystemLanguages());
   const reportViolation = createViolationReporter(log);
   let assets = await listAssets(options.uiDir);

@@ -2,6 +2,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { isLocked } from '../platform/fs-errors.ts';
 
 /**
  * The size of the file that tests whether the profile is writable. It is more than Chromium writes before the window
@@ -40,7 +41,8 @@ export function ensureProfileDir(directory: string): string {
       rmSync(probe, { force: true });
     }
     return profile;
-  } catch {
-    return mkdtempSync(join(tmpdir(), 'printraft-'));
+  } catch (error) {
+    // A virus scanner may have opened the probe.
+    return isLocked(error) ? profile : mkdtempSync(join(tmpdir(), 'printraft-'));
   }
 }

@@ -2,6 +2,7 @@
 import { extname, join } from 'node:path';
 import { app, type BrowserWindow, dialog } from 'electron';
 import type { Translator } from '#shared/i18n/translator.ts';
+import { portableName } from '../platform/paths.ts';
 
 const FILTER_LABELS = { '.csv': 'desktop.export.table', '.json': 'desktop.export.json' } as const;
 const isKnownExtension = (extension: string): extension is keyof typeof FILTER_LABELS =>
@@ -19,7 +20,7 @@ export async function promptForSavePath(
       title: t('desktop.export.title'),
       buttonLabel: t('desktop.export.button'),
     }),
-    defaultPath: join(app.getPath('documents'), defaultName),
+    defaultPath: join(app.getPath('documents'), portableName(defaultName)),
     filters: [
       {
         name: isKnownExtension(extension) ? t(FILTER_LABELS[extension]) : extension,

@@ -3,7 +3,8 @@
  * Stops them in reverse order.
  */
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import { rm, writeFile } from 'node:fs/promises';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { Welcome } from '../cluster/service/admission.ts';
@@ -55,7 +56,7 @@ import { commitEpoch, resumeEpoch } from './data-dir/new-epoch.ts';
 import { archiveForRejoin } from './recovery/rejoin.ts';
 import { prepareResync } from './data-dir/resync.ts';
 import { NodeLifecycle, type LifecyclePorts } from './lifecycle.ts';
-import { listDirectory, pathExists } from '../platform/files.ts';
+import { discardFile, listDirectory, pathExists } from '../platform/files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { lockDirectory } from '../cluster/storage/lock.ts';
 import { serveRequests, type Workstation } from '../api/workstation-interface.ts';
@@ -71,6 +72,8 @@ import type { Discovery } from '../cluster/discovery/types.ts';
 import { checkOldData } from './old-data.ts';
 import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
 import { type BackupService, createBackupService } from './backup/service.ts';
+import { longWaits, retryWhileLocked } from '../platform/retry-locked-file.ts';
+import { errorMessage } from '#shared/contract/error-message.ts';
 
 export type NodeOptions = RequestedAddresses &
   Readonly<{
@@ -127,7 +130,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     startupMode.kind === 'restore'
       ? await planRestore(directory, startupMode, startupMode.askPassphrase)
       : null;
-  const cleanups: Cleanups = [];
+  const cleanups: Cleanups = [logLockedFiles(log)];
   try {
     await acquireDirectory(directory, cleanups);
     await restrictDataDir(directory, log);
@@ -284,15 +287,23 @@ async function runCleanups(cleanups: Cleanups): Promise<void> {
   if (failures.length > 0) throw failures[0];
 }
 
+/** Returns a function that stops the logging. */
+function logLockedFiles(log: Logger): () => Promise<unknown> {
+  const warn = (error: unknown) =>
+    log.warn(`Waiting for another program to close a file (${errorMessage(error)}).`);
+  subscribe(longWaits.name, warn);
+  return () => Promise.resolve(unsubscribe(longWaits.name, warn));
+}
+
 async function acquireDirectory(directory: string, cleanups: Cleanups): Promise<void> {
   await retryWithReserve(directory, async () => {
     const lock = await lockDirectory(directory);
     cleanups.push(() => lock.release());
   });
   const pidFile = pidFilePath(directory);
-  cleanups.push(() => rm(pidFile, { force: true }));
+  cleanups.push(() => discardFile(pidFile));
   await retryWithReserve(directory, () =>
-    withStorageErrors(directory, () => writeFile(pidFile, `${process.pid}\n`)),
+    withStorageErrors(directory, () => retryWhileLocked(() => writeFile(pidFile, `${process.pid}\n`))),
   );
 }
 

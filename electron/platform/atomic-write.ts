@@ -5,6 +5,8 @@
 import { randomBytes } from 'node:crypto';
 import { open, rename, rm, stat } from 'node:fs/promises';
 import { retryWhileLocked } from './retry-locked-file.ts';
+import { isLocked } from './fs-errors.ts';
+import { assertCreatable } from './paths.ts';
 
 /** A file being written. Finish it with `commit` or `discard`. */
 export type AtomicFile = Readonly<{
@@ -31,6 +33,7 @@ const NO_FILE = 'NOFILE';
 
 /** This function, `write` and `commit` reject with the system error. */
 export async function openAtomicFile(path: string, mode?: number): Promise<AtomicFile> {
+  assertCreatable(path);
   const existing = await stat(path).catch(() => null);
   if (existing !== null && !existing.isFile()) throw new NotAFileError(path, existing.isDirectory());
   // A random suffix avoids user files and concurrent writers.
@@ -41,8 +44,20 @@ export async function openAtomicFile(path: string, mode?: number): Promise<Atomi
     async commit(verify) {
       await handle.sync();
       await handle.close();
-      await verify?.(temp);
-      await retryWhileLocked(() => rename(temp, path));
+      // A virus scanner lets go of the new file by itself, but a person may have the old one open.
+      const limitMs = existing === null ? 60_000 : 5_000;
+      await retryWhileLocked(
+        async () => {
+          await verify?.(temp);
+          await rename(temp, path);
+        },
+        { limitMs },
+      ).catch((cause: unknown) => {
+        // Windows' own code would blame permissions.
+        throw isLocked(cause)
+          ? Object.assign(new Error(`${path} is in use`, { cause }), { code: 'EBUSY' })
+          : cause;
+      });
     },
     async discard() {
       await handle.close().catch(() => undefined);

@@ -1,8 +1,23 @@
-/** File helpers whose changes survive a power failure. */
-import { access, mkdir, open, readFile, readdir, rename, stat, unlink } from 'node:fs/promises';
+/**
+ * File helpers whose changes survive a power failure. While another program has a file locked, they wait, except for
+ * `discardFile`.
+ */
+import {
+  access,
+  type FileHandle,
+  mkdir,
+  open,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  stat,
+  unlink,
+} from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { retryWhileLocked } from './retry-locked-file.ts';
-import { errorCode } from './fs-errors.ts';
+import { errorCode, isLocked } from './fs-errors.ts';
+import { assertCreatable } from './paths.ts';
 
 /** Makes creations, renames and removals in a directory durable. On Windows this is left to NTFS's journal. */
 export async function fsyncDirectory(directory: string): Promise<void> {
@@ -18,9 +33,14 @@ export async function fsyncDirectory(directory: string): Promise<void> {
   }
 }
 
+export const openFile = (path: string, flags: string, mode?: number): Promise<FileHandle> =>
+  retryWhileLocked(() => open(path, flags, mode));
+
+export const readBytes = (path: string): Promise<Buffer> => retryWhileLocked(() => readFile(path));
+
 /** Makes a file's contents durable. Opened for writing, since FlushFileBuffers on Windows needs that. */
 export async function fsyncFile(path: string): Promise<void> {
-  const handle = await open(path, 'r+');
+  const handle = await openFile(path, 'r+');
   try {
     await handle.sync();
   } finally {
@@ -42,7 +62,7 @@ export async function writeAtomically(
   mode = SECRET_MODE,
 ): Promise<void> {
   const temporary = `${path}.tmp`;
-  const handle = await open(temporary, 'w', mode);
+  const handle = await openFile(temporary, 'w', mode);
   try {
     // A temporary file left by a crash would keep its old permissions.
     await handle.chmod(mode);
@@ -56,13 +76,13 @@ export async function writeAtomically(
   await fsyncDirectory(dirname(path));
 }
 
-/** Renames a file or directory, waiting briefly if Windows has it locked. Durable only after `fsyncDirectory`. */
+/** Renames a file or directory. Durable only after `fsyncDirectory`. */
 export const renamePath = (from: string, to: string): Promise<void> =>
   retryWhileLocked(() => rename(from, to));
 
 /** Durably truncates a file to `bytes`. */
 export async function truncateFile(path: string, bytes: number): Promise<void> {
-  const handle = await open(path, 'r+');
+  const handle = await openFile(path, 'r+');
   try {
     await handle.truncate(bytes);
     await handle.sync();
@@ -71,7 +91,7 @@ export async function truncateFile(path: string, bytes: number): Promise<void> {
   }
 }
 
-/** Removes a file; false if there was none. Durable only after `fsyncDirectory`. */
+/** Removes a file that must be gone before the caller continues; false if there was none. Durable only after `fsyncDirectory`. */
 export async function removeFile(path: string): Promise<boolean> {
   try {
     await retryWhileLocked(() => unlink(path));
@@ -82,8 +102,27 @@ export async function removeFile(path: string): Promise<boolean> {
   }
 }
 
+/**
+ * Removes a file that is merely no longer needed. Returns false if it is locked, and leaves it to the caller's next
+ * clean-up. A timer would not do, because by then the name may belong to a new file.
+ */
+export async function discardFile(path: string): Promise<boolean> {
+  try {
+    await unlink(path);
+  } catch (error) {
+    if (isLocked(error)) return false;
+    if (errorCode(error) !== 'ENOENT') throw error;
+  }
+  return true;
+}
+
+/** Removes a directory, if there is one, with its contents. */
+export const removeDirectory = (directory: string): Promise<void> =>
+  retryWhileLocked(() => rm(directory, { recursive: true, force: true }));
+
 /** Durably creates a directory and any missing parents, for the owner only. */
 export async function makeDirectory(directory: string): Promise<void> {
+  assertCreatable(directory);
   const first = await mkdir(directory, { recursive: true, mode: PRIVATE_DIRECTORY_MODE });
   if (first === undefined) return;
   // `first` is the topmost new directory. Sync the parent of each new one.
@@ -106,7 +145,7 @@ export async function listDirectory(directory: string): Promise<readonly string[
 /** A text file's contents; null if there is none. */
 export async function readTextFile(path: string): Promise<string | null> {
   try {
-    return await readFile(path, 'utf8');
+    return await retryWhileLocked(() => readFile(path, 'utf8'));
   } catch (error) {
     if (errorCode(error) === 'ENOENT') return null;
     throw error;

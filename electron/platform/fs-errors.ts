@@ -10,6 +10,16 @@ export function errorCode(error: unknown): string {
 export const isDiskFull = (error: unknown): boolean =>
   ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(errorCode(error));
 
+/**
+ * Whether a handle on the file made Windows refuse. `EPERM` means that only when renaming or deleting, which we do in
+ * folders that we have just written to.
+ */
+export function isLocked(error: unknown): boolean {
+  if (process.platform !== 'win32') return false;
+  if (errorCode(error) !== 'EPERM') return errorCode(error) === 'EBUSY';
+  return ['rename', 'unlink', 'rmdir'].includes((error as NodeJS.ErrnoException).syscall ?? '');
+}
+
 const REASONS = {
   ENOENT: 'missing',
   ENOTDIR: 'notADirectory',

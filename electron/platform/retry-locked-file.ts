@@ -1,25 +1,39 @@
-/** Windows cannot rename, replace or delete a file that another process, such as a virus scanner, has open. */
+/** Waits for files that another program, such as a virus scanner or a backup program, has open. */
+import { channel } from 'node:diagnostics_channel';
 import { setTimeout as pause } from 'node:timers/promises';
+import { errorCode, isLocked } from './fs-errors.ts';
 
-const LOCKED_CODES = ['EPERM', 'EBUSY', 'EACCES'];
-const ATTEMPTS = 10;
+const DELETING_MS = 1_000;
+const MAX_PAUSE_MS = 250;
+const REPORT_AFTER_MS = 3_000;
+
+/** Publishes the error of each operation that has waited for a few seconds. */
+export const longWaits = channel('printraft:locked-file');
+
+type Patience = Readonly<{ limitMs?: number; signal?: AbortSignal | undefined }>;
 
 /**
- * Runs `replace`, retrying on Windows for about a second while the file is locked. Rejects with the last
- * error.
+ * Repeats `operation` while its file is locked, by default without a limit. To the caller, that is a slow disk. A
+ * failed attempt must be safe to repeat. Rejects with the last error, or the signal's reason.
  */
 export async function retryWhileLocked<T>(
-  replace: () => Promise<T>,
-  platform: NodeJS.Platform = process.platform,
+  operation: () => Promise<T>,
+  { limitMs = Infinity, signal }: Patience = {},
 ): Promise<T> {
-  for (let attempt = 1; ; attempt += 1) {
+  for (let waitedMs = 0; ;) {
     try {
-      return await replace();
+      return await operation();
     } catch (error) {
-      const isLocked =
-        platform === 'win32' && LOCKED_CODES.includes((error as NodeJS.ErrnoException).code ?? '');
-      if (!isLocked || attempt === ATTEMPTS) throw error;
-      await pause(attempt * 20);
+      if (waitedMs >= (isLocked(error) ? limitMs : mayBeDeleting(error) ? DELETING_MS : 0)) throw error;
+      signal?.throwIfAborted();
+      const pauseMs = Math.min(20 + waitedMs, MAX_PAUSE_MS);
+      if (waitedMs < REPORT_AFTER_MS && waitedMs + pauseMs >= REPORT_AFTER_MS) longWaits.publish(error);
+      await pause(pauseMs);
+      waitedMs += pauseMs;
     }
   }
 }
+
+/** Windows may keep a deleted file's name until the last handle closes. These errors can also be permanent. */
+const mayBeDeleting = (error: unknown): boolean =>
+  process.platform === 'win32' && ['EPERM', 'ENOTEMPTY'].includes(errorCode(error));

@@ -10,6 +10,7 @@ import { actionsOn, addCommand } from '../declare.ts';
 import { CliError } from '../errors.ts';
 import { openUpload, saveFile } from '../files.ts';
 import { argument, textOption, withChoices } from '../options.ts';
+import { portableName } from '../../platform/paths.ts';
 
 const shortId = (id: string) => id.slice(0, 12);
 
@@ -80,7 +81,7 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
       const shop = reader();
       const { id, name, sizeBytes } = await shop.findFile(file);
       // Anyone in the shop can edit the name, so it must not choose a folder, hide the file or replace another.
-      const path = out ?? (win32.basename(name).replace(/^\.+/, '') || id);
+      const path = out ?? (portableName(win32.basename(name).replace(/^\.+/, '')) || id);
       if (out === undefined && existsSync(path))
         throw new UsageError(`${path} already exists. Choose a path with --out.`);
       const bar = progress(`Downloading ${name}`, sizeBytes);

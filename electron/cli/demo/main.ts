@@ -25,6 +25,9 @@ import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
 import { FARM_MACHINES, openFarm, prepareFarmData } from './farm/farm.ts';
 import { isFree } from '../../node/config/listen-addresses.ts';
 
+/** PowerShell's `npm` would drop the options. */
+const DEMO = `${process.platform === 'win32' ? 'npm.cmd' : 'npm'} run demo --`;
+
 type Member = ClusterFile['members'][number];
 type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
 
@@ -72,12 +75,10 @@ async function main(): Promise<void> {
     print(`  ${number}  ${memberOf(cluster, number).name.padEnd(10)} ${url}  (process ${String(child.pid)})`);
   }
   if (options.farm && hasPrinters) {
-    print('To make a printer fail: npm run demo -- --printer P1S-01 runout. --help lists the other ways.');
+    print(`To make a printer fail: ${DEMO} --printer P1S-01 runout. --help lists the other ways.`);
   } else if (numbers.length > 1) {
     print('Open two of these addresses. Changes you make in one appear in the other.');
-    print(
-      hasPrinters ? tour(options) : 'To try failover, crash one and keep working: npm run demo -- --kill N',
-    );
+    print(hasPrinters ? tour(options) : `To try failover, crash one and keep working: ${DEMO} --kill N`);
   }
   print('Press Ctrl-C to stop.');
 }
@@ -95,9 +96,9 @@ const tour = ({ printSeconds }: DemoOptions) => `
 The printers are simulated, and print any file in ${printSeconds} seconds. To try failover in mid-print:
   1. Drop ${resolve('electron/cli/demo/samples/sensor-case.gcode')} on the page.
   2. Press Start on Voron-24.
-  3. In another terminal, crash the workstation that controls it: npm run demo -- --kill Voron-24
+  3. In another terminal, crash the workstation that controls it: ${DEMO} --kill Voron-24
   4. Watch the print finish on another workstation.
-To make a printer fail: npm run demo -- --printer Voron-24 runout. --help lists the other ways.
+To make a printer fail: ${DEMO} --printer Voron-24 runout. --help lists the other ways.
 `;
 
 /** Runs the simulated printers until the demo stops. Returns false if the shop has none, or they did not connect. */
@@ -158,7 +159,7 @@ async function kill(shop: DemoShop, subject: string): Promise<void> {
   pids.delete(victim);
   print(`Killed workstation ${victim} (${memberOf(cluster, victim).name}).`);
   if (pids.size > 0) print(`Keep watching at ${[...pids.keys()].map(urlOf).join(' or ')}`);
-  print(`Restart it with: npm run demo -- --only ${victim}`);
+  print(`Restart it with: ${DEMO} --only ${victim}`);
 }
 
 /** Checks all preconditions before anything is started. */

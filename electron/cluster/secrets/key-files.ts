@@ -3,7 +3,6 @@
  * not replace the one in use.
  */
 import { createHash } from 'node:crypto';
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { Secret } from '#shared/domain/secrets/schema.ts';
@@ -11,7 +10,13 @@ import { encrypt } from '../../platform/aes-gcm.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import { restrictFile } from '../membership/identity/permissions.ts';
 import type { Keychain } from '../../platform/keychain.ts';
-import { makeDirectory, readTextFile, SECRET_MODE, writeAtomically } from '../../platform/files.ts';
+import {
+  makeDirectory,
+  readTextFile,
+  removeDirectory,
+  SECRET_MODE,
+  writeAtomically,
+} from '../../platform/files.ts';
 
 const FORMAT = 1;
 const KeyFile = z.strictObject({ format: z.literal(FORMAT), keychain: z.boolean(), key: z.base64() });
@@ -65,7 +70,7 @@ export class KeyFiles {
   async erase(): Promise<void> {
     await this.flush();
     this.#keys.clear();
-    await rm(this.#directory, { recursive: true, force: true }).catch((cause: unknown) =>
+    await removeDirectory(this.#directory).catch((cause: unknown) =>
       this.#log.error({ err: cause }, 'Could not delete the shop key.'),
     );
   }

@@ -1,6 +1,7 @@
 /** Locates the data directory, for both the desktop app and headless nodes. */
 import { existsSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
+import { enteredPath } from '../../platform/paths.ts';
 
 type Location = Readonly<{
   platform: NodeJS.Platform;
@@ -19,7 +20,7 @@ const MAX_SIBLINGS = 20;
  */
 export function dataDirectory(location: Location, isObsolete?: (directory: string) => boolean): string {
   const chosen = chosenDirectory(location);
-  if (chosen !== undefined) return chosen;
+  if (chosen !== undefined) return enteredPath(chosen, location.platform);
   const directories = defaultDirectories(location);
   const newest = directories.findLast((directory) => existsSync(directory)) ?? usualDirectory(location);
   if (!isObsolete?.(newest)) return newest;

@@ -1,6 +1,13 @@
 /** Cleans up an undamaged log after a crash. */
 import { join } from 'node:path';
-import { truncateFile, fsyncDirectory, fsyncFile, listDirectory, removeFile } from '../../platform/files.ts';
+import {
+  discardFile,
+  fsyncDirectory,
+  fsyncFile,
+  listDirectory,
+  removeFile,
+  truncateFile,
+} from '../../platform/files.ts';
 import type { LogScan } from './log-scan.ts';
 
 /** Durably truncates the torn tail, which was never acknowledged, and removes empty and temporary files. */
@@ -11,7 +18,9 @@ export async function cleanUpLog(directory: string, scan: LogScan): Promise<void
   if (newest !== undefined) await fsyncFile(newest.path);
   for (const { path, documents } of scan.segments) if (documents === 0) await removeFile(path);
   for (const name of await listDirectory(directory)) {
-    if (name.endsWith('~') || name.endsWith('.tmp')) await removeFile(join(directory, name));
+    // NeDB would restore a missing segment from its `~` file.
+    if (name.endsWith('~')) await removeFile(join(directory, name));
+    if (name.endsWith('.tmp')) await discardFile(join(directory, name));
   }
   await fsyncDirectory(directory);
 }

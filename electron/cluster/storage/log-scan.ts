@@ -3,14 +3,13 @@
  * bad lines and rewrites the file, destroying the evidence.
  */
 import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { HardState, Index } from '../raft/types.ts';
 import type { Write } from './document.ts';
 import { padWriteNumber, readLine } from './document.ts';
 import { NewerFormatError } from './errors.ts';
-import { listDirectory } from '../../platform/files.ts';
+import { listDirectory, readBytes } from '../../platform/files.ts';
 import type { ReplayedLog } from './replay.ts';
 import { replay } from './replay.ts';
 
@@ -79,7 +78,7 @@ class Scan implements LogScan {
   }
 
   async file(path: string, firstWrite: number, isLast: boolean): Promise<void> {
-    const data = await readFile(path);
+    const data = await readBytes(path);
     const segment: SegmentInfo = { path, firstWrite, documents: 0, bytes: 0, maxIndex: 0 };
     this.segments.push(segment);
     this.highestNumber = Math.max(this.highestNumber, firstWrite);

@@ -1,15 +1,16 @@
 /** The segmented log: appends to the newest segment, rolls over when it is full, and drops old ones. */
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
-import { readDocument, toDocuments, toLine } from './document.ts';
+import { type LogDocument, readDocument, toDocuments, toLine } from './document.ts';
 import { StorageError } from './errors.ts';
-import { fsyncDirectory, removeFile } from '../../platform/files.ts';
+import { discardFile, fsyncDirectory } from '../../platform/files.ts';
 import { dirname } from 'node:path';
 import type { SegmentInfo } from './log-scan.ts';
 import { segmentPath } from './log-scan.ts';
 import { afterSnapshot, replay, type ReplayedLog, resetsLog } from './replay.ts';
 import { readSegment, Segment } from './segment.ts';
 import type { Append } from './types.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 export type LogState = Readonly<{
   segments: readonly SegmentInfo[];
@@ -66,13 +67,10 @@ export class Log {
     if (entries.some((entry, offset) => entry.index !== firstIndex + offset)) {
       throw new StorageError(`The entries to append from ${firstIndex} are not contiguous.`);
     }
-    const [current, segment] = await this.#writableSegment();
+    const current = await this.#writableSegment();
     // Each document is synced before the next is written, so a power failure can only tear the last line.
     for (const document of toDocuments(append, this.#lastWrite + 1, reset)) {
-      await segment.append(document).catch(async (cause: unknown) => {
-        await this.close().catch(() => undefined);
-        throw cause;
-      });
+      await retryWhileLocked(() => this.#write(current, document));
       current.documents += 1;
       current.bytes += Buffer.byteLength(toLine(document));
       this.#lastWrite += 1;
@@ -91,7 +89,8 @@ export class Log {
       const [oldest, next] = this.#segments;
       if (oldest === undefined || next === undefined) return;
       if (oldest.maxIndex > index || next.documents === 0) return;
-      await removeFile(oldest.path);
+      // A locked segment keeps the later ones too, since the log must have no gap.
+      if (!(await discardFile(oldest.path))) return;
       // Sync each deletion, so that a power failure cannot leave a gap between segments.
       await fsyncDirectory(dirname(oldest.path));
       this.#segments.shift();
@@ -104,12 +103,21 @@ export class Log {
     await segment?.close();
   }
 
-  async #writableSegment(): Promise<readonly [SegmentInfo, Segment]> {
+  /** Can be repeated after a failure, because it then rewrites the segment without the failed line. */
+  async #write(current: SegmentInfo, document: LogDocument): Promise<void> {
+    this.#open ??= await Segment.rewrite(current.path, current.documents);
+    await this.#open.append(document).catch(async (cause: unknown) => {
+      await this.close().catch(() => undefined);
+      throw cause;
+    });
+  }
+
+  async #writableSegment(): Promise<SegmentInfo> {
     const current = this.#segments.at(-1);
     if (current !== undefined) {
       // Before it is sealed, because only the last segment may have a torn line.
       this.#open ??= await Segment.rewrite(current.path, current.documents);
-      if (current.bytes < this.#segmentBytes || current.documents === 0) return [current, this.#open];
+      if (current.bytes < this.#segmentBytes || current.documents === 0) return current;
     }
     await this.close();
     this.#segments.push(emptySegment(this.#directory, this.#lastWrite + 1));

@@ -1,11 +1,17 @@
 /** Quarantines data that is intact on disk but known to be wrong. */
 import { type ErrorDetail, errorDetail, toErrorReport } from '#shared/contract/system-errors.ts';
-import { mkdir, rm, stat } from 'node:fs/promises';
+import { mkdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { writeDamageMarker } from './repair.ts';
 import { toDocument, toLine } from './document.ts';
 import { toStorageError } from './errors.ts';
-import { fsyncDirectory, listDirectory, writeAtomically, renamePath } from '../../platform/files.ts';
+import {
+  fsyncDirectory,
+  listDirectory,
+  removeDirectory,
+  renamePath,
+  writeAtomically,
+} from '../../platform/files.ts';
 import { storagePaths } from './paths.ts';
 import { inspect } from './inspect.ts';
 import { segmentPath } from './log-scan.ts';
@@ -52,7 +58,7 @@ async function quarantine(directory: string, reason: ErrorDetail | null): Promis
   const newSegment = segmentPath(paths.log, number);
   await writeAtomically(newSegment, toLine(document));
 
-  await rm(paths.diverged, { recursive: true, force: true });
+  await removeDirectory(paths.diverged);
   await mkdir(paths.diverged);
   await fsyncDirectory(directory);
   // A deleted older snapshot must not reappear after the newest is moved.
@@ -63,7 +69,11 @@ async function quarantine(directory: string, reason: ErrorDetail | null): Promis
     await fsyncDirectory(paths.diverged);
     await fsyncDirectory(from);
   };
-  for (const name of await listDirectory(paths.snapshots)) await moveToQuarantine(paths.snapshots, name);
+  // An older snapshot that was locked may still be there, and must not outlast the newest.
+  const snapshots = (await listDirectory(paths.snapshots)).toSorted(
+    new Intl.Collator('en', { numeric: true }).compare,
+  );
+  for (const name of snapshots) await moveToQuarantine(paths.snapshots, name);
   for (const name of [...(await listDirectory(paths.log))].sort())
     if (name !== basename(newSegment)) await moveToQuarantine(paths.log, name);
 }

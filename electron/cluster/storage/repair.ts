@@ -2,7 +2,7 @@
  * Recovery from damage to acknowledged data: writes a durable marker, keeps a copy for diagnosis, and
  * continues the log after its intact prefix.
  */
-import { copyFile, readFile } from 'node:fs/promises';
+import { copyFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { MessageCode } from '#shared/contract/message-code.ts';
@@ -20,15 +20,17 @@ import {
   fsyncDirectory,
   fsyncFile,
   makeDirectory,
+  readBytes,
   readTextFile,
   removeFile,
-  writeAtomically,
   renamePath,
+  writeAtomically,
 } from '../../platform/files.ts';
 import { storagePaths } from './paths.ts';
 import { segmentPath, type LogScan } from './log-scan.ts';
 import type { SnapshotScan } from './snapshots.ts';
 import { cleanUpLog } from './log-cleanup.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /** The contents of a data directory and any damage to it, as reported by `inspect`. */
 export type Inspection = Readonly<{
@@ -123,10 +125,10 @@ export async function repair(directory: string, inspection: Inspection): Promise
     const first = scan.segments.findIndex(({ path }) => path === damage.file);
     const [segment, ...later] = scan.segments.slice(first);
     if (segment !== undefined && segment.documents > 0) {
-      await copyFile(segment.path, backupPath(segment.path));
+      await retryWhileLocked(() => copyFile(segment.path, backupPath(segment.path)));
       await fsyncFile(backupPath(segment.path));
       await fsyncDirectory(paths.damaged);
-      await writeAtomically(segment.path, (await readFile(segment.path)).subarray(0, segment.bytes));
+      await writeAtomically(segment.path, (await readBytes(segment.path)).subarray(0, segment.bytes));
     } else if (segment !== undefined) {
       await renamePath(segment.path, backupPath(segment.path));
     }

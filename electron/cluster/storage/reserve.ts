@@ -3,9 +3,16 @@
  * workstation can still start, receive a snapshot and compact its log.
  */
 import { randomBytes } from 'node:crypto';
-import { open, statfs } from 'node:fs/promises';
+import { statfs } from 'node:fs/promises';
 import { FullError, toStorageError } from './errors.ts';
-import { fileSize, fsyncDirectory, removeFile, renamePath } from '../../platform/files.ts';
+import {
+  discardFile,
+  fileSize,
+  fsyncDirectory,
+  openFile,
+  removeFile,
+  renamePath,
+} from '../../platform/files.ts';
 import { storagePaths } from './paths.ts';
 
 /** Returns the free bytes on a directory's file system. */
@@ -29,7 +36,7 @@ export async function ensureReserve(directory: string, bytes: number, free: Free
   if ((await fileSize(path)) === bytes || (await free(directory)) < 2 * bytes) return;
   const temporary = `${path}.tmp`;
   try {
-    const handle = await open(temporary, 'w');
+    const handle = await openFile(temporary, 'w');
     try {
       // Random bytes, so that the file system cannot compress them.
       const block = randomBytes(64 * 1024);
@@ -42,7 +49,7 @@ export async function ensureReserve(directory: string, bytes: number, free: Free
     await fsyncDirectory(directory);
   } catch (error) {
     // If the disk has filled up meanwhile, continue without a reserve.
-    await removeFile(temporary);
+    await discardFile(temporary);
     if (!(toStorageError(directory, error) instanceof FullError)) throw error;
   }
 }

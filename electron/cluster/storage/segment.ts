@@ -2,18 +2,20 @@
  * A log segment is a NeDB datastore. Only give NeDB a file that has passed the integrity scan (`log-scan.ts`):
  * it has no checksums, and cannot tell a torn last line from corruption.
  */
-import { open, readFile } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import type { Readable } from 'node:stream';
 import Datastore from 'nedb-promises';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { escapeLineEnds, type LogDocument } from './document.ts';
 import { StorageError } from './errors.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
 import {
+  discardFile,
   fsyncDirectory,
+  openFile,
   PRIVATE_DIRECTORY_MODE,
-  removeFile,
+  readBytes,
   SECRET_MODE,
   writeAtomically,
 } from '../../platform/files.ts';
@@ -33,7 +35,7 @@ export class Segment {
   static async open(path: string): Promise<Segment> {
     const store = await loadForAppending(path);
     // Opened after loading, which replaces the inode. Windows needs write access to flush a file.
-    const handle = await open(path, 'r+');
+    const handle = await openFile(path, 'r+');
     try {
       await fsyncDirectory(dirname(path));
     } catch (cause) {
@@ -49,7 +51,7 @@ export class Segment {
    * is never written or synced again.
    */
   static async rewrite(path: string, documents: number): Promise<Segment> {
-    const data = documents === 0 ? Buffer.alloc(0) : await readFile(path);
+    const data = documents === 0 ? Buffer.alloc(0) : await readBytes(path);
     let end = 0;
     for (let line = 0; line < documents; line++) {
       end = data.indexOf('\n', end) + 1;
@@ -58,10 +60,10 @@ export class Segment {
     try {
       await writeAtomically(path, data.subarray(0, end));
     } catch (cause) {
-      await removeFile(`${path}.tmp`);
+      await discardFile(`${path}.tmp`);
       throw cause;
     }
-    return new Segment(await loadUnchanged(path), await open(path, 'r+'));
+    return new Segment(await loadUnchanged(path), await openFile(path, 'r+'));
   }
 
   /**
@@ -83,20 +85,24 @@ export async function readSegment(path: string): Promise<readonly LogDocument[]>
   return await (await loadUnchanged(path)).find({}).sort({ _id: 1 });
 }
 
-async function loadUnchanged(path: string): Promise<Datastore<LogDocument>> {
-  const store = createDatastore(path);
-  // NeDB compacts every file it loads and has no option to skip that. A log has nothing to compact, and the
-  // rewrite would keep a node from starting on a full disk.
-  Object.assign(store.persistence, { persistCachedDatabaseAsync: () => Promise.resolve() });
-  await store.load();
-  return store;
+function loadUnchanged(path: string): Promise<Datastore<LogDocument>> {
+  return retryWhileLocked(async () => {
+    const store = createDatastore(path);
+    // NeDB compacts every file it loads and has no option to skip that. A log has nothing to compact, and the
+    // rewrite would keep a node from starting on a full disk.
+    Object.assign(store.persistence, { persistCachedDatabaseAsync: () => Promise.resolve() });
+    await store.load();
+    return store;
+  });
 }
 
 /** A NeDB option that the types of nedb-promises omit. */
 const PERMISSIONS = { modes: { fileMode: SECRET_MODE, dirMode: PRIVATE_DIRECTORY_MODE } };
 
+type StreamParser = { treatRawStreamAsync: (stream: Readable) => Promise<unknown> };
+
 function createDatastore(path: string): Datastore<LogDocument> {
-  return Datastore.create({
+  const store: Datastore<LogDocument> = Datastore.create({
     filename: path,
     ...PERMISSIONS,
     // By default NeDB silently drops up to 10% of the lines if it cannot parse them.
@@ -104,6 +110,12 @@ function createDatastore(path: string): Datastore<LogDocument> {
     afterSerialization: escapeLineEnds,
     beforeDeserialization: (line) => line,
   });
+  // NeDB does not listen for errors while it reads a file, so a locked one would end the process.
+  const persistence = store.persistence as unknown as StreamParser;
+  const parse = persistence.treatRawStreamAsync.bind(persistence);
+  persistence.treatRawStreamAsync = (stream) =>
+    new Promise((resolve, reject) => void parse(stream.on('error', reject)).then(resolve, reject));
+  return store;
 }
 
 async function loadForAppending(path: string): Promise<Datastore<LogDocument>> {

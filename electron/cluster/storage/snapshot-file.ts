@@ -4,14 +4,13 @@
  */
 import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import { createHash } from 'node:crypto';
-import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import { z } from 'zod';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { withChecksum, parseChecksummed } from './checksum.ts';
 import { snapshotMeta } from './document.ts';
 import { DamagedSnapshotError, NewerFormatError, StorageError } from './errors.ts';
-import { SECRET_MODE } from '../../platform/files.ts';
+import { openFile, SECRET_MODE } from '../../platform/files.ts';
 import { LineWriter } from './line-writer.ts';
 import type { Chunk, SnapshotWriter } from './types.ts';
 import { readJson } from '../../platform/json.ts';
@@ -41,7 +40,7 @@ export async function createSnapshotFile(
   onCommit: () => Promise<void>,
   onAbort: () => Promise<void>,
 ): Promise<SnapshotWriter> {
-  const handle = await open(path, 'w', SECRET_MODE);
+  const handle = await openFile(path, 'w', SECRET_MODE);
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
   const { index, term, configuration, lineage } = meta;
@@ -103,7 +102,7 @@ export async function verifySnapshotFile(path: string): Promise<VerifiedSnapshot
 
 /** Reads one transfer chunk, with `done` set on the last. Returns null if `offset` is out of range. */
 export async function readFileChunk(path: string, offset: number): Promise<Chunk | null> {
-  const handle = await open(path, 'r');
+  const handle = await openFile(path, 'r');
   try {
     const { size } = await handle.stat();
     if (!Number.isSafeInteger(offset) || offset < 0 || offset > size) return null;
@@ -163,7 +162,7 @@ type Block = Readonly<{ bytes: Buffer; isLast: boolean }>;
 
 /** Yields blocks of complete lines, then the last line alone without its newline. */
 async function* readLineBlocks(path: string): AsyncGenerator<Block> {
-  const handle = await open(path, 'r');
+  const handle = await openFile(path, 'r');
   try {
     /** The last complete line, which may be the trailer, and any partial line after it. */
     let carry = Buffer.alloc(0);

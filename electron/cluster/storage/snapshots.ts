@@ -1,12 +1,18 @@
 /** The snapshot directory: the newest durable snapshot, one being written, one being received. */
 import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
-import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { DamagedSnapshotError, SnapshotTooLargeError } from './errors.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
-import { fsyncDirectory, listDirectory, removeFile, SECRET_MODE, renamePath } from '../../platform/files.ts';
+import {
+  discardFile,
+  fsyncDirectory,
+  listDirectory,
+  openFile,
+  renamePath,
+  SECRET_MODE,
+} from '../../platform/files.ts';
 import { storagePaths } from './paths.ts';
 import { type FreeBytes, releaseReserve } from './reserve.ts';
 import {
@@ -62,11 +68,11 @@ export async function scanSnapshots(directory: string): Promise<SnapshotScan> {
   return { newest: null, damaged };
 }
 
-/** Deletes older snapshots and temporary files left by a crash. */
+/** Deletes older snapshots and temporary files left by a crash. A locked one stays until the next time. */
 export async function cleanUpSnapshots(directory: string, newest: SnapshotMeta | null): Promise<void> {
   const keep = newest === null ? null : fileNameOf(newest);
   for (const name of await listDirectory(directory)) {
-    if (name !== keep && (NAME.test(name) || name.endsWith('.tmp'))) await removeFile(join(directory, name));
+    if (name !== keep && (NAME.test(name) || name.endsWith('.tmp'))) await discardFile(join(directory, name));
   }
 }
 
@@ -128,7 +134,7 @@ export class Snapshots {
     };
     const onAbort = async () => {
       this.#writers.delete(writer);
-      await removeFile(path);
+      await discardFile(path);
     };
     const writer: SnapshotWriter = await createSnapshotFile(path, meta, onCommit, onAbort).catch(
       async (cause: unknown) => {
@@ -187,7 +193,7 @@ export class Snapshots {
     } catch (cause) {
       if (!isDiskFull(cause)) throw cause;
       await this.#stopReceiving();
-      await removeFile(this.#incomingPath());
+      await discardFile(this.#incomingPath());
       if (await releaseReserve(this.#dataDirectory)) return 'rejected';
       throw await this.#recordDiskFull(cause);
     }
@@ -233,7 +239,12 @@ export class Snapshots {
 
   async #begin(meta: SnapshotMeta): Promise<void> {
     await this.#stopReceiving();
-    this.#incoming = { meta, handle: await open(this.#incomingPath(), 'w', SECRET_MODE), size: 0, synced: 0 };
+    this.#incoming = {
+      meta,
+      handle: await openFile(this.#incomingPath(), 'w', SECRET_MODE),
+      size: 0,
+      synced: 0,
+    };
   }
 
   async #install(meta: SnapshotMeta): Promise<'installed' | 'rejected'> {
@@ -265,17 +276,19 @@ export class Snapshots {
     const { meta } = stored;
     const before = this.newest;
     if (before !== null && before.index > meta.index) {
-      await removeFile(path);
+      await discardFile(path);
       return;
     }
     await renamePath(path, this.#path(meta)).catch(async (cause: unknown) => {
       if (!isDiskFull(cause)) throw cause;
-      await removeFile(path);
+      await discardFile(path);
       throw await this.#recordDiskFull(cause);
     });
     await fsyncDirectory(this.#directory);
     this.#newest = stored;
-    if (before !== null && fileNameOf(before) !== fileNameOf(meta)) await removeFile(this.#path(before));
+    // Includes any that were locked the last time.
+    for (const name of await listDirectory(this.#directory))
+      if (NAME.test(name) && name !== fileNameOf(meta)) await discardFile(join(this.#directory, name));
   }
 
   #path(meta: SnapshotMeta): string {

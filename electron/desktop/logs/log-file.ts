@@ -10,6 +10,9 @@ import { finished } from 'node:stream/promises';
 import { createStream } from 'rotating-file-stream';
 import { formatRecord, type LogRecord } from '../../platform/logging/logger.ts';
 import { redactSecrets } from '../../platform/logging/scrub.ts';
+import { HOUR_MS } from '#shared/lib/time.ts';
+import { isLocked } from '../../platform/fs-errors.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 const NAME = 'printraft.log';
 const MAX_MESSAGE_LENGTH = 2_000;
@@ -39,20 +42,27 @@ export function createLogFile(folder: string, { fileBytes = 1024 * 1024, files =
   // Lines wait here, not in the stream's buffer, where `flush` could not reach them.
   const queue: string[] = [];
   let writing: Promise<void> | null = null;
+  let rotatesFrom = 0;
 
   // A stream is unusable after an error such as a full disk, so each burst of lines gets a new one.
   const writeBurst = async () => {
     await mkdir(folder, FOLDER);
-    const stream = createStream(NAME, { path: folder, size: `${fileBytes}B`, rotate: files - 1, ...FILE });
+    const rotation = performance.now() >= rotatesFrom && { size: `${fileBytes}B` as const };
+    const stream = createStream(NAME, { path: folder, rotate: files - 1, ...rotation, ...FILE });
     const feed = async () => {
       await once(stream, 'open');
-      while (queue.length > 0) await new Promise((resolve) => stream.write(queue.shift(), resolve));
+      while (queue.length > 0 && stream.writable)
+        await new Promise((resolve) => stream.write(queue.shift(), resolve));
       stream.end();
     };
-    await Promise.all([finished(stream), feed()]);
+    await Promise.all([finished(stream), feed()]).catch((error: unknown) => {
+      // Each rotation that fails halfway pushes out an old file, so the current one grows for a while instead.
+      if (isLocked(error)) rotatesFrom = performance.now() + HOUR_MS;
+      throw error;
+    });
   };
   const drain = async () => {
-    while (queue.length > 0) await writeBurst().catch(() => queue.splice(0));
+    while (queue.length > 0) await retryWhileLocked(writeBurst).catch(() => queue.splice(0));
     writing = null;
   };
   return {

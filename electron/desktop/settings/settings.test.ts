@@ -13,8 +13,8 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true, force: true }));
 
-it('defaults to the system language with all notifications on', () => {
-  expect(openSettings(file()).get()).toEqual({
+it('defaults to the system language with all notifications on', async () => {
+  expect((await openSettings(file())).get()).toEqual({
     language: 'system',
     updates: { enabled: false, feed: '' },
     notices: { finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true },
@@ -22,7 +22,7 @@ it('defaults to the system language with all notifications on', () => {
 });
 
 it('applies a change immediately, notifies listeners and persists it', async () => {
-  const settings = openSettings(file());
+  const settings = await openSettings(file());
   const languages: string[] = [];
   const stop = settings.subscribe(({ language }) => languages.push(language));
   const saved = settings.update({ language: 'de' });
@@ -31,7 +31,7 @@ it('applies a change immediately, notifies listeners and persists it', async () 
   stop();
   await settings.update({ notice: 'low', enabled: false });
   expect(languages).toEqual(['de']);
-  const reloaded = openSettings(file()).get();
+  const reloaded = (await openSettings(file())).get();
   expect(reloaded).toEqual({
     ...DEFAULT_SETTINGS,
     language: 'de',
@@ -41,9 +41,9 @@ it('applies a change immediately, notifies listeners and persists it', async () 
 });
 
 it('persists the last of several concurrent changes', async () => {
-  const settings = openSettings(file());
+  const settings = await openSettings(file());
   await Promise.all((['de', 'en', 'system', 'de'] as const).map((language) => settings.update({ language })));
-  expect(openSettings(file()).get().language).toBe('de');
+  expect((await openSettings(file())).get().language).toBe('de');
   expect(await readdir(folder)).toEqual(['settings.json']);
 });
 
@@ -59,16 +59,16 @@ it.each([
   ],
 ])('keeps only the valid parts of %s', async (text, expected) => {
   await writeFile(file(), text);
-  expect(openSettings(file()).get()).toEqual(expected);
+  expect((await openSettings(file())).get()).toEqual(expected);
 });
 
 it('applies the change but rejects if it cannot be saved', async () => {
-  const settings = openSettings(join(folder, 'nowhere', 'settings.json'));
+  const settings = await openSettings(join(folder, 'nowhere', 'settings.json'));
   await expect(settings.update({ language: 'de' })).rejects.toThrow(/ENOENT/);
   expect(settings.get().language).toBe('de');
 });
 
 it('writes human-readable JSON', async () => {
-  await openSettings(file()).update({ language: 'en' });
+  await (await openSettings(file())).update({ language: 'en' });
   expect(await readFile(file(), 'utf8')).toContain('\n  "language": "en"');
 });

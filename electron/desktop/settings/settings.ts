@@ -1,7 +1,6 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
-import { readFileSync } from 'node:fs';
 import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
-import { writeFileAtomic } from '../../platform/atomic-write.ts';
+import { readTextFile, writeAtomically } from '../../platform/files.ts';
 
 /** The page cannot change the update settings directly. */
 type Change = SettingsChange | Pick<DesktopSettings, 'updates'>;
@@ -22,8 +21,8 @@ export function applyChange(settings: DesktopSettings, change: Change): DesktopS
 }
 
 /** Loads the settings, falling back to the defaults if the file is unreadable. */
-export function openSettings(file: string): Settings {
-  let settings = read(file);
+export async function openSettings(file: string): Promise<Settings> {
+  let settings = await read(file);
   let lastWrite: Promise<void> = Promise.resolve();
   const listeners = new Set<(settings: DesktopSettings) => void>();
   return {
@@ -32,7 +31,7 @@ export function openSettings(file: string): Settings {
       settings = applyChange(settings, change);
       for (const listener of listeners) listener(settings);
       // Serialise writes so that the latest wins.
-      const saved = lastWrite.then(() => writeFileAtomic(file, `${JSON.stringify(settings, null, 2)}\n`));
+      const saved = lastWrite.then(() => writeAtomically(file, `${JSON.stringify(settings, null, 2)}\n`));
       lastWrite = saved.catch(() => undefined);
       return saved;
     },
@@ -43,9 +42,9 @@ export function openSettings(file: string): Settings {
   };
 }
 
-function read(file: string): DesktopSettings {
+async function read(file: string): Promise<DesktopSettings> {
   try {
-    return DesktopSettings.parse(JSON.parse(readFileSync(file, 'utf8')));
+    return DesktopSettings.parse(JSON.parse((await readTextFile(file)) ?? ''));
   } catch {
     return DEFAULT_SETTINGS;
   }

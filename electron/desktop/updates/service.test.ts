@@ -48,10 +48,10 @@ async function setup(type: PackageType = 'deb', extension = 'deb', key = parsePu
   const confirmFeed = vi.fn(() => Promise.resolve(true));
   const prepareRestart = vi.fn<PrepareRestart>(() => Promise.resolve(steps.push('hand over') > 0));
   const onReady = vi.fn();
-  const launch = () =>
+  const launch = async () =>
     new UpdateService({
       key,
-      settings: openSettings(join(profile, 'settings.json')),
+      settings: await openSettings(join(profile, 'settings.json')),
       defaultFeed: feed.url,
       loadUpdater: () => Promise.resolve({ ...updater, install }),
       confirmFeed,
@@ -63,7 +63,7 @@ async function setup(type: PackageType = 'deb', extension = 'deb', key = parsePu
       },
       log: testLogger(),
     });
-  const service = launch();
+  const service = await launch();
   onTestFinished(() => service.configure({ enabled: false, feed: '' }));
   const enable = async () => {
     await service.configure({ enabled: true, feed: feed.url });
@@ -167,7 +167,7 @@ it('refuses the replayed manifest of a withdrawn version, also after a restart',
   await service.configure({ enabled: false, feed: feed.url });
   Object.assign(feed, { version: '99.0.0', signedAt: feed.signedAt - 1 });
   expect(await enable()).toEqual({ phase: 'failed', step: 'signature' });
-  const restarted = launch();
+  const restarted = await launch();
   await restarted.run('check');
   expect(restarted.state).toEqual({ phase: 'failed', step: 'signature' });
   expect(await downloads()).toEqual([]);

@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import {
   type ClientRequest,
   type IncomingMessage,
@@ -30,6 +29,7 @@ import { isSecureSource } from '#shared/contract/updates.ts';
 import { canInstall } from './installation.ts';
 import { MANIFEST_FILE, MAX_MANIFEST_BYTES, type Package, type PackageType } from './manifest.ts';
 import { CHECKSUM_MISMATCH, type Updater } from './service.ts';
+import { discardFile } from '../../platform/files.ts';
 
 const UPDATERS = {
   nsis: NsisUpdater,
@@ -116,7 +116,7 @@ async function verifyDownload({ downloadedFile, files }: UpdateDownloadedEvent):
     () => null,
   );
   if (files.some(({ sha512 }) => sha512 === actual)) return;
-  await rm(downloadedFile, { force: true });
+  await discardFile(downloadedFile);
   throw Object.assign(new Error(`${downloadedFile} is missing or has changed.`), { code: CHECKSUM_MISMATCH });
 }
 

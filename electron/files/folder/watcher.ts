@@ -12,6 +12,7 @@ import { type RequestHandlers, Unavailable } from '../../api/workstation-interfa
 import { type Entry, fallbackId, hashEntry, listFolder, toFolderProblem } from './directory.ts';
 import { isShopBusy } from './importer.ts';
 import { Scanner, type ScannerPorts } from './scanner.ts';
+import { enteredPath } from '../../platform/paths.ts';
 
 /**
  * The polling interval. It is less than the 2 s between an idle workstation's ticks, or every other tick would come too
@@ -97,11 +98,12 @@ export class FolderWatcher {
 
   /** Answers the request `setFolder`. */
   async choose(request: WatchRequest, author?: Author): Promise<CommandResult> {
-    if (!isAbsolute(request.path)) return refuse({ code: 'badFolder', params: { problem: 'relative' } });
+    const path = enteredPath(request.path);
+    if (!isAbsolute(path)) return refuse({ code: 'badFolder', params: { problem: 'relative' } });
     // Each attempt at a share that hangs would take another thread.
     if (this.#isChoosing) throw new Unavailable('Another folder is still being read.');
     this.#isChoosing = true;
-    return this.#choose(resolve(request.path), request.includeExisting ?? false, author).finally(
+    return this.#choose(resolve(path), request.includeExisting ?? false, author).finally(
       () => (this.#isChoosing = false),
     );
   }

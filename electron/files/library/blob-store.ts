@@ -6,18 +6,20 @@ import { createHash, type Hash, randomUUID } from 'node:crypto';
 import { type FileHandle, open, statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LibraryError } from '../../api/library-interface.ts';
-import { errorCode } from '../../platform/fs-errors.ts';
+import { errorCode, isLocked } from '../../platform/fs-errors.ts';
 import {
+  discardFile,
   fileSize,
   fsyncDirectory,
   listDirectory,
   makeDirectory,
-  removeFile,
-  SECRET_MODE,
+  openFile,
   renamePath,
+  SECRET_MODE,
 } from '../../platform/files.ts';
 import { BlobName, type BlobRef, fileIdOf, hashOf } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 const MIB = 1024 * 1024;
 /** Bytes per read or write. Hashing this much takes about a millisecond. */
@@ -28,6 +30,8 @@ const BLOCK_BYTES = MIB;
 const SYNC_BYTES = 8 * MIB;
 /** Space that is left for the log, because a workstation that cannot write its log stops. At most a quarter of the disk. */
 const FLOOR_BYTES = 512 * MIB;
+/** How long a reader waits for a locked blob. One blob must not hold up the transfers and backups of all others. */
+const LOCKED_MS = 30_000;
 
 export type DiskSpace = Readonly<{ freeBytes: number; floorBytes: number }>;
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -71,7 +75,7 @@ export class BlobStore {
   }
 
   open(name: string): Promise<FileHandle> {
-    return open(this.path(name));
+    return openBlob(this.path(name));
   }
 
   /** Reads up to `length` bytes, without verifying them. */
@@ -86,7 +90,8 @@ export class BlobStore {
   /** Reads a whole blob and compares it with its hash. */
   async verify(name: string, signal: AbortSignal): Promise<'intact' | 'damaged' | 'missing'> {
     try {
-      return (await hashFile(this.path(name), signal)).digest('hex') === hashOf(name) ? 'intact' : 'damaged';
+      const hash = await hashFile(await openBlob(this.path(name), signal), signal);
+      return hash.digest('hex') === hashOf(name) ? 'intact' : 'damaged';
     } catch (error) {
       if (errorCode(error) === 'ENOENT') return 'missing';
       if (errorCode(error) === 'EIO') return 'damaged';
@@ -106,11 +111,12 @@ export class BlobStore {
         path,
         sizeBytes,
         hash: hash.digest('hex'),
-        keep: (name) => this.#publish(path, name),
+        keep: async (name) =>
+          (await this.#needsCopy(name)) ? this.#publish(path, name) : this.#syncDirectory(),
       });
     } finally {
       this.#uploads.delete(temporary);
-      await removeFile(path);
+      await discardFile(path);
     }
   }
 
@@ -130,22 +136,23 @@ export class BlobStore {
   ): Promise<boolean> {
     const path = this.#partialPath(name);
     const offset = await this.partialBytes(name);
-    const hash = offset === 0 ? createHash('sha256') : await hashFile(path, signal);
+    const hash = offset === 0 ? createHash('sha256') : await hashFile(await openBlob(path, signal), signal);
     try {
       await this.requireSpace(sizeBytes - offset);
       await this.#append(path, readFrom(offset), hash);
     } catch (error) {
       const isDiskError = error instanceof LibraryError || errorCode(error) !== '';
-      if (isDiskError || (await this.partialBytes(name)) === 0) await removeFile(path);
+      if (isDiskError || (await this.partialBytes(name)) === 0) await discardFile(path);
       throw error;
     }
     const isIntact = hash.digest('hex') === hashOf(name);
-    await (isIntact ? this.#publish(path, name) : removeFile(path));
+    await (isIntact ? this.#publish(path, name) : discardFile(path));
     return isIntact;
   }
 
+  /** A locked blob stays until it is next found to be unneeded. */
   async remove(name: string): Promise<void> {
-    await removeFile(this.path(name));
+    await discardFile(this.path(name));
   }
 
   /** Removes a file's contents, thumbnails, partial downloads and usage profiles. */
@@ -153,7 +160,7 @@ export class BlobStore {
     for (const name of await this.list()) if (fileIdOf(name) === id) await this.remove(name);
   }
 
-  /** Removes the uploads that a crash has left behind. */
+  /** Removes the uploads that a crash or a lock has left behind. */
   async removeAbandonedUploads(): Promise<void> {
     for (const name of await listDirectory(this.#directory))
       if (name.endsWith('.upload') && !this.#uploads.has(name)) await this.remove(name);
@@ -172,7 +179,7 @@ export class BlobStore {
   /** Durably appends `source` to a file and feeds it to `hash`. Returns the number of bytes. */
   async #append(path: string, source: Chunks, hash: Hash): Promise<number> {
     await makeDirectory(this.#directory);
-    const handle = await open(path, 'a', SECRET_MODE);
+    const handle = await openFile(path, 'a', SECRET_MODE);
     const sync = () => this.#syncs.run('sync', () => handle.datasync());
     try {
       let written = 0;
@@ -197,10 +204,24 @@ export class BlobStore {
     }
   }
 
+  /** An intact blob is never replaced, which Windows would refuse while it is being sent to a printer. */
+  async #needsCopy(name: string): Promise<boolean> {
+    try {
+      return (await hashFile(await open(this.path(name)))).digest('hex') !== hashOf(name);
+    } catch (error) {
+      // A locked one was intact when it got its name, and is verified before each use.
+      return !isLocked(error);
+    }
+  }
+
   async #publish(path: string, name: string): Promise<void> {
     await renamePath(path, this.path(name));
-    await removeFile(this.#partialPath(name));
-    await this.#syncs.run('sync', () => fsyncDirectory(this.#directory));
+    await discardFile(this.#partialPath(name));
+    await this.#syncDirectory();
+  }
+
+  #syncDirectory(): Promise<void> {
+    return this.#syncs.run('sync', () => fsyncDirectory(this.#directory));
   }
 
   path(name: string): string {
@@ -232,13 +253,16 @@ async function* inBlocks(source: Chunks): AsyncGenerator<Uint8Array> {
   if (filled > 0) yield block.subarray(0, filled);
 }
 
-async function hashFile(path: string, signal: AbortSignal): Promise<Hash> {
+const openBlob = (path: string, signal?: AbortSignal): Promise<FileHandle> =>
+  retryWhileLocked(() => open(path), { limitMs: LOCKED_MS, signal });
+
+/** Closes the file. */
+async function hashFile(handle: FileHandle, signal?: AbortSignal): Promise<Hash> {
   const hash = createHash('sha256');
-  const handle = await open(path);
   try {
     const block = Buffer.allocUnsafe(BLOCK_BYTES);
     for (;;) {
-      signal.throwIfAborted();
+      signal?.throwIfAborted();
       const { bytesRead } = await handle.read(block, 0, BLOCK_BYTES);
       if (bytesRead === 0) return hash;
       hash.update(block.subarray(0, bytesRead));

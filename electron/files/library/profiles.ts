@@ -1,8 +1,7 @@
 /** Scans the library's files, one plate at a time. Each workstation keeps its own usage profiles. */
-import { stat } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import type { LibraryFile, Plate } from '#shared/domain/files/schema.ts';
 import type { UsageProfile } from '../../api/usage-profile.ts';
-import { readTextFile } from '../../platform/files.ts';
 import type { Thumbnail } from '../slicer/thumbnails.ts';
 import { withScan } from '../usage/correct.ts';
 import { type ProfileRequest, type ScannedPlate, scanPlate } from '../usage/read.ts';
@@ -36,7 +35,8 @@ export class Profiles {
     const name = profileName(file.id, plate.index);
     return this.#locks
       .run(name, async () => {
-        const text = await readTextFile(this.#ports.store.path(name)).catch(() => null);
+        // A locked profile is computed again rather than waited for.
+        const text = await readFile(this.#ports.store.path(name), 'utf8').catch(() => null);
         const stored = decodeProfile(text ?? '');
         if (stored !== undefined) return stored;
         await this.#ports.obtain(file);

@@ -102,6 +102,7 @@ export class Replicator {
 
   async #run(): Promise<void> {
     const isDone = await this.reconcile();
+    await this.#ports.store.removeAbandonedUploads().catch(this.#onError);
     if (performance.now() >= this.#nextScrubAt) await this.scrub();
     if (this.#isWoken) this.#schedule(WAKE_MS);
     else this.#schedule(isDone ? IDLE_MS : Math.min(IDLE_MS, RETRY_MS * 2 ** this.#failures++));

@@ -1,7 +1,7 @@
 /** Schedules daily backups. Their settings and last result are local to the workstation, in `backups.json`. */
 import { randomBytes } from 'node:crypto';
 import { access, mkdtemp, rmdir } from 'node:fs/promises';
-import { dirname, isAbsolute, join, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { z } from 'zod';
 import { BackupFile, BackupSettings, type BackupStatus } from '#shared/contract/backups.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
@@ -15,6 +15,8 @@ import { makeDirectory, readTextFile, writeAtomically } from '../../platform/fil
 import type { BackupSource } from './capture.ts';
 import { withBackupErrors } from './errors.ts';
 import { addBackup, measureDisk, shopFolderName } from './folder.ts';
+import { enteredPath, isInside } from '../../platform/paths.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /** Also the delay after startup, which lets the workstation catch up first. */
 const CHECK_MS = 2 * MINUTE_MS;
@@ -163,15 +165,17 @@ export class AutomaticBackups {
   }
 
   /** Returns the value to save. */
-  async #checkFolder(given: string): Promise<string | null> {
+  async #checkFolder(entered: string): Promise<string | null> {
+    const given = enteredPath(entered);
     const folder = resolve(given);
     if (folder === this.#defaultFolder) return null;
-    if (!isAbsolute(given) || (folder + sep).startsWith(resolve(this.#options.directory) + sep))
+    if (!isAbsolute(given) || isInside(folder, this.#options.directory))
       throw new BackupError(errorDetail('backupBadFolder'));
     await withBackupErrors(folder, async () => {
       // Windows refuses to create the root of a drive, even if it exists.
       await access(folder).catch(() => makeDirectory(folder));
-      await rmdir(await mkdtemp(join(folder, '.printraft-')));
+      const probe = await mkdtemp(join(folder, '.printraft-'));
+      await retryWhileLocked(() => rmdir(probe));
     });
     return folder;
   }

@@ -6,7 +6,7 @@ import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { BlobStore, type DiskSpace } from '../../files/library/blob-store.ts';
-import { fsyncDirectory, listDirectory, makeDirectory, removeFile } from '../../platform/files.ts';
+import { discardFile, fsyncDirectory, listDirectory, makeDirectory } from '../../platform/files.ts';
 import { FILES, saveArchive, withArchive } from './archive.ts';
 import { type BackupSource, captureBackup } from './capture.ts';
 import { isOutOfSpace } from './errors.ts';
@@ -89,7 +89,7 @@ async function pruneArchives(directory: string, current: string, others: number)
   const archives = names.filter((name) => ARCHIVE_NAME.test(name) && name !== current);
   const unfinished = names.filter((name) => UNFINISHED_NAME.test(name));
   for (const name of [...archives.sort().reverse().slice(others), ...unfinished])
-    await removeFile(join(directory, name));
+    await discardFile(join(directory, name));
   return archives.length > others;
 }
 

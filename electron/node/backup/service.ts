@@ -10,6 +10,7 @@ import { AutomaticBackups, type AutomaticOptions } from './automatic.ts';
 import { captureBackup } from './capture.ts';
 import { withBackupErrors } from './errors.ts';
 import { assertNoShop, planRestore, type RestorePlan, verifyBackup } from './restore.ts';
+import { enteredPath } from '../../platform/paths.ts';
 
 export type BackupServiceOptions = AutomaticOptions &
   Readonly<{
@@ -63,12 +64,13 @@ export function createBackupService(options: BackupServiceOptions): BackupServic
         throw cause;
       }
     },
-    async inspect(path) {
+    async inspect(entered) {
+      const path = enteredPath(entered);
       await assertNoShop(directory);
       return { ...(await verifyBackup(path)).summary, path };
     },
     async restore(request) {
-      const plan = await planRestore(directory, request);
+      const plan = await planRestore(directory, { ...request, path: enteredPath(request.path) });
       await withBackupErrors(directory, () => options.restore(plan, request.name));
       await discardUploads();
       return plan.backup;

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /** The cluster file's format. 1 to 3 were pre-release formats. */
 const FORMAT = 4;
@@ -55,7 +56,7 @@ export function formatClusterFile({ v, clusterId, shop, members, authority }: Bo
 export async function readClusterFile(path: string): Promise<ClusterFile> {
   let text: string;
   try {
-    text = await readFile(path, 'utf8');
+    text = await retryWhileLocked(() => readFile(path, 'utf8'));
   } catch (cause) {
     const missing = cause instanceof Error && 'code' in cause && cause.code === 'ENOENT';
     const reason = missing ? 'there is no such file' : errorMessage(cause);

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { join, resolve } from 'node:path';
 import type { Divergence, RosterAnswer, RosterCommand } from '../../cluster/membership/roster/types.ts';
-import { listDirectory, removeFile, writeAtomically } from '../../platform/files.ts';
+import { discardFile, listDirectory, writeAtomically } from '../../platform/files.ts';
 import { filesDir, withStorageErrors } from './access.ts';
 import { exportLibrary, exportRecords } from './export-records.ts';
 
@@ -57,7 +57,7 @@ export class DivergenceReporter {
     try {
       await submit({ type: 'roster.reportDivergence', divergence });
       this.#files = this.#files.slice(1);
-      await removeFile(divergence.file + UNREPORTED);
+      await discardFile(divergence.file + UNREPORTED);
     } catch {
       // No majority. The next call retries.
     } finally {

@@ -1,10 +1,11 @@
 /** Notices that the data disk is nearly full or full, or that the data directory has disappeared. */
 import { randomBytes } from 'node:crypto';
-import { rm, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
 import { freeBytes, type FreeBytes } from '../../cluster/storage/reserve.ts';
+import { discardFile } from '../../platform/files.ts';
 
 /** Below this, the disk is reported as low. It is enough for weeks of log and for installing an update. */
 export const LOW_BYTES = 256 * 1024 * 1024;
@@ -19,7 +20,7 @@ export const CHECK_INTERVAL_MS = 1_000;
 async function refusesWrites(directory: string): Promise<boolean> {
   const probe = join(directory, 'probe.tmp');
   const isRefused = await writeFile(probe, randomBytes(FULL_BYTES)).then(() => false, isDiskFull);
-  await rm(probe, { force: true });
+  await discardFile(probe);
   return isRefused;
 }
 

@@ -2,7 +2,6 @@
  * Moves a data directory to a new epoch, for a recovery or a restore. The new contents are staged, committed by one
  * rename and then moved into place, so after a crash the directory is in either the old epoch or the new one.
  */
-import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
   bootstrapCluster,
@@ -14,7 +13,13 @@ import { newNodeId } from '../../cluster/service/node-id.ts';
 import type { MemberRow } from '../../cluster/membership/roster/types.ts';
 import { StateError } from '../../cluster/replica/errors.ts';
 import { type FrozenState, StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
-import { fsyncDirectory, listDirectory, makeDirectory, renamePath } from '../../platform/files.ts';
+import {
+  fsyncDirectory,
+  listDirectory,
+  makeDirectory,
+  removeDirectory,
+  renamePath,
+} from '../../platform/files.ts';
 import { openStorage } from '../../cluster/storage/open.ts';
 import { recordsDir, withStorageErrors } from './access.ts';
 import { archivePath, MEMBER_PARTS } from './archive.ts';
@@ -90,8 +95,7 @@ export async function stageEpoch(
 }
 
 /** Deletes staged contents that have not been committed. */
-export const discardEpoch = (directory: string): Promise<void> =>
-  rm(join(directory, STAGED), { recursive: true, force: true });
+export const discardEpoch = (directory: string): Promise<void> => removeDirectory(join(directory, STAGED));
 
 /** Switches a stopped member to the staged contents. Returns where the old ones are, or null if there were none. */
 export function commitEpoch(directory: string): Promise<string | null> {
@@ -120,7 +124,7 @@ export async function resumeEpoch(directory: string): Promise<string | null> {
   const archive = (await listDirectory(replaced)).length > 0 ? archivePath(directory) : null;
   if (archive !== null) await renamePath(replaced, archive);
   await fsyncDirectory(directory);
-  await rm(committed, { recursive: true });
+  await removeDirectory(committed);
   return archive;
 }
 

@@ -13,6 +13,7 @@ import { Roster } from '../../cluster/membership/roster/types.ts';
 import { newNodeId } from '../../cluster/service/node-id.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeAtomically } from '../../platform/files.ts';
+import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /**
  * Format of the data directory as a whole. Until the first release, raise it whenever the stored form changes. A
@@ -72,7 +73,7 @@ export async function readShopFile(directory: string): Promise<MembershipRecord 
   const path = join(directory, 'shop.json');
   let text: string;
   try {
-    text = await readFile(path, 'utf8');
+    text = await retryWhileLocked(() => readFile(path, 'utf8'));
   } catch (cause) {
     if (cause instanceof Error && 'code' in cause && cause.code === 'ENOENT') return null;
     throw new ShopFileError(errorDetail('unreadable', { path }), { cause });

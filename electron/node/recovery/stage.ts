@@ -1,5 +1,4 @@
 /** Prepares a survivor's data directory for the new epoch. Survivors keep their IDs, keys and library files. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import { randomEpoch, saveIdentity } from '../../cluster/service/bootstrap.ts';
@@ -12,7 +11,7 @@ import { findMember } from '../../cluster/membership/roster/roster.ts';
 import type { MemberRow, Roster } from '../../cluster/membership/roster/types.ts';
 import { initialRoster } from '../../cluster/replica/state-machine/initial-roster.ts';
 import type { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
-import { listDirectory, makeDirectory, writeAtomically } from '../../platform/files.ts';
+import { listDirectory, makeDirectory, readBytes, writeAtomically } from '../../platform/files.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import type { ExchangePorts } from './notice-exchange.ts';
 import { type Grant, type Origin, type Recipient, writeNotices } from './notice.ts';
@@ -104,7 +103,7 @@ export async function stageAsLearner(
 async function copyShopKeys(from: string, to: string): Promise<void> {
   for (const name of await listDirectory(shopKeysDir(from))) {
     await makeDirectory(shopKeysDir(to));
-    await writeAtomically(join(shopKeysDir(to), name), await readFile(join(shopKeysDir(from), name)));
+    await writeAtomically(join(shopKeysDir(to), name), await readBytes(join(shopKeysDir(from), name)));
   }
 }
 

@@ -2,7 +2,13 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { sum } from '#shared/lib/arrays.ts';
-import { fileSize, listDirectory, makeDirectory, removeFile, writeAtomically } from '../../platform/files.ts';
+import {
+  discardFile,
+  fileSize,
+  listDirectory,
+  makeDirectory,
+  writeAtomically,
+} from '../../platform/files.ts';
 
 /** `at` is the print's `photoAt`. It also tells apart prints that have the same id, as after a restore. */
 export type PhotoKey = Readonly<{ print: string; at: number }>;
@@ -50,9 +56,9 @@ export class PhotoStore {
     let total = sum(sizes.values());
     for (const oldest of [...sizes.keys()].sort()) {
       if (total <= this.#quotaBytes) break;
-      await removeFile(join(this.#directory, oldest));
       total -= sizes.get(oldest) ?? 0;
-      sizes.delete(oldest);
+      // A locked photo stays listed, so that the next write deletes it.
+      if (await discardFile(join(this.#directory, oldest))) sizes.delete(oldest);
     }
     return sizes.has(name);
   }

@@ -98,7 +98,7 @@ export const health: Translation<typeof english> = {
       'Platz schaffen, dann geht es von selbst weiter. Bis dahin lassen sich Drucke beobachten und pausieren.',
     diskStalled: 'Die Festplatte dieses Computers antwortet nicht.',
     diskStalledHelp:
-      'Es geht weiter, sobald sie antwortet. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
+      'Es geht weiter, sobald sie antwortet. Vielleicht blockiert ein Virenscanner oder Sicherungsprogramm eine Datei. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
     peerDiskStalled: 'Auf {{names}} antwortet die Festplatte nicht.',
     peerDiskStalledHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
     behind: 'Dieser Arbeitsplatz ist zu weit im Rückstand, um Änderungen anzunehmen.',

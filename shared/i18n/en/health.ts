@@ -95,7 +95,7 @@ export const health = {
       'Free up space, and saving resumes by itself. Until then, you can still watch and pause prints.',
     diskStalled: 'This computer’s disk is not responding.',
     diskStalledHelp:
-      'PrintRaft will resume when the disk responds. If this continues, restart the computer and check its disk.',
+      'PrintRaft will resume when the disk responds. A virus scanner or backup program may be holding one of its files. If this continues, restart the computer and check its disk.',
     peerDiskStalled: 'The disk is not responding on {{names}}.',
     peerDiskStalledHelp: 'If this continues, restart that computer and check its disk.',
     behind: 'This workstation is too far behind the others to save changes.',
