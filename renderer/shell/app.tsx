@@ -92,7 +92,6 @@ function ShopApp() {
     return (
       <>
         <SubmitterPage person={identity.id ?? ''} />
-        <UploadPanel />
         <DialogBoundary onClose={closeDialog}>
           <Dialogs />
         </DialogBoundary>

@@ -9,7 +9,6 @@ import { openOverlay } from './overlay-store.ts';
 import { useReplica, useShopName } from '../store/replica/replica-store.ts';
 import { Navigation } from './navigation.tsx';
 import { type Screen, settingsHref } from './route.ts';
-import { ThemeMenu } from './theme-menu.tsx';
 import { PersonMenu } from '../features/access/person-menu.tsx';
 
 /** Shop name, navigation, health status and who works here. */
@@ -43,7 +42,6 @@ export function Sidebar({ screen }: Readonly<{ screen: Screen }>) {
       <div className="side-foot">
         <HealthLink />
         <PersonMenu />
-        <ThemeMenu />
       </div>
     </header>
   );

@@ -32,19 +32,20 @@ export function IntegrationSettings() {
   const origin = endpoint?.origins[0] ?? local;
   return (
     <SettingsGroup title={t('integrations.title')} description={t('integrations.description')}>
-      <LanControls {...lan} text="integrations" />
-      {origin !== null &&
-        INTEGRATIONS.map((integration) => (
-          <SettingsRow
-            key={integration}
-            name={t(`integrations.${integration}.name`)}
-            description={integrationAddress(origin, integration, '…')}
-          >
-            <button type="button" className="button" onClick={() => setConnecting(integration)}>
-              {t(`integrations.${integration}.connect`)}
-            </button>
-          </SettingsRow>
-        ))}
+      <LanControls {...lan} text="integrations">
+        {origin !== null &&
+          INTEGRATIONS.map((integration) => (
+            <SettingsRow
+              key={integration}
+              name={t(`integrations.${integration}.name`)}
+              description={integrationAddress(origin, integration, '…')}
+            >
+              <button type="button" className="button" onClick={() => setConnecting(integration)}>
+                {t(`integrations.${integration}.connect`)}
+              </button>
+            </SettingsRow>
+          ))}
+      </LanControls>
       {origin !== null && connecting !== null && (
         <Connect
           scope={connecting}

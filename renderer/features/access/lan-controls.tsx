@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { z } from 'zod';
 import { formatLanError, LanChange, type LanListener, type LanStatus } from '#shared/contract/lan.ts';
 import { ErrorAlert } from '../../components/error-alert.tsx';
@@ -8,7 +8,7 @@ import { NetworkHelp } from '../../components/network-help.tsx';
 import type { Answer } from '../../store/request-client.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useIsConnected } from '../../store/replica/replica-store.ts';
-import { SettingsRow, Toggle } from '../settings/settings-controls.tsx';
+import { MoreSettings, SettingsRow, Toggle } from '../settings/settings-controls.tsx';
 import { AccessForm } from './access-form.tsx';
 import { useClients } from '../../store/clients.ts';
 
@@ -39,14 +39,15 @@ export function useLan(listener: LanListener, dialog: unknown): Lan | null {
 }
 
 type LanControlsProps = Lan &
-  Readonly<{ text: 'account.tablets' | 'integrations'; disabledReason?: string | null }>;
+  Readonly<{ text: 'account.tablets' | 'integrations'; disabledReason?: string | null; children: ReactNode }>;
 
-/** The switch and the port of a LAN listener. */
+/** The switch of a LAN listener, what it offers, and its port. */
 export function LanControls({
   status: { enabled, port, error },
   change,
   text,
   disabledReason = null,
+  children,
 }: LanControlsProps) {
   const translator = useTranslator();
   const { t } = translator;
@@ -70,12 +71,15 @@ export function LanControls({
         }}
       />
       <ErrorAlert message={failure ?? (error && formatLanError(translator, error))} />
+      {children}
       {disabledReason === null && (
-        <SettingsRow name={t('account.tablets.port')} description={port}>
-          <button type="button" className="button" onClick={() => setEditing(true)}>
-            {t(`${text}.changePort`)}
-          </button>
-        </SettingsRow>
+        <MoreSettings>
+          <SettingsRow name={t('account.tablets.port')} description={port}>
+            <button type="button" className="button" onClick={() => setEditing(true)}>
+              {t(`${text}.changePort`)}
+            </button>
+          </SettingsRow>
+        </MoreSettings>
       )}
       {enabled && <NetworkHelp listeners={[{ protocol: 'tcp', port }]} />}
       {editing && (

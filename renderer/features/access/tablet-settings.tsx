@@ -18,22 +18,23 @@ export function TabletSettings() {
   const fixed = overridden ? 'overridden' : isOverLan() ? 'remote' : null;
   return (
     <SettingsGroup title={t('account.tablets.title')} description={t('account.tablets.description')}>
-      <LanControls {...lan} text="account.tablets" disabledReason={fixed && t(`account.tablets.${fixed}`)} />
-      {endpoint !== null && (
-        <>
-          <SettingsRow name={t('account.tablets.address')} description={endpoint.origins.join(', ')}>
-            <button type="button" className="button" onClick={() => setPairing(true)}>
-              <QrCode size={15} />
-              {t('account.tablets.create')}
-            </button>
-          </SettingsRow>
-          <SettingsRow
-            name={t('account.tablets.fingerprint')}
-            description={<span className="fingerprint">{endpoint.fingerprint}</span>}
-          />
-          {pairing && <CreateToken endpoint={endpoint} onClose={() => setPairing(false)} />}
-        </>
-      )}
+      <LanControls {...lan} text="account.tablets" disabledReason={fixed && t(`account.tablets.${fixed}`)}>
+        {endpoint !== null && (
+          <>
+            <SettingsRow name={t('account.tablets.address')} description={endpoint.origins.join(', ')}>
+              <button type="button" className="button" onClick={() => setPairing(true)}>
+                <QrCode size={15} />
+                {t('account.tablets.create')}
+              </button>
+            </SettingsRow>
+            <SettingsRow
+              name={t('account.tablets.fingerprint')}
+              description={<span className="fingerprint">{endpoint.fingerprint}</span>}
+            />
+            {pairing && <CreateToken endpoint={endpoint} onClose={() => setPairing(false)} />}
+          </>
+        )}
+      </LanControls>
     </SettingsGroup>
   );
 }

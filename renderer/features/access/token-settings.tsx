@@ -1,10 +1,10 @@
-import { ChevronRight, KeyRound, Plus } from 'lucide-react';
+import { KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
 import type { Token } from '#shared/domain/access/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
-import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
+import { MoreSettings, SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
 import { ShopToggle } from '../settings/shop-settings.tsx';
 import { RevokeAccess } from './person-dialogs.tsx';
 import { CreateToken } from './token-dialog.tsx';
@@ -49,17 +49,13 @@ export function TokenSettings() {
           </li>
         ))}
       </ul>
-      <details className="more-fields">
-        <summary>
-          <ChevronRight size={15} />
-          {t('forms.more')}
-        </summary>
+      <MoreSettings>
         <ShopToggle
           setting="v1Enabled"
           name={t('account.v1.name')}
           description={t('account.v1.description')}
         />
-      </details>
+      </MoreSettings>
       {creating && <CreateToken onClose={() => setCreating(false)} />}
       {revoking !== null && (
         <RevokeAccess type="revokeToken" record={revoking} onClose={() => setRevoking(null)} />

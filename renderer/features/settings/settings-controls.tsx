@@ -1,4 +1,6 @@
+import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useId, useState } from 'react';
+import { useTranslator } from '../../store/preferences/language-store.ts';
 
 type SettingsGroupProps = Readonly<{
   title: string;
@@ -17,6 +19,20 @@ export function SettingsGroup({ title, description, children }: SettingsGroupPro
       {description !== undefined && <p className="muted settings-description">{description}</p>}
       <div className="card settings-rows">{children}</div>
     </section>
+  );
+}
+
+/** Folds away the settings that few shops need. */
+export function MoreSettings({ children }: Readonly<{ children: ReactNode }>) {
+  const { t } = useTranslator();
+  return (
+    <details className="more-fields">
+      <summary>
+        <ChevronRight size={15} />
+        {t('forms.more')}
+      </summary>
+      {children}
+    </details>
   );
 }
 

@@ -22,6 +22,7 @@ import { useOutlook } from '../dispatch/plan-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { addFiles } from '../files/uploads/upload-context.ts';
+import { UploadPanel } from '../files/uploads/upload-panel.tsx';
 import { ownJobs, stageOf } from './own-jobs.ts';
 
 /** All that a submitter sees, at any address: a way to send a print, and their own jobs. */
@@ -53,6 +54,7 @@ export function SubmitterPage({ person }: Readonly<{ person: string }>) {
         </button>
         <p className="muted">{t('submitter.hint')}</p>
       </div>
+      <UploadPanel showsQueued={false} />
       <InlineNotice scope="page" />
       <h2 className="section-title">{t('submitter.jobs')}</h2>
       {jobs.length === 0 ? (
@@ -91,7 +93,7 @@ function OwnJob({ job }: Readonly<{ job: Job }>) {
     finishAt === null ? t('submitter.noTime') : t('submitter.readyAt', { time: upcoming(finishAt, now) });
   const when = completedAt === null ? expected : dateAndTime(completedAt);
   return (
-    <li aria-label={name}>
+    <li aria-label={name} data-stage={stage}>
       <PartThumbnail part={job.part} />
       <div>
         <h3>{name}</h3>

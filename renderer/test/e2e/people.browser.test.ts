@@ -132,7 +132,7 @@ it('closes and reopens the original API on another workstation', async () => {
   const { shop, ui } = fixture();
   const page = await ui.open(1);
   await openSettings(page, 'integrations');
-  await page.locator('main summary').click();
+  await page.getByRole('region', { name: 'API access' }).locator('summary').click();
   const toggle = page.getByRole('switch', { name: 'Original API' });
   const status = async () => (await fetch(`${shop.url(2)}/api/v1/printers`)).status;
   await toggle.uncheck();

@@ -48,6 +48,7 @@ it('signs in once with a link, and removes it from the address', async () => {
 it('pairs a tablet, and clears its page when the token is revoked', async () => {
   const owner = await fixture().ui.open(1);
   await openSettings(owner, 'integrations');
+  await owner.getByRole('region', { name: 'Phones and tablets' }).locator('summary').click();
   const port = await openByButton(owner, 'Change port', 'Change port');
   await fill(port, { Port: String(await freePorts(1)) });
   await submit(port, 'Save');

@@ -32,8 +32,8 @@ async function isLight(page: Page): Promise<boolean> {
 }
 
 async function choose(page: Page, theme: string): Promise<void> {
-  await button(page, 'Theme').click();
-  await page.getByRole('menuitemradio', { name: theme, exact: true }).click();
+  await goTo(page, 'Settings');
+  await page.getByRole('radiogroup', { name: 'Theme' }).getByRole('radio', { name: theme }).check();
 }
 
 describe('theme', () => {
@@ -49,7 +49,7 @@ describe('theme', () => {
     await choose(page, 'Dark');
     expect(await isLight(page)).toBe(false);
     await page.reload();
-    await page.getByRole('heading', { level: 1, name: 'Printers' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Settings' }).waitFor();
     expect(await isLight(page)).toBe(false);
     await choose(page, 'Light');
     await page.emulateMedia({ colorScheme: 'dark' });

@@ -156,8 +156,6 @@ export const files: Translation<typeof english> = {
     known: 'Schon vorhanden als {{name}}',
     queued_one: 'Auftrag eingereiht',
     queued_other: '{{count}} Aufträge eingereiht, einer je Platte',
-    submitted_one: 'Auftrag zur Freigabe eingereicht',
-    submitted_other: '{{count}} Aufträge zur Freigabe eingereicht, einer je Platte',
     notQueued: 'Datei hinzugefügt, aber kein Auftrag bestätigt.',
     incomplete: 'Noch nicht eingereiht: Material oder Gewicht fehlt.',
     addDetails: 'Angaben ergänzen',

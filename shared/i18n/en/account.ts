@@ -88,7 +88,7 @@ export const account = {
     noAccess: 'Needs a password or PIN to sign in',
     off: {
       name: 'Who works here',
-      description: 'Everyone picks their name in the sidebar, so that Activity shows who did what.',
+      description: 'Pick your name in the sidebar, and Activity shows who did what.',
     },
     on: { name: 'Everyone signs in', description: 'A person’s role decides what they can do.' },
     signIn: {

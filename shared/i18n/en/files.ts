@@ -147,8 +147,6 @@ export const files = {
     known: 'Already in the library as {{name}}',
     queued_one: 'Job queued',
     queued_other: '{{count}} jobs queued, one per plate',
-    submitted_one: 'Job submitted for approval',
-    submitted_other: '{{count}} jobs submitted for approval, one per plate',
     notQueued: 'Added to the library, but no job was confirmed.',
     incomplete: 'Not queued yet: the material or weight is missing.',
     addDetails: 'Add details',

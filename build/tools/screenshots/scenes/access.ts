@@ -113,7 +113,11 @@ export const ACCESS: readonly Scene[] = [
   { name: 'access-add-person', ...SETTINGS, act: press('Add person') },
   { name: 'access-edit-person', ...SETTINGS, act: menu('Ben', 'Edit') },
   { name: 'access-remove-person', ...SETTINGS, act: menu('Ben', 'Remove person') },
-  { name: 'access-port', ...section('integrations'), act: press('Change port') },
+  {
+    name: 'access-port',
+    ...section('integrations'),
+    act: steps(({ page }) => page.locator('main summary').first().click(), press('Change port')),
+  },
   { name: 'access-token', ...section('integrations'), ...createToken('New token', 'Create token') },
   { name: 'access-pair', ...section('integrations'), ...createToken('Pair a tablet', 'Show QR code') },
   {

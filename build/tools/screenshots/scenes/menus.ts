@@ -35,5 +35,5 @@ export const MENUS: readonly Scene[] = [
   { name: 'menu-files', stage: 'busy', screen: 'filament', act: press('Import and export') },
   { name: 'menu-files-activity', stage: 'busy', screen: 'activity', act: press('Import and export') },
   { name: 'person-menu', stage: 'busy', screen: 'printers', act: press('Who are you?') },
-  { name: 'theme-menu', stage: 'busy', screen: 'printers', act: press('Theme') },
+  { name: 'theme-menu', stage: 'shopless', screen: 'printers', act: press('Theme') },
 ];

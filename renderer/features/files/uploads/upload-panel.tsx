@@ -1,13 +1,11 @@
 import { X } from 'lucide-react';
-import { memo, useEffect } from 'react';
+import { memo, useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Tone } from '#shared/contract/health-messages.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { ToneIcon } from '../../../components/tone-icon.tsx';
-import { useAllows } from '../../../store/access/auth-store.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useShopSetting } from '../../../store/replica/replica-store.ts';
 import { formatTransferError } from '../library-client.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
@@ -46,22 +44,19 @@ const isRefused = ({ status }: Upload) =>
 /** How long an outcome stays listed. For a refusal this counts from the next thing that the person does. */
 const SHOWN_MS = 4_000;
 
-/** Whether the jobs that this page creates must wait for approval. */
-function useNeedsApproval(): boolean {
-  const allows = useAllows();
-  return useShopSetting('approvalRequired') && !allows('jobs.approve');
-}
-
 /** The progress and outcome of this window's uploads. */
-export function UploadPanel() {
+export function UploadPanel({ showsQueued = true }: Readonly<{ showsQueued?: boolean }>) {
   const translator = useTranslator();
   const { t } = translator;
   const { store, remove } = useClients().uploader;
-  const { uploads } = useStore(store);
+  const all = useStore(store).uploads;
+  const uploads = useMemo(
+    () => all.filter(({ status }) => showsQueued || status.state !== 'queued'),
+    [all, showsQueued],
+  );
   // The open form lists its own.
   const draftId = useUiStore((ui) => ui.draftId);
   const listed = uploads.filter(({ target }) => draftOf(target) !== draftId);
-  const needsApproval = useNeedsApproval();
   const isBusy = uploads.some(isActive);
 
   useEffect(() => {
@@ -101,9 +96,7 @@ export function UploadPanel() {
         {uploads
           .filter((upload) => !isActive(upload))
           .map((upload) => (
-            <p
-              key={upload.key}
-            >{`${upload.file.name}: ${formatStatus(translator, upload, needsApproval)}`}</p>
+            <p key={upload.key}>{`${upload.file.name}: ${formatStatus(translator, upload)}`}</p>
           ))}
       </div>
       {listed.length > 0 && (
@@ -128,7 +121,6 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
   const translator = useTranslator();
   const { t } = translator;
   const { uploader } = useClients();
-  const needsApproval = useNeedsApproval();
   const { key, file, target, status } = upload;
   const { name, size } = file;
   const folder = useUploadFolder();
@@ -149,7 +141,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
           </div>
         )}
         <p className={status.state === 'failed' ? 'field-error' : 'hint numeric'}>
-          {formatStatus(translator, upload, needsApproval)}
+          {formatStatus(translator, upload)}
         </p>
         {status.state === 'incomplete' && (
           <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>
@@ -174,7 +166,7 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
   );
 });
 
-function formatStatus(translator: Translator, { file, status }: Upload, needsApproval: boolean): string {
+function formatStatus(translator: Translator, { file, status }: Upload): string {
   const { t, fileSize } = translator;
   switch (status.state) {
     case 'sending':
@@ -184,7 +176,7 @@ function formatStatus(translator: Translator, { file, status }: Upload, needsApp
     case 'failed':
       return formatTransferError(translator, status.error);
     case 'queued':
-      return t(needsApproval ? 'files.uploads.submitted' : 'files.uploads.queued', {
+      return t('files.uploads.queued', {
         count: status.record.plates.length,
       });
     case 'known':
