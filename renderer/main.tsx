@@ -21,6 +21,7 @@ import { usePendingCommands } from './store/commands/pending-store.ts';
 import { createActionTracker } from './store/undo/action-tracker.ts';
 import { createArchiveReader } from './store/archive/archive-reader.ts';
 import { useReplica } from './store/replica/replica-store.ts';
+import { isOverLan } from './lib/browser.ts';
 import { saveFile } from './lib/save-file.ts';
 import { startSession } from './store/replica/session.ts';
 import { trackCurrentShop } from './store/current-shop.ts';
@@ -62,7 +63,7 @@ const transport = createTransport({
   },
 });
 trackFreshness(useReplica);
-trackNames(useReplica, setNames);
+trackNames(useReplica, setNames, isOverLan());
 trackTrends(useReplica);
 trackSlowCommands(usePendingCommands);
 void trackCurrentShop(useReplica).then(() => {

@@ -73,7 +73,7 @@ it('reports an unreachable workstation after 20 s', () => {
   vi.advanceTimersByTime(20_000);
   expect(seen.notices).toEqual([]);
   vi.advanceTimersByTime(2_000);
-  expect(seen.notices).toEqual([expect.stringMatching(/^Laser-PC: Workstation offline/)]);
+  expect(seen.notices).toEqual([expect.stringMatching(/^Laser-PC: Computer offline/)]);
 });
 
 it('reports an unknown outcome and a failure, but not in the tray of a locked window', () => {

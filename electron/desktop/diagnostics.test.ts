@@ -37,7 +37,7 @@ it('includes versions, health, record counts and recent log lines', () => {
     'Memory: 200 MB, heap 50 MB',
     'Health: degraded; 2 of 3 workstations reachable',
     'Records: printers 8, jobs 120',
-    'Warning: A problem was found in this workstation’s data: The disk is nearly full.',
+    'Warning: A problem was found in this computer’s data: The disk is nearly full.',
     'Last crash: TypeError: x is no function',
     '2026-11-28T22:25:00.000Z The window’s page ended (crashed).',
   ])

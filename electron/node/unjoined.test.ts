@@ -151,7 +151,7 @@ describe('unjoined workstation', () => {
 
 describe('a former member', () => {
   it('reports its former shop and must start over first', async () => {
-    const former = { shop: 'Northside', message: 'This workstation was removed from Northside.' };
+    const former = { shop: 'Northside', message: 'This computer was removed from Northside.' };
     const { unjoined, done } = setup({ former });
     expect(unjoined.health().unjoined?.former).toEqual(former);
     const create = { action: 'create', shop: 'Northside', name: 'Office' } as const;

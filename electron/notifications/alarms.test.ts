@@ -344,7 +344,7 @@ describe('a printer in maintenance', () => {
 
 describe('when workstations fail', () => {
   it.each([
-    ['says so before it exits', 2, ['Office: Workstation offline']],
+    ['says so before it exits', 2, ['Office: Computer offline']],
     ['is silent if it has only just started, as in a loop of restarts', 0, []],
   ])('one that an error stops %s', async (_, minutes, expected) => {
     const { services, stop, pass, texts } = await setUp();
@@ -365,8 +365,8 @@ describe('when workstations fail', () => {
     await pass(3, 20 * MINUTE_MS);
     expect(texts().slice(1)).toEqual([
       'Office is read-only: changes cannot be saved.',
-      'Laser-PC: Workstation offline',
-      'Workshop: Workstation offline',
+      'Laser-PC: Computer offline',
+      'Workshop: Computer offline',
     ]);
     start('b');
     await sleep(5);
@@ -436,7 +436,7 @@ describe('when workstations fail', () => {
 
   it.each<[string, Partial<Health>, boolean, RegExp[]]>([
     ['a failed backup', noBackup, false, [/^Office: Backup failed\n.*The folder is gone/]],
-    ['a dead spare workstation', { members: spare }, false, [/^Laser-PC: Workstation offline/]],
+    ['a dead spare workstation', { members: spare }, false, [/^Laser-PC: Computer offline/]],
     ['a desk that was shut down', { members: members('Laser-PC') }, true, []],
     [
       'an always-on computer that was shut down',

@@ -88,7 +88,7 @@ describe('selectAlerts', () => {
       ({ message, help }) => `${message} ${help}`,
     );
     expect(messages).toEqual([
-      expect.stringMatching(/the others have lost\. Export everything from this workstation/),
+      expect.stringMatching(/the others have lost\. Export everything from this computer/),
     ]);
   });
 
@@ -99,7 +99,7 @@ describe('selectAlerts', () => {
     ],
     [
       { code: 'peerDiskStalled' as const, names: ['Laser-PC'] },
-      [/too few workstations can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
+      [/too few computers can save changes\. $/, /is not responding on Laser-PC\. If this continues/],
     ],
   ])('reports a stalled disk once: %j', (warning, expected) => {
     const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings: [warning] });
@@ -115,7 +115,7 @@ describe('selectAlerts', () => {
       ({ message, help }) => `${message} ${help}`,
     );
     expect(messages).toEqual([
-      expect.stringMatching(/is catching up with the others\..* Use another workstation/),
+      expect.stringMatching(/is catching up with the others\..* Use another computer/),
     ]);
   });
 
@@ -123,12 +123,10 @@ describe('selectAlerts', () => {
     const warnings = [{ code: 'lostChanges' as const, names: ['Laser-PC'] }];
     const health = aHealth({ mode: 'readOnly', waitingFor: { count: 1, names: [] }, warnings });
     expect(selectAlerts(ENGLISH, health, 'connected')).toMatchObject([
-      { message: 'Read-only: too few workstations have matching data.', help: '' },
+      { message: 'Read-only: too few computers have matching data.', help: '' },
       {
         tone: 'bad',
-        message: expect.stringMatching(
-          /missing from this workstation\. They are still on Laser-PC/,
-        ) as unknown,
+        message: expect.stringMatching(/missing from this computer\. They are still on Laser-PC/) as unknown,
       },
     ]);
   });

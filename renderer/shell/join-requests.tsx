@@ -22,7 +22,7 @@ export function JoinRequests() {
 }
 
 // `Trans` drops the children of self-closing tags, so these take their text as a prop.
-const Name = ({ text }: Readonly<{ text: string }>) => <strong className="truncate">{text}</strong>;
+const Name = ({ text }: Readonly<{ text: string }>) => <strong>{text}</strong>;
 const Host = ({ text }: Readonly<{ text: string }>) => <span className="muted">{text}</span>;
 
 function Request({ request }: Readonly<{ request: JoinRequest }>) {

@@ -267,7 +267,7 @@ it("lists the shop's own trouble", () => {
   };
   expect(list(idleShop(), {}, { health }).map((item) => formatHeadline(ENGLISH, item))).toEqual([
     'Changes cannot be saved',
-    'Server: Workstation offline',
+    'Server: Computer offline',
     'Shed: Disk full',
     'Notifications failing',
   ]);

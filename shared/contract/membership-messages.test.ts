@@ -112,7 +112,7 @@ describe('formatMembershipMessage', () => {
 
   it('interpolates parameters', () => {
     expect(formatMembershipMessage(GERMAN, membershipMessage('nameTaken', name))).toBe(
-      'Ein anderer Arbeitsplatz heißt schon „Büro (alt)“.',
+      'Ein anderer Computer heißt schon „Büro (alt)“.',
     );
     expect(
       formatMembershipMessage(GERMAN, membershipMessage('voterChange', { reason: REASONS.promoted })),

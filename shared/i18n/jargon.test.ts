@@ -21,8 +21,8 @@ const JARGON = {
 
 /** Words of the code and its documents, for which a maker has others. */
 const HOUSE_WORDS = {
-  en: 'dispatch(es|ed|er)?|(?<!many )attempts?|witness(es|ed)?|outcomes?|book(s|ed|ing)|settl(es?|ed|ing)|owners?|owed|leases?|unaccounted|unobserved|(un)?staffed|preflight|blockers?|reconcil(es?|ed)|superseded',
-  de: 'dispatch|disposition|zeugen?|buchung(en)?|(ge|ver)bucht|besitzer|inhaber|lease|unbesetzt(en)?|blocker',
+  en: 'dispatch(es|ed|er)?|(?<!many )attempts?|witness(es|ed)?|outcomes?|book(s|ed|ing)|settl(es?|ed|ing)|owners?|owed|leases?|unaccounted|unobserved|(un)?staffed|preflight|blockers?|reconcil(es?|ed)|superseded|workstations?',
+  de: 'dispatch|disposition|zeugen?|buchung(en)?|(ge|ver)bucht|besitzer|inhaber|lease|unbesetzt(en)?|blocker|arbeitspl[aä]tz(es?|en)?|rechner',
 } as const;
 
 /** Flags such as `--node` are allowed, since the user typed them. Nobody sees the names of parameters. */

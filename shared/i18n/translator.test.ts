@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { resolveLocale } from './language.ts';
-import { createTranslator, ENGLISH } from './translator.ts';
+import { createTranslator, ENGLISH, withNames } from './translator.ts';
 
 describe('resolveLocale', () => {
   it.each([
@@ -32,4 +32,12 @@ describe('Translator', () => {
   it('is independent of translators for other languages', () => {
     expect(german.t('refusals.notUndoable')).not.toBe(ENGLISH.t('refusals.notUndoable'));
   });
+});
+
+it.each([
+  ['en', 'Office’s disk is not responding.'],
+  ['de', /von Office/],
+] as const)('names the host instead of "this computer" on another device (%s)', (language, expected) => {
+  const { t } = withNames(createTranslator({ language, locale: language }), { host: 'Office' });
+  expect(t('health.warnings.diskStalled')).toMatch(expected);
 });

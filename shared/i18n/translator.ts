@@ -7,7 +7,10 @@ import type { ResolvedLocale } from './language.ts';
 
 /** What to call a record, given its id, or a printer model, given a slicer's id for it. */
 export type Names = Readonly<
-  Record<`${'printer' | 'job' | 'print' | 'spool' | 'filament' | 'model'}Name`, (id: string) => string>
+  Record<`${'printer' | 'job' | 'print' | 'spool' | 'filament' | 'model'}Name`, (id: string) => string> & {
+    /** On a phone or tablet, the workstation that serves the page. Texts name it instead of saying "this computer". */
+    host?: string | undefined;
+  }
 >;
 
 export type Translator = ResolvedLocale &
@@ -19,6 +22,12 @@ export type Translator = ResolvedLocale &
     /** Prepares a name for embedding in text that is not from the catalogue. */
     isolate: (name: string) => string;
   }>;
+
+const NAME_HOST: Readonly<Record<ResolvedLocale['language'], (text: string, host: string) => string>> = {
+  en: (text, host) => text.replaceAll(/this computer/gi, () => host),
+  de: (text, host) =>
+    text.replaceAll(/dieses Computers/g, () => `von ${host}`).replaceAll(/diese[mnr] Computer/gi, () => host),
+};
 
 const NAMED_PARAMS = ['printer', 'job', 'print', 'spool'] as const;
 
@@ -63,7 +72,8 @@ export function withNames(translator: Translator, names: Partial<Names>): Transl
       const id = given?.[kind];
       if (typeof id === 'string') params = { ...params, [kind]: named[`${kind}Name`](id) };
     }
-    return lookUp(key, params);
+    const text = lookUp(key, params);
+    return names.host ? NAME_HOST[named.language](text, named.isolate(names.host)) : text;
   };
   return { ...named, t: t as TFunction };
 }

@@ -150,7 +150,7 @@ async function waitForHttp(url: string): Promise<void> {
       await fetch(url);
       return;
     } catch (cause) {
-      if (performance.now() > deadline) throw new Error(`No workstation answers at ${url}.`, { cause });
+      if (performance.now() > deadline) throw new Error(`No computer answers at ${url}.`, { cause });
       await delay(50);
     }
   }

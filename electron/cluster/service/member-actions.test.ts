@@ -100,7 +100,7 @@ describe('manageMember', () => {
     expect(result).toEqual({
       ok: false,
       code: 'nameTaken',
-      message: 'Another workstation is already named "Office".',
+      message: 'Another computer is already named "Office".',
       reason: { code: 'nameTaken', params: { name: 'Office' } },
     });
   });

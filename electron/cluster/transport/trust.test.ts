@@ -242,7 +242,7 @@ describe('a join connection', () => {
     await expect(dialJoin(target, await selfSignedIdentity(), noopHandlers)).rejects.toThrow(JoinDialError);
     await withoutJoins.transport.stop();
     await expect(dialJoin(target, await selfSignedIdentity(), noopHandlers)).rejects.toThrow(
-      `Could not connect to a workstation at 127.0.0.1:${target.port}: no response from PrintRaft.`,
+      `Could not connect to a computer at 127.0.0.1:${target.port}: no response from PrintRaft.`,
     );
   });
 });

@@ -28,9 +28,9 @@ describe('trayView', () => {
 
   it('shows fault tolerance, job counts and actions when healthy', () => {
     const view = viewOf({}, { printing: 2, waiting: 5 });
-    expect(view.tooltip).toBe('Print shop: The shop keeps running if any one workstation goes offline.');
+    expect(view.tooltip).toBe('Print shop: The shop keeps running if any one computer goes offline.');
     expect(view.menu).toEqual([
-      { kind: 'text', label: 'The shop keeps running if any one workstation goes offline.' },
+      { kind: 'text', label: 'The shop keeps running if any one computer goes offline.' },
       { kind: 'separator' },
       { kind: 'text', label: 'Jobs: 2 in progress, 5 queued' },
       { kind: 'separator' },
@@ -54,7 +54,7 @@ describe('trayView', () => {
   });
 
   it.each([
-    ['this workstation has no vote', [{ voter: false }, {}], false],
+    ['this computer has no vote', [{ voter: false }, {}], false],
     ['the other workstation can take the vote', [{}, { voter: false }], false],
     ['the other workstation is off', [{}, { voter: false, reachable: false }], true],
     ['an always-on workstation carries on alone', [{}, { pinned: true }, { reachable: false }], false],
@@ -76,7 +76,7 @@ describe('trayView', () => {
 
   it('names the workstations that could resolve conflicting data', () => {
     const view = viewOf({ mode: 'readOnly', conflict: true, members: members('Laser-PC') });
-    expect(view.tooltip).toContain('Read-only: the workstations have conflicting data.');
+    expect(view.tooltip).toContain('Read-only: the computers have conflicting data.');
     expect(labels(view)).toContain('To fix this, turn on Laser-PC or check the network.');
   });
 
@@ -115,7 +115,7 @@ describe('trayView', () => {
     const view = trayView(ENGLISH, NO_SHOP, noJobs);
     expect(view.icon).toBe('starting');
     expect(labels(view)).toEqual([
-      'This workstation is not part of a shop yet. Create one or join one.',
+      'This computer is not part of a shop yet. Create one or join one.',
       'Show PrintRaft',
       'Quit',
     ]);

@@ -357,7 +357,7 @@ describe('what needs a person', () => {
       library: { add: () => Promise.reject(new LibraryError('diskFull')), scan: () => Promise.resolve() },
     });
     await pass();
-    expect(today()).toEqual(['sign.gcode: The workstation’s disk is full.']);
+    expect(today()).toEqual(['sign.gcode: The computer’s disk is full.']);
     // Permissions would not stop a test that runs as root.
     start('a', {
       list: async (folder) => (await listFolder(folder)).map((one) => ({ ...one, path: path('locked') })),

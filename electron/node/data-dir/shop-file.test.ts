@@ -43,7 +43,7 @@ describe('readShopFile', () => {
     [
       'a newer format',
       '{"format":11,"whatever":true}',
-      /was written by a newer version of PrintRaft: please update this workstation\.$/,
+      /was written by a newer version of PrintRaft: please update this computer\.$/,
     ],
     [
       'an earlier format',

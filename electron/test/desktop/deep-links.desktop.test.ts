@@ -51,7 +51,7 @@ it('explains that the workstation is already in a shop and discards the link', a
   const { app } = await startSolo(data);
   const page = await waitForShopUi(app);
   await openLink(data, LINK);
-  await page.getByText('This workstation is already part of A.').waitFor();
+  await page.getByText('This computer is already part of A.').waitFor();
   expect(await page.evaluate(() => location.hash)).toBe('#/today');
 });
 

@@ -134,12 +134,10 @@ describe('data from a newer version', () => {
 
     const { app } = await startSolo(data);
     const { page, reason } = await waitForErrorPage(app);
-    expect(reason).toBe(
-      `${path} was written by a newer version of PrintRaft: please update this workstation.`,
-    );
+    expect(reason).toBe(`${path} was written by a newer version of PrintRaft: please update this computer.`);
     await expectText(
       page.getByRole('main'),
-      /install the same version as the other workstations/,
+      /install the same version as the other computers/,
       /Your saved data is safe/,
     );
     expect(await readFile(path, 'utf8')).toBe(newer);

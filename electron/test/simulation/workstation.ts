@@ -279,7 +279,7 @@ export class SimWorkstation {
   #whileOn<T>(request: (replica: Replica) => Promise<T>): Promise<T> {
     const replica = this.#replica;
     if (replica === null || this.#asleep !== null)
-      return Promise.reject(new NodeDownError('the workstation is not running'));
+      return Promise.reject(new NodeDownError('the computer is not running'));
     return new Promise<T>((resolve, reject) => {
       const onCrash = () => reject(new NodeDownError('the workstation crashed'));
       this.#crashListeners.push(onCrash);

@@ -95,7 +95,7 @@ export class LanWorkstation {
 
   async manage(action: MembershipAction): Promise<MembershipResult> {
     const text = await this.request('POST', PATH, action);
-    if (text === null) throw new Error('The workstation is not responding.');
+    if (text === null) throw new Error('The computer is not responding.');
     const body: unknown = JSON.parse(text);
     const problem = Problem.safeParse(body).data;
     if (problem !== undefined) return { ok: false, code: problem.code, message: problem.detail };

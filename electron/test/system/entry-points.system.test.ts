@@ -223,7 +223,7 @@ describe('data directory', () => {
     {
       name: 'from a newer version',
       text: '{"format":11}',
-      expected: /newer version of PrintRaft: please update this workstation\.$/,
+      expected: /newer version of PrintRaft: please update this computer\.$/,
     },
   ])('is left untouched if shop.json is $name', async ({ text, expected }) => {
     const data = await createTempDir();
@@ -336,7 +336,7 @@ describe('data directory', () => {
     await writer.kill('SIGTERM');
     await rm(join(data, 'records'), { recursive: true });
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toBe(
-      `The data in ${data} is missing: this workstation must rejoin the shop as a new one.`,
+      `The data in ${data} is missing: this computer must rejoin the shop as a new one.`,
     );
   });
 });
@@ -359,7 +359,7 @@ describe('ports', () => {
     const [http] = await freePorts(1);
     const args = ['--data', data, '--create', 'A', '--http', at(http!), '--link', at(taken)];
     expect(await fatalMessage(startEntry('headless', args))).toBe(
-      `Cannot listen for other workstations on ${at(taken)}: the port is in use by another program; choose another with --link HOST:PORT.`,
+      `Cannot listen for other computers on ${at(taken)}: the port is in use by another program; choose another with --link HOST:PORT.`,
     );
     expect(await readTree(data)).toEqual(new Map());
   });
@@ -411,7 +411,7 @@ describe('node identity', () => {
     }
     await rm(join(data, 'identity'), { recursive: true });
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toBe(
-      `The identity in ${join(data, 'identity')} is missing: restore it, or rejoin the shop as a new workstation.`,
+      `The identity in ${join(data, 'identity')} is missing: restore it, or rejoin the shop as a new computer.`,
     );
     await cp(join(other, 'identity'), join(data, 'identity'), { recursive: true });
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(

@@ -65,7 +65,7 @@ describe('printraft', () => {
     );
     expect((await run(member, 'members', 'rename', 'CNC-PC', 'Laser-PC')).code).toBe(0);
     expect((await run(member, 'members', 'rename', 'Laser-PC', 'Office')).err).toBe(
-      'printraft: Another workstation is already named "Office".\n',
+      'printraft: Another computer is already named "Office".\n',
     );
     expect((await run(member, 'members', 'pin', 'laser-pc')).out).toBe('Marked Laser-PC as always on.\n');
     expect(await json(member, 'members')).toMatchObject([{}, { name: 'Laser-PC', pinned: true }]);
@@ -75,7 +75,7 @@ describe('printraft', () => {
     expect((await run(member, 'members', 'leave', 'Laser-PC')).err).toMatch(/is not this workstation/);
     expect((await run(member, 'members', 'remove', 'Laser-PC')).code).toBe(0);
     expect(await json(member, 'invitations')).toEqual([]);
-    expect((await run(member, 'members', 'leave', 'Office')).err).toMatch(/only workstation/);
+    expect((await run(member, 'members', 'leave', 'Office')).err).toMatch(/only computer/);
   });
 
   it('writes an owner-only key file and never overwrites one', async () => {

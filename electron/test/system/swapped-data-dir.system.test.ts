@@ -23,7 +23,7 @@ it('refuses records swapped between members and accepts them once swapped back',
     const child = shop.spawn(number);
     expect(await child.ended).toMatchObject({ code: 1 });
     expect(shop.stderr(number)).toContain(
-      `The data in ${recordsDir(shop.directory(number))} belongs to another workstation ("${shop.id(3 - number)}"), not "${shop.id(number)}"`,
+      `The data in ${recordsDir(shop.directory(number))} belongs to another computer ("${shop.id(3 - number)}"), not "${shop.id(number)}"`,
     );
   }
   await swap();

@@ -49,7 +49,7 @@ describe('TLS transport addresses', () => {
   it('rejects an empty or non-local host', async () => {
     await expect(transportAt({ host: '', port: 0 }).start(noopEvents)).rejects.toThrow(TransportAddressError);
     await expect(transportAt({ host: '192.0.2.1', port: 0 }).start(noopEvents)).rejects.toThrow(
-      'Cannot listen for other workstations on 192.0.2.1:0: this computer does not have that address.',
+      'Cannot listen for other computers on 192.0.2.1:0: this computer does not have that address.',
     );
   });
 
@@ -68,7 +68,7 @@ describe('TLS transport addresses', () => {
     const second = transportAt(address);
     await expect(second.start(noopEvents)).rejects.toMatchObject({
       name: 'TransportListenError',
-      message: `Cannot listen for other workstations on 127.0.0.1:${address.port}: the port is in use by another program.`,
+      message: `Cannot listen for other computers on 127.0.0.1:${address.port}: the port is in use by another program.`,
     });
     await Promise.all([first.stop(), second.stop()]);
     const third = transportAt(address);

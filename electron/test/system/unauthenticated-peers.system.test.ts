@@ -24,7 +24,7 @@ const hasPrinter = async (workstation: LanWorkstation, id: string) =>
   (await workstation.request('GET', '/api/v1/printers'))?.includes(id);
 
 const reportsClone = async (workstation: LanWorkstation) =>
-  /copied from another workstation/.test((await workstation.membership())?.unjoined?.former?.message ?? '');
+  /copied from another computer/.test((await workstation.membership())?.unjoined?.former?.message ?? '');
 
 /** Adds a workstation to the shop by invitation. */
 async function addMember(lan: Switch, number: number, first: LanWorkstation, members: number) {

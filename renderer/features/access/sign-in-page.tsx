@@ -98,9 +98,7 @@ function LockScreen({ people }: Readonly<{ people: People }>) {
           <li key={id}>
             <button type="button" className="button" autoFocus={index === 0} onClick={() => setChosen(id)}>
               <UserRound size={18} />
-              <span className="truncate" title={name}>
-                {name}
-              </span>
+              <span>{name}</span>
             </button>
           </li>
         ))}
@@ -118,7 +116,7 @@ function Unlock({ person, onBack }: Readonly<{ person: People[number]; onBack: (
   return (
     <>
       <div className="card sign-in-card">
-        <h2 className="truncate">{name}</h2>
+        <h2>{name}</h2>
         <AccessForm
           key={method}
           submit={t('account.signIn.submit')}

@@ -309,7 +309,7 @@ describe('formatActivity', () => {
   });
 
   it.each([
-    ['member.admit', 'CNC', 'Ada approved workstation CNC', 'Ada hat Arbeitsplatz CNC aufgenommen'],
+    ['member.admit', 'CNC', 'Ada approved computer CNC', 'Ada hat Computer CNC aufgenommen'],
     ['member.invite', '', 'Ada created an invitation', 'Ada hat Einladung erstellt'],
     ['member.invite', 'Ben', 'Ada created an invitation for Ben', 'Ada hat Einladung für Ben erstellt'],
     ['member.glow', 'CNC', 'Ada changed  (CNC)', 'Ada hat Daten geändert:  (CNC)'],

@@ -26,7 +26,7 @@ it('shows the remaining uses and lifetime of an invitation', () => {
   const open = { leftMs: 5 * HOUR_MS };
   expect(formatInvitation(ENGLISH, { ...open, usesLeft: 1 })).toBe('1 use left, expires in 5 hours');
   expect(formatInvitation(ENGLISH, { ...open, usesLeft: null })).toBe('Unlimited uses, expires in 5 hours');
-  expect(formatInvitation(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Arbeitsplätze, noch 5 Stunden');
+  expect(formatInvitation(GERMAN, { ...open, usesLeft: 2 })).toBe('Noch 2 Computer, noch 5 Stunden');
 });
 
 describe('formatMemberStatus', () => {

@@ -1,5 +1,6 @@
 import { ExternalLink, MonitorCheck, MonitorX } from 'lucide-react';
 import type { Member } from '#shared/contract/health.ts';
+import { isOverLan } from '../../lib/browser.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { getMemberAddress } from '../../store/replica/format-health.ts';
 import { formatMemberStatus } from './format-membership.ts';
@@ -45,7 +46,7 @@ export function WorkstationCard({
       <div className="card-title">
         <h3>
           <span>{name}</span>
-          {self && <span className="tag">{t('shop.workstation.self')}</span>}
+          {self && !isOverLan() && <span className="tag">{t('shop.workstation.self')}</span>}
           {pinned && <span className="tag">{t('shop.workstation.pinned')}</span>}
         </h3>
         <p className="workstation-state">
@@ -56,7 +57,7 @@ export function WorkstationCard({
         {address !== null && (
           <p className="muted">
             {/* Over the LAN (HTTPS), a loopback link would point at the tablet itself. */}
-            {address.href === null || location.protocol === 'https:' ? (
+            {address.href === null || isOverLan() ? (
               address.text
             ) : (
               <a href={address.href} target="_blank" rel="noreferrer">

@@ -10,7 +10,7 @@ it('formats preview errors', () => {
   expect(formatPreviewError(german, large)).toMatch(/^Die Datei hat 5,5 MB\. Höchstens 4 MB/);
   expect(formatPreviewError(ENGLISH, { code: 'unreadable' })).toMatch(/cannot be read/);
   expect(formatPreviewError(ENGLISH, { code: 'unavailable' })).toBe(
-    'The file could not be checked. The workstation cannot be reached.',
+    'The file could not be checked. The computer cannot be reached.',
   );
   expect(formatPreviewError(ENGLISH, { code: 'failed', message: 'It is no base64.' })).toMatch(
     /It is no base64\.$/,

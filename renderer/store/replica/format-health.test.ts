@@ -12,9 +12,9 @@ const waitingFor = (count: number, ...names: string[]) =>
 
 describe('formatHealth', () => {
   it('says how many workstations may fail in a healthy shop', () => {
-    expect(messageOf({ mayFail: 1 })).toBe('The shop keeps running if any one workstation goes offline.');
-    expect(messageOf({ mayFail: 2 })).toBe('The shop keeps running if any two workstations go offline.');
-    expect(messageOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 workstations go offline.');
+    expect(messageOf({ mayFail: 1 })).toBe('The shop keeps running if any one computer goes offline.');
+    expect(messageOf({ mayFail: 2 })).toBe('The shop keeps running if any two computers go offline.');
+    expect(messageOf({ mayFail: 9 })).toBe('The shop keeps running if any 9 computers go offline.');
   });
 
   it('names the required and missing workstations in a degraded shop', () => {
@@ -49,10 +49,10 @@ describe('formatHealth', () => {
     ];
     const split = { mode: 'readOnly', conflict: true } as const;
     expect(messageOf({ ...split, members })).toBe(
-      'Read-only: the workstations have conflicting data. Turn on Laser-PC to resolve the conflict.',
+      'Read-only: the computers have conflicting data. Turn on Laser-PC to resolve the conflict.',
     );
     expect(messageOf({ ...split, members: members.slice(0, 2) })).toBe(
-      'Read-only: the workstations have conflicting data. PrintRaft cannot determine which is correct.',
+      'Read-only: the computers have conflicting data. PrintRaft cannot determine which is correct.',
     );
   });
 
@@ -119,10 +119,8 @@ describe('health messages', () => {
     };
     expect(detail(ENGLISH, waiting)).toBe('Waiting for CNC-PC.');
     expect(detail(createTranslator({ language: 'de', locale: 'de' }), waiting)).toBe('Wartet auf CNC-PC.');
-    expect(detail(ENGLISH, { mode: 'starting' })).toBe('Looking for the other workstations.');
-    expect(detail(ENGLISH, { mayFail: 1 })).toBe(
-      'The shop keeps running if any one workstation goes offline.',
-    );
+    expect(detail(ENGLISH, { mode: 'starting' })).toBe('Looking for the other computers.');
+    expect(detail(ENGLISH, { mayFail: 1 })).toBe('The shop keeps running if any one computer goes offline.');
   });
 
   it('say Read-only exactly when no changes can be made', () => {

@@ -44,10 +44,15 @@ function shopModelName(slicedFor: string): string {
 }
 
 /**
- * Reports the naming functions now and whenever a printer is renamed. That re-renders every text, so jobs and prints,
+ * Reports the naming functions now and whenever a printer or the host is renamed. That re-renders every text, so jobs and prints,
  * which come and go all day, are looked up when a text is formatted instead.
  */
-export function trackNames(replica: StoreApi<Replica>, onChange: (names: Names) => void): void {
+export function trackNames(
+  replica: StoreApi<Replica>,
+  onChange: (names: Names) => void,
+  isRemote = false,
+): void {
+  let host: string | undefined;
   let known = new Map<string, string>();
   const report = () =>
     onChange({
@@ -57,8 +62,16 @@ export function trackNames(replica: StoreApi<Replica>, onChange: (names: Names) 
       spoolName,
       filamentName,
       modelName: shopModelName,
+      host,
     });
   report();
+  if (isRemote)
+    replica.subscribe(({ health }) => {
+      const name = health?.members.find(({ self }) => self)?.name;
+      if (name === undefined || name === host) return;
+      host = name;
+      report();
+    });
   replica.subscribe(({ tables: { printers } }, previous) => {
     if (printers === previous.tables.printers) return;
     const named = [...printers.values()].filter(({ id, name }) => name !== id);

@@ -67,15 +67,15 @@ describe('Activity screen', () => {
     const page = await fixture().ui.open(2);
     await goTo(page, 'Computers');
     const name = 'Workstation 3';
-    const card = page.getByRole('article', { name: `Workstation ${name}`, exact: true });
+    const card = page.getByRole('article', { name: `Computer ${name}`, exact: true });
     const rename = await openByMenu(card, name, 'Rename…', `Rename ${name}`);
     await fill(rename, { Name: 'Front desk' });
     await submit(rename, 'Rename');
     await goTo(page, 'Activity');
-    await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Workstations' });
+    await page.getByLabel('Type', { exact: true }).selectOption({ label: 'Computers' });
     await expectText(
       page.getByRole('main'),
-      /Someone at Workstation 2 renamed a workstation: Workstation 3 → Front desk/,
+      /Someone at Workstation 2 renamed a computer: Workstation 3 → Front desk/,
     );
   });
 

@@ -11,7 +11,7 @@ async function metricsOf(workstation: number) {
   const page = await fixture().ui.open(workstation);
   await goTo(page, 'Computers');
   await page.getByText('Details', { exact: true }).click();
-  const charts = page.getByRole('region', { name: 'This workstation in the last five minutes' });
+  const charts = page.getByRole('region', { name: 'This computer in the last five minutes' });
   return (name: string | RegExp) => charts.locator('dl > div').filter({ hasText: name });
 }
 

@@ -176,7 +176,7 @@ const job = async (page: Page, id: string) => jobOf(await screen(page, 'Jobs'), 
 const spoolRow = async (page: Page, id: string) => spoolOf(await screen(page, 'Filament'), id);
 
 const workstation = async (page: Page, name: string) =>
-  (await screen(page, 'Computers')).getByRole('article', { name: `Workstation ${name}`, exact: true });
+  (await screen(page, 'Computers')).getByRole('article', { name: `Computer ${name}`, exact: true });
 
 async function maintenance(page: Page): Promise<Locator> {
   await page.getByRole('link', { name: 'XL-1', exact: true }).click();
@@ -509,9 +509,8 @@ const FORMS: {
     expectedError: /Enter a number like 12.5/,
   },
   'shop.invite': {
-    title: 'Add a workstation',
-    open: async (page) =>
-      openByButton(await screen(page, 'Computers'), 'Add a workstation', 'Add a workstation'),
+    title: 'Add a computer',
+    open: async (page) => openByButton(await screen(page, 'Computers'), 'Add a computer', 'Add a computer'),
     refused: {},
     expectedError: null,
   },
@@ -525,7 +524,7 @@ const FORMS: {
         'Rename Workstation 2',
       ),
     refused: { name: 'Workstation 3' },
-    expectedError: /Another workstation is already named "Workstation 3"/,
+    expectedError: /Another computer is already named "Workstation 3"/,
   },
   'member.find': {
     title: 'Find Workstation 1',

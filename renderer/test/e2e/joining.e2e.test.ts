@@ -26,7 +26,7 @@ async function requestToJoin(from: Page, to: WorkstationPage): Promise<void> {
   await button(from, 'Connect').click();
 }
 
-const workstation = (page: Page, name: string) => page.getByRole('article', { name: `Workstation ${name}` });
+const workstation = (page: Page, name: string) => page.getByRole('article', { name: `Computer ${name}` });
 
 async function choose(page: Page, name: string, action: string): Promise<void> {
   await button(page, `More actions for ${name}`).click();
@@ -102,14 +102,14 @@ describe('membership changes', () => {
     await button(joiner, 'Codes match').click();
     await button(joinRequest(office), 'Approve').click();
     await waitUntilJoined(joiner);
-    await toastOf(office, 'You approved workstation CNC-PC').waitFor();
+    await toastOf(office, 'You approved computer CNC-PC').waitFor();
 
     await goTo(office, 'Computers');
     await choose(office, 'CNC-PC', 'Rename…');
     await office.getByLabel('Name', { exact: true }).fill('Laser-PC');
     await button(office, 'Rename').click();
-    await button(toastOf(office, 'renamed a workstation: CNC-PC → Laser-PC'), 'Undo').click();
-    await toastOf(office, 'You undid “renamed a workstation: CNC-PC → Laser-PC”').waitFor();
+    await button(toastOf(office, 'renamed a computer: CNC-PC → Laser-PC'), 'Undo').click();
+    await toastOf(office, 'You undid “renamed a computer: CNC-PC → Laser-PC”').waitFor();
     await workstation(office, 'CNC-PC').waitFor();
 
     await choose(office, 'CNC-PC', 'Always on');
@@ -126,7 +126,7 @@ describe('membership changes', () => {
     await button(dialogOf(office, 'Remove CNC-PC'), 'Remove from the shop').click();
     await expectText(joiner.getByRole('main'), /was removed from the shop/);
     await expect
-      .poll(() => toastOf(office, 'You removed workstation CNC-PC').getByRole('button').count())
+      .poll(() => toastOf(office, 'You removed computer CNC-PC').getByRole('button').count())
       .toBe(1);
   });
 });
@@ -145,7 +145,7 @@ describe('a member', () => {
     await choose(office, 'CNC-PC', 'Rename…');
     await office.getByLabel('Name', { exact: true }).fill('Office');
     await button(office, 'Rename').click();
-    await expectText(office.getByRole('dialog'), /Another workstation is already named "Office"/);
+    await expectText(office.getByRole('dialog'), /Another computer is already named "Office"/);
     await office.getByLabel('Name', { exact: true }).fill('Laser-PC');
     await button(office, 'Rename').click();
     await choose(office, 'Laser-PC', 'Always on');

@@ -100,7 +100,7 @@ it('shows join errors in German', async () => {
   await button(joining, 'Zurück').click();
   await joiner.getByLabel('Adresse eines ihrer Computer').fill('127.0.0.1:1');
   await button(joiner, 'Verbinden').click();
-  await expectText(joining, /Keine Verbindung zu einem Arbeitsplatz unter 127\.0\.0\.1:1/);
+  await expectText(joining, /Keine Verbindung zu einem Computer unter 127\.0\.0\.1:1/);
 });
 
 it('keeps the language chosen during onboarding', async () => {

@@ -26,7 +26,7 @@ describe("when the page's own workstation is killed", () => {
     const { shop, ui } = fixture();
     const page = await ui.open(2);
     await shop.kill(2);
-    await expectText(noticeOf(page), /^Read-only: PrintRaft is not responding on this workstation/);
+    await expectText(noticeOf(page), /^Read-only: PrintRaft is not responding on this computer/);
     await page.getByRole('link', { name: 'Shop health: Not connected' }).waitFor();
     await expectText(printerOf(page, 'MK4S-1'), /Prusa MK4S/);
     await shop.start(2);

@@ -35,7 +35,7 @@ const PASSPHRASE = 'under the doormat';
 const FAILOVER_TIMEOUT_MS = 90_000;
 
 const kill = (page: WorkstationPage) => processOf(page).kill('SIGKILL');
-const cardOf = (page: Page, name: string) => page.getByRole('article', { name: `Workstation ${name}` });
+const cardOf = (page: Page, name: string) => page.getByRole('article', { name: `Computer ${name}` });
 const backupsOf = (page: Page) => page.getByRole('region', { name: 'Backups' });
 
 async function addWorkstation(to: Page, name: string): Promise<WorkstationPage> {
@@ -132,7 +132,7 @@ async function chooseBackup(
     ]);
     await chooser.setFiles(path);
   } else {
-    await page.getByLabel('Path on this workstation').fill(path);
+    await page.getByLabel('Path on this computer').fill(path);
     await button(page, 'Continue').click();
   }
 }

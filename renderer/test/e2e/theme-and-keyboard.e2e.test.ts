@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { setupE2e } from '../support/e2e-fixture.ts';
 import { pressInMenu, tabTo, untilFocused } from '../support/keyboard.ts';
-import { button, dialogOf, fieldOf, waitForDetached, goTo, printerOf, expectText } from '../support/pages.ts';
+import { dialogOf, fieldOf, waitForDetached, goTo, printerOf, expectText } from '../support/pages.ts';
 
 const fixture = setupE2e(
   [{ type: 'printer.create', id: 'MK4S-1', maker: 'Prusa', model: 'MK4S', note: '' }],

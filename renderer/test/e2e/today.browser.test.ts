@@ -48,7 +48,7 @@ it('opens Today from the address of the to-do list, and shows a dead workstation
   await page.evaluate(() => (location.hash = '#/schedule'));
   await expect.poll(() => page.url()).toMatch(/#\/today$/);
   await fixture().shop.kill(3);
-  await todayRow(page, /Workstation offline/).waitFor();
+  await todayRow(page, /Computer offline/).waitFor();
 });
 
 /** Queues a plate with a layer in each colour, and a pause between them. */

@@ -22,7 +22,7 @@ export async function addFirstPrinter(page: Page): Promise<void> {
 /** Creates an invitation, checks that it appears as text, link and QR code, and returns the text. */
 export async function invite(member: Page, label = ''): Promise<string> {
   await goTo(member, 'Computers');
-  await button(member, 'Add a workstation').click();
+  await button(member, 'Add a computer').click();
   if (label !== '') await member.getByLabel('Label').fill(label);
   await button(member, 'Create invitation').click();
   const text = await member.getByLabel('Invitation', { exact: true }).innerText();

@@ -40,7 +40,7 @@ export function setupOnboarding(): OnboardingFixture {
   const workstations: Workstation[] = [];
   const getWorkstation = (number: number): Workstation => {
     const workstation = workstations[number];
-    if (!workstation) throw new Error(`there is no workstation ${number}`);
+    if (!workstation) throw new Error(`there is no computer ${number}`);
     return workstation;
   };
   const appOf = (number: number): RunningApp => {

@@ -12,8 +12,8 @@ export const account: Translation<typeof english> = {
   nobody: 'Niemand',
   signOut: 'Abmelden',
   lock: 'Sperren oder Person wechseln',
-  notSignedOut: 'Die Anmeldung besteht weiter, weil der Arbeitsplatz nicht antwortet.',
-  unreachable: 'Der Arbeitsplatz antwortet nicht.',
+  notSignedOut: 'Die Anmeldung besteht weiter, weil der Computer nicht antwortet.',
+  unreachable: 'Der Computer antwortet nicht.',
   outcomeUnknown:
     'Die Änderung wurde nicht bestätigt. Vor einem neuen Versuch prüfen, ob sie gespeichert wurde.',
   retryIn_one: 'Zu viele Versuche. In einer Minute noch einmal versuchen.',
@@ -30,10 +30,10 @@ export const account: Translation<typeof english> = {
     useToken: 'Token oder Link verwenden',
     forgotten: 'Passwort oder PIN vergessen?',
     help: {
-      link: '<code>printraft open</code> ausführen (im Projektordner: <code>npm run printraft -- open</code>), um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Arbeitsplätze, <code>--http {{host}}</code> anhängen.',
-      pair: 'Am Arbeitsplatz die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
+      link: '<code>printraft open</code> ausführen (im Projektordner: <code>npm run printraft -- open</code>), um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Computer, <code>--http {{host}}</code> anhängen.',
+      pair: 'Am Computer die Einstellungen öffnen, „Tablet koppeln“ wählen und den QR-Code mit diesem Gerät scannen.',
       reset:
-        'Ein Admin kann beides in den Einstellungen unter „Personen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Arbeitsplatz: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
+        'Ein Admin kann beides in den Einstellungen unter „Personen“ neu setzen. Kann sich kein Admin anmelden, hilft ein Browser am Computer: <code>printraft open</code> ausführen oder mit dem Token aus <code>api-token</code> im Datenordner anmelden.',
     },
   },
   password: {
@@ -83,10 +83,10 @@ export const account: Translation<typeof english> = {
     },
     backups: { manage: 'Sicherungen verwalten' },
     secrets: { manage: 'Zugangsdaten verwalten' },
-    workstations: { manage: 'Arbeitsplätze verwalten' },
+    workstations: { manage: 'Computer verwalten' },
   },
   roleHints: {
-    admin: 'Darf alles, auch Personen, Tokens und Arbeitsplätze verwalten.',
+    admin: 'Darf alles, auch Personen, Tokens und Computer verwalten.',
     operator: 'Bedient die Drucker und verwaltet alle Aufträge, Filamente und Dateien.',
     submitter: 'Sieht nur eine Seite, um Drucke einzureichen und die eigenen zu verfolgen.',
     viewer: 'Sieht die Werkstatt, kann aber nichts ändern.',
@@ -108,7 +108,7 @@ export const account: Translation<typeof english> = {
     first: {
       title: 'Anmeldung einschalten',
       description:
-        'Zuerst sich selbst als Admin eintragen. An anderen Arbeitsplätzen wird die App gesperrt, bis sich jemand anmeldet.',
+        'Zuerst sich selbst als Admin eintragen. An anderen Computern wird die App gesperrt, bis sich jemand anmeldet.',
       submit: 'Anmeldung einschalten',
     },
     add: {
@@ -151,21 +151,21 @@ export const account: Translation<typeof english> = {
     label: '{{name}} widerrufen',
     title: '{{name}} widerrufen?',
     description:
-      'Alles, was diesen Token verwendet, verliert den Zugriff auf alle Arbeitsplätze. Das lässt sich nicht rückgängig machen.',
+      'Alles, was diesen Token verwendet, verliert den Zugriff auf alle Computer. Das lässt sich nicht rückgängig machen.',
     submit: 'Widerrufen',
   },
   v1: {
     name: 'Ursprüngliche API',
     description:
-      'Jedes Programm an einem Arbeitsplatz darf über /api/v1 ohne Token Einträge lesen und führen. Drucker steuern kann es nicht.',
+      'Jedes Programm an einem Computer darf über /api/v1 ohne Token Einträge lesen und führen. Drucker steuern kann es nicht.',
   },
   tablets: {
     title: 'Handys und Tablets',
-    description: 'Gilt nur für diesen Arbeitsplatz.',
+    description: 'Gilt nur für diesen Computer.',
     lan: 'LAN-Zugriff',
     lanDescription: 'Tablets, Telefone und andere Computer im Netzwerk können sich im Browser anmelden.',
     overridden: 'Mit --lan-http eingeschaltet und hier nicht änderbar.',
-    remote: 'Nur am Arbeitsplatz selbst änderbar.',
+    remote: 'Nur am Computer selbst änderbar.',
     port: 'Port',
     changePort: 'Port ändern',
     portDescription: 'Der Port gehört zur Adresse, daher die Tablets danach neu koppeln.',

@@ -32,7 +32,7 @@ export const actions: Translation<typeof english> = {
     wall: 'Wandanzeige',
     about: 'Über PrintRaft',
     settings: 'Einstellungen',
-    inviteWorkstation: 'Arbeitsplatz einladen …',
+    inviteWorkstation: 'Computer einladen …',
     themeSystem: 'Darstellung: Systemstandard',
     themeLight: 'Darstellung: hell',
     themeDark: 'Darstellung: dunkel',

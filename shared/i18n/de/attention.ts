@@ -36,7 +36,7 @@ export const attention: Translation<typeof english> = {
     shortage: 'Zu wenig Filament',
     maintenance: 'Wartung fällig',
     readOnly: 'Speichern nicht möglich',
-    workstationDown: 'Arbeitsplatz offline',
+    workstationDown: 'Computer offline',
     joinRequest: 'Möchte beitreten',
     controlOff: 'Druckersteuerung ist aus',
     dispatchPaused: 'Automatik pausiert',

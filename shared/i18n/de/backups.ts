@@ -4,7 +4,7 @@ import type { backups as english } from '../en/backups.ts';
 export const backups: Translation<typeof english> = {
   title: 'Sicherungen',
   description:
-    'Eine Sicherung enthält die ganze Werkstatt mit Verlauf, Personen und Dateien. Diese Einstellungen gelten für diesen Arbeitsplatz.',
+    'Eine Sicherung enthält die ganze Werkstatt mit Verlauf, Personen und Dateien. Diese Einstellungen gelten für diesen Computer.',
   last: 'Letzte erfolgreiche Sicherung',
   never: 'Noch keine',
   verified: 'Gespeichert und geprüft',
@@ -19,7 +19,7 @@ export const backups: Translation<typeof english> = {
     change: 'Ordner ändern…',
     reset: 'Standard verwenden',
     description:
-      'Einen Ordner angeben, in den dieser Arbeitsplatz schreiben darf. Vorhandene Sicherungen bleiben, wo sie sind.',
+      'Einen Ordner angeben, in den dieser Computer schreiben darf. Vorhandene Sicherungen bleiben, wo sie sind.',
     label: 'Vollständiger Pfad',
   },
   keep: {
@@ -54,19 +54,19 @@ export const backups: Translation<typeof english> = {
     backup:
       'Die neueste tägliche Sicherung von „{{shop}}“ entstand {{age}} ({{moment}}). Sollen auch spätere Änderungen und Druckerschlüssel erhalten bleiben, stattdessen in der früheren Version eine Sicherung mit Passphrase speichern und diese wiederherstellen.',
     noBackup:
-      'Es wurde keine tägliche Sicherung gefunden, die diese Version wiederherstellen kann. Eine Sicherung in der früheren Version speichern oder von einem anderen Arbeitsplatz holen und unten wiederherstellen. Ist sie dafür zu alt, in der früheren Version alles exportieren und in eine neue Werkstatt importieren.',
+      'Es wurde keine tägliche Sicherung gefunden, die diese Version wiederherstellen kann. Eine Sicherung in der früheren Version speichern oder von einem anderen Computer holen und unten wiederherstellen. Ist sie dafür zu alt, in der früheren Version alles exportieren und in eine neue Werkstatt importieren.',
     others:
-      'Nur an einem Arbeitsplatz wiederherstellen. An den anderen der wiederhergestellten Werkstatt beitreten.',
+      'Nur an einem Computer wiederherstellen. An den anderen der wiederhergestellten Werkstatt beitreten.',
     restore: 'Diese Sicherung wiederherstellen…',
   },
   restore: {
     open: 'Aus Sicherung wiederherstellen…',
     title: 'Aus Sicherung wiederherstellen',
     description:
-      'Für den Fall, dass kein Arbeitsplatz übrig ist. Hat noch einer die Werkstatt, besser dort beitreten: Seine Daten sind neuer.',
+      'Für den Fall, dass kein Computer übrig ist. Hat noch einer die Werkstatt, besser dort beitreten: Seine Daten sind neuer.',
     choose: 'Sicherung auswählen…',
     last: 'Sicherung vom {{moment}}',
-    path: 'Pfad auf diesem Arbeitsplatz',
+    path: 'Pfad auf diesem Computer',
     pathHint:
       'Bei einer täglichen Sicherung stattdessen den Pfad ihrer ZIP-Datei eingeben, damit auch die Dateien daneben wiederhergestellt werden.',
     next: 'Weiter',

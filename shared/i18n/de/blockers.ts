@@ -97,7 +97,7 @@ export const blockers: Translation<typeof english> = {
     model: 'Für diesen Drucker slicen oder das Modell unter „Nimmt auch Dateien für“ eintragen',
     slicedMaterial: 'Für {{wants}} slicen und die Datei dem Teil hinzufügen',
     sliceForShop: 'Für einen der eigenen Drucker slicen',
-    superseded: 'Einen Arbeitsplatz der wiederhergestellten Werkstatt verwenden',
+    superseded: 'Einen Computer der wiederhergestellten Werkstatt verwenden',
     noCopies: 'Ein Exemplar hinzufügen oder den Auftrag erneut drucken',
     held: 'Den Auftrag fortsetzen',
     controlOff: 'Die Druckersteuerung in den Einstellungen einschalten',

@@ -9,7 +9,7 @@ export const channels: Translation<typeof english> = {
   add: 'Kanal hinzufügen',
   edit: '{{name}} bearbeiten',
   save: 'Speichern',
-  reachable: 'Jeder Arbeitsplatz kann das Senden übernehmen, daher müssen alle die Adresse erreichen.',
+  reachable: 'Jeder Computer kann das Senden übernehmen, daher müssen alle die Adresse erreichen.',
   turnOn: 'Einschalten',
   turnOff: 'Ausschalten',
   turnOffAndDiscard: 'Ausschalten und Wartendes verwerfen',
@@ -137,7 +137,7 @@ export const channels: Translation<typeof english> = {
     rateLimited: 'Der Server erhält zu viele Nachrichten.',
     badResponse: 'Der Server hat mit einem Fehler geantwortet.',
     secretMissing: 'Die Adresse ist nicht mehr gespeichert. Den Kanal bearbeiten und sie neu eingeben.',
-    keyMissing: 'Kein erreichbarer Arbeitsplatz kann die Adresse entschlüsseln.',
+    keyMissing: 'Kein erreichbarer Computer kann die Adresse entschlüsseln.',
     loopbackOnly: 'Mit --no-auth sind nur Adressen auf diesem Computer erlaubt.',
   },
 };

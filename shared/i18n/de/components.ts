@@ -7,7 +7,7 @@ export const components: Translation<typeof english> = {
   dismiss: 'Verwerfen',
   checkAgain: 'Erneut prüfen',
   older: 'Ältere zeigen',
-  unreachable: 'Der Arbeitsplatz ist gerade nicht erreichbar.',
+  unreachable: 'Der Computer ist gerade nicht erreichbar.',
   files: 'Importieren und exportieren',
   import: 'Importieren …',
   inputKept: '{{message}} Was hier eingegeben ist, bleibt erhalten.',

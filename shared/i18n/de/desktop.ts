@@ -31,9 +31,9 @@ export const desktop: Translation<typeof english> = {
   },
   error: {
     title: 'PrintRaft wurde angehalten',
-    safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und den anderen Arbeitsplätzen.',
+    safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und auf den anderen.',
     onlyWorkstation:
-      'Ist dies der einzige Arbeitsplatz der Werkstatt, hat niemand sonst ihre Daten: dann neu anfangen und aus einer Sicherung wiederherstellen.',
+      'Ist dies der einzige Computer der Werkstatt, hat niemand sonst ihre Daten: dann neu anfangen und aus einer Sicherung wiederherstellen.',
     again: 'Noch einmal versuchen',
     startOver: 'Neu anfangen',
     quit: 'Beenden',
@@ -45,9 +45,9 @@ export const desktop: Translation<typeof english> = {
     folderLockedHelp:
       'PrintRaft scheint dort schon zu laufen: diesen Prozess beenden und noch einmal versuchen.',
     startOverHelp:
-      '„Neu anfangen“ legt alles, was hier ist, in einen eigenen Ordner; nichts wird gelöscht. Danach der Werkstatt wieder beitreten, ihre Daten von den anderen erhalten und den früheren Arbeitsplatz unter „Werkstatt“ ersetzen.',
+      '„Neu anfangen“ legt alles, was hier ist, in einen eigenen Ordner; nichts wird gelöscht. Danach der Werkstatt wieder beitreten, ihre Daten von den anderen erhalten und den früheren Eintrag unter „Computer“ ersetzen.',
     newerHelp:
-      'PrintRaft beenden, hier installieren, was auf den anderen Arbeitsplätzen läuft (aus derselben Datei), und neu starten. Die Version steht dort unter Einstellungen.',
+      'PrintRaft beenden, hier installieren, was auf den anderen Computern läuft (aus derselben Datei), und neu starten. Die Version steht dort unter Einstellungen.',
   },
   export: { title: 'Exportieren', button: 'Exportieren', table: 'Tabelle (CSV)', json: 'JSON' },
   notSaved: {

@@ -21,7 +21,7 @@ export const dispatch: Translation<typeof english> = {
     notConnected: 'Der automatische Start braucht eine Verbindung zum Drucker.',
     controlOff: 'Die Druckersteuerung ist ausgeschaltet.',
     superseded: 'Die Werkstatt wurde auf einem anderen Computer wiederhergestellt.',
-    clock: 'Die Uhr eines Arbeitsplatzes muss geprüft werden.',
+    clock: 'Die Uhr eines Computers muss geprüft werden.',
     paused: 'Der automatische Start ist pausiert.',
     busy: 'Wartet auf das Ende des laufenden Drucks.',
     maintenance: 'Der Drucker wird gewartet.',

@@ -10,7 +10,7 @@ export const errors = {
   earlierWriteFailed:
     'Der Datenordner {{directory}} wird nicht mehr benutzt: ein früheres Schreiben schlug fehl.',
   voteLost:
-    'Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Arbeitsplatz muss mit neuer Kennung wieder beitreten.',
+    'Der Synchronisationsstand in {{directory}} ist beschädigt: dieser Computer muss mit neuer Kennung wieder beitreten.',
   logWriteLost:
     'Die Log-Datei {{path}} ließ sich nicht öffnen: die Festplatte behält nicht, was geschrieben wird.',
   startTimeUnknown: 'Die Startzeit dieses Prozesses ließ sich nicht ermitteln.',
@@ -30,15 +30,15 @@ export const errors = {
   badFirstLine: 'hat eine beschädigte erste Zeile',
   nameMismatch: 'passt nicht zu ihrem Dateinamen',
   unterminatedLine: 'hat eine Zeile ohne Ende',
-  resyncing: 'Die Daten hier wichen von denen der anderen Arbeitsplätze ab und werden von ihnen neu geholt.',
-  diverged: 'Die Daten auf diesem Arbeitsplatz wichen von denen der anderen ab.',
+  resyncing: 'Die Daten hier wichen von denen der anderen Computer ab und werden von ihnen neu geholt.',
+  diverged: 'Die Daten auf diesem Computer wichen von denen der anderen ab.',
   divergedAgain:
     'Die Daten in {{records}} wichen innerhalb eines Tages wieder von denen der anderen ab: der Speicher dieses Computers ist schuld oder PrintRaft. Was zuerst hier war, liegt in {{diverged}}.',
   newerEntry:
-    'Die Werkstatt hat Änderungen eines neueren PrintRaft: bitte PrintRaft auf diesem Arbeitsplatz aktualisieren.',
+    'Die Werkstatt hat Änderungen eines neueren PrintRaft: bitte PrintRaft auf diesem Computer aktualisieren.',
   newerRecords:
-    'Die Daten der Werkstatt stammen von einem neueren PrintRaft: bitte PrintRaft auf diesem Arbeitsplatz aktualisieren.',
-  newerFile: '{{path}} stammt von einem neueren PrintRaft: bitte diesen Arbeitsplatz aktualisieren.',
+    'Die Daten der Werkstatt stammen von einem neueren PrintRaft: bitte PrintRaft auf diesem Computer aktualisieren.',
+  newerFile: '{{path}} stammt von einem neueren PrintRaft: bitte diesen Computer aktualisieren.',
   newerOwnFile: '{{path}} stammt von einem neueren PrintRaft: dieses hier aktualisieren.',
   unreadable: '{{path}} lässt sich nicht lesen.',
   notJson: '{{path}} ist beschädigt: das ist kein JSON.',
@@ -47,26 +47,26 @@ export const errors = {
   invalidContent: '{{path}} ist beschädigt: {{detail}}.',
   invalidContentAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
   obsoleteFormat:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren. Mit jener Version eine Sicherung speichern und sie mit --data DIR --restore FILE in einem anderen Ordner wiederherstellen (die Demo mit --fresh starten). Ist diese Sicherung dafür zu alt, mit jener Version alles exportieren und in eine neue Werkstatt importieren. Hat ein anderer Arbeitsplatz die Werkstatt schon wiederhergestellt, stattdessen aus einem anderen Ordner dort beitreten.',
+    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren. Mit jener Version eine Sicherung speichern und sie mit --data DIR --restore FILE in einem anderen Ordner wiederherstellen (die Demo mit --fresh starten). Ist diese Sicherung dafür zu alt, mit jener Version alles exportieren und in eine neue Werkstatt importieren. Hat ein anderer Computer die Werkstatt schon wiederhergestellt, stattdessen aus einem anderen Ordner dort beitreten.',
   obsoleteWithBackup:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Die neueste tägliche Sicherung ist {{age}}. Zum Wiederherstellen mit --restore "{{backup}}" starten, bei --data mit einem anderen Ordner. Hat ein anderer Arbeitsplatz die Werkstatt schon wiederhergestellt, stattdessen dort beitreten.',
+    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Die neueste tägliche Sicherung ist {{age}}. Zum Wiederherstellen mit --restore "{{backup}}" starten, bei --data mit einem anderen Ordner. Hat ein anderer Computer die Werkstatt schon wiederhergestellt, stattdessen dort beitreten.',
   ageRecent: 'weniger als 2 Stunden alt',
   ageHours: '{{hours}} Stunden alt',
   ageDays: '{{days}} Tage alt',
   shopFileMissing:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsMissing:
-    'Die Daten in {{directory}} sind weg: dieser Arbeitsplatz muss der Werkstatt neu beitreten, als neuer.',
+    'Die Daten in {{directory}} sind weg: dieser Computer muss der Werkstatt neu beitreten, als neuer.',
   recordsNodeMismatch:
-    'Die Daten in {{directory}} sind die eines anderen Arbeitsplatzes („{{theirs}}“) und nicht die von „{{own}}“: zurücklegen, was zusammengehört.',
+    'Die Daten in {{directory}} sind die eines anderen Computers („{{theirs}}“) und nicht die von „{{own}}“: zurücklegen, was zusammengehört.',
   recordsShopMismatch:
     'Die Daten in {{directory}} sind die einer anderen Werkstatt („{{theirs}}“), als die shop.json dort sagt („{{own}}“): zurücklegen, was zusammengehört.',
   identityMissing:
-    'Die Kennung in {{path}} ist weg: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
+    'Die Kennung in {{path}} ist weg: die richtige zurücklegen oder der Werkstatt als neuer Computer beitreten.',
   identityMismatch:
-    'Die Kennung in {{path}} ist die von „{{theirs}}“ und nicht die von „{{own}}“: die richtige zurücklegen oder der Werkstatt als neuer Arbeitsplatz beitreten.',
-  noIdentity: 'Dieser Arbeitsplatz hat noch keine Kennung.',
-  identityInvalid: '{{path}} gehört nicht zu diesem Arbeitsplatz oder ist beschädigt.',
+    'Die Kennung in {{path}} ist die von „{{theirs}}“ und nicht die von „{{own}}“: die richtige zurücklegen oder der Werkstatt als neuer Computer beitreten.',
+  noIdentity: 'Dieser Computer hat noch keine Kennung.',
+  identityInvalid: '{{path}} gehört nicht zu diesem Computer oder ist beschädigt.',
   secretUnreadable: '{{path}} lässt sich nicht lesen oder nicht vor anderen verbergen.',
   secretUnwritable: '{{path}} lässt sich nicht schreiben oder nicht vor anderen verbergen.',
   certificateNotSaved: 'Das Zertifikat für HTTPS lässt sich nicht in {{path}} ablegen.',
@@ -101,11 +101,11 @@ export const errors = {
     'Diese Sicherung hat eine Passphrase. Bitte eingeben oder ohne Druckerschlüssel und andere Geheimnisse wiederherstellen.',
   backupWrongPassphrase: 'Die Passphrase ist falsch.',
   backupKeyMissing:
-    'Kein erreichbarer Arbeitsplatz kann die Geheimnisse der Werkstatt lesen. Stattdessen ohne Passphrase sichern.',
-  backupNoShop: 'Dieser Arbeitsplatz hat noch keine Daten zum Sichern.',
+    'Kein erreichbarer Computer kann die Geheimnisse der Werkstatt lesen. Stattdessen ohne Passphrase sichern.',
+  backupNoShop: 'Dieser Computer hat noch keine Daten zum Sichern.',
   backupInUse:
     '{{path}} enthält schon eine Werkstatt. In einen neuen Datenordner wiederherstellen oder zuerst neu beginnen.',
-  backupLocalOnly: 'Das geht nur am Arbeitsplatz selbst.',
+  backupLocalOnly: 'Das geht nur am Computer selbst.',
   backupNeedsDialog: 'Bitte den Ort im Dialog der Desktop-App wählen.',
   backupBadFolder: 'Bitte den vollständigen Pfad eines Ordners außerhalb des Datenordners eingeben.',
   backupNotFound: '{{path}} wurde nicht gefunden. Bitte prüfen, ob das Laufwerk angeschlossen ist.',
@@ -121,10 +121,10 @@ export const errors = {
   notLoopback:
     'Weboberfläche und REST-API antworten nur auf 127.0.0.1, localhost oder ::1, nicht auf {{host}}; --lan-http HOST:PORT öffnet sie für andere Geräte, mit HTTPS und einem Token für jedes Gerät.',
   portConflict:
-    'Die Weboberfläche und die Verbindungen zu anderen Arbeitsplätzen können nicht beide Port {{port}} benutzen.',
+    'Die Weboberfläche und die Verbindungen zu anderen Computern können nicht beide Port {{port}} benutzen.',
   noFreePort: 'Ab {{port}} ist kein Port frei.',
   listenFailedWithHint: '{{detail}}; mit {{flag}} HOST:PORT etwas anderes wählen.',
-  peerListenFailed: 'Auf {{address}} lassen sich keine anderen Arbeitsplätze annehmen: {{reason}}.',
+  peerListenFailed: 'Auf {{address}} lassen sich keine anderen Computer annehmen: {{reason}}.',
   addressInUse: 'der Port ist von einem anderen Programm belegt',
   portNotAllowed: 'dieser Benutzer darf diesen Port nicht benutzen',
   addressNotAvailable: 'dieser Computer hat diese Adresse nicht',

@@ -107,7 +107,7 @@ export const fields: Translation<typeof english> = {
     outcome: 'Ergebnis',
     failureReason: 'Fehlergrund',
     operator: 'Person',
-    workstation: 'Arbeitsplatz',
+    workstation: 'Computer',
   },
   states: {
     ready: 'frei',

@@ -42,7 +42,7 @@ export const files: Translation<typeof english> = {
     delete: 'Löschen …',
     deleteTitle_one: '1 Datei löschen?',
     deleteTitle_other: '{{count}} Dateien löschen?',
-    deleteText: 'Gelöscht wird endgültig und auf allen Arbeitsplätzen. Beendete Aufträge bleiben erhalten.',
+    deleteText: 'Gelöscht wird endgültig und auf allen Computern. Beendete Aufträge bleiben erhalten.',
     allKept: 'Nichts zu löschen',
     kept_one: '1 ausgewählte Datei bleibt, weil ein Auftrag, eine Bestellung oder ein Produkt sie braucht.',
     kept_other:
@@ -50,7 +50,7 @@ export const files: Translation<typeof english> = {
   },
   empty: {
     title: 'Geslicte Dateien hier ablegen',
-    text: 'PrintRaft liest Druckzeit, Filament und Vorschaubild aus G-Code, .bgcode, .gcode.3mf und .ufp und verteilt die Dateien an die anderen Arbeitsplätze.',
+    text: 'PrintRaft liest Druckzeit, Filament und Vorschaubild aus G-Code, .bgcode, .gcode.3mf und .ufp und verteilt die Dateien an die anderen Computer.',
   },
   notFound: {
     everywhere: 'Alles durchsuchen',
@@ -96,7 +96,7 @@ export const files: Translation<typeof english> = {
     action: 'Löschen',
     title: '{{name}} löschen?',
     description:
-      'Die Datei wird auf allen Arbeitsplätzen gelöscht. Beendete Aufträge bleiben erhalten. Das lässt sich nicht rückgängig machen.',
+      'Die Datei wird auf allen Computern gelöscht. Beendete Aufträge bleiben erhalten. Das lässt sich nicht rückgängig machen.',
     shared: 'Das entfernt Platten von {{names}}.',
     submit: 'Datei löschen',
   },
@@ -167,11 +167,11 @@ export const files: Translation<typeof english> = {
     unauthorized: 'Zum Fortfahren anmelden.',
     forbidden: 'Diese Rolle darf keine Dateien hoch- oder herunterladen.',
     cannotOpen: 'Nicht lesbar. Falls es ein Ordner ist, bitte die Dateien darin ablegen.',
-    unreachable: 'Die Verbindung zum Arbeitsplatz wurde unterbrochen.',
+    unreachable: 'Die Verbindung zum Computer wurde unterbrochen.',
     unavailable:
-      'Die Werkstatt kann gerade nichts speichern. Erneut versuchen, wenn mehr Arbeitsplätze erreichbar sind.',
+      'Die Werkstatt kann gerade nichts speichern. Erneut versuchen, wenn mehr Computer erreichbar sind.',
     unknownOutcome: 'Die Übertragung wurde nicht bestätigt. Ein neuer Versuch schadet nicht.',
-    badRequest: 'Der Arbeitsplatz hat die Anfrage abgelehnt. Bitte den Dateinamen prüfen.',
-    internal: 'Auf dem Arbeitsplatz ist ein Fehler aufgetreten.',
+    badRequest: 'Der Computer hat die Anfrage abgelehnt. Bitte den Dateinamen prüfen.',
+    internal: 'Auf dem Computer ist ein Fehler aufgetreten.',
   },
 };

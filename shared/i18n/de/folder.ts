@@ -11,12 +11,11 @@ export const folder: Translation<typeof english> = {
   change: 'Ordner ändern…',
   stop: 'Nicht mehr überwachen',
   path: 'Vollständiger Pfad',
-  pathHint:
-    'Ein Ordner, den dieser Arbeitsplatz lesen darf. Schon vorhandene Dateien bleiben unberücksichtigt.',
+  pathHint: 'Ein Ordner, den dieser Computer lesen darf. Schon vorhandene Dateien bleiben unberücksichtigt.',
   submit: 'Ordner überwachen',
   watchedBy: 'Überwacht von {{name}}',
   notWatched: 'Nicht überwacht',
-  offline: 'Die Dateien warten, bis dieser Arbeitsplatz wieder da ist.',
+  offline: 'Die Dateien warten, bis dieser Computer wieder da ist.',
   skipped_one: '1 Datei war schon vorhanden und ist nicht eingereiht.',
   skipped_other: '{{count}} Dateien waren schon vorhanden und sind nicht eingereiht.',
   include: {
@@ -30,9 +29,9 @@ export const folder: Translation<typeof english> = {
   problems: {
     missing: 'Der Ordner wurde nicht gefunden. Bitte Laufwerk oder Netzwerkfreigabe prüfen.',
     unreadable: 'PrintRaft darf den Ordner nicht lesen.',
-    abandoned: 'Sein Arbeitsplatz hat die Werkstatt verlassen. Bitte den Ordner neu wählen.',
+    abandoned: 'Sein Computer hat die Werkstatt verlassen. Bitte den Ordner neu wählen.',
     relative: 'Bitte den vollständigen Pfad des Ordners angeben.',
-    remote: 'Ein Ordner lässt sich nur am Arbeitsplatz selbst wählen.',
+    remote: 'Ein Ordner lässt sich nur am Computer selbst wählen.',
   },
   reasons: {
     notSliced: 'Nicht gesliced. Bitte die geslicte Platte exportieren.',
@@ -41,7 +40,7 @@ export const folder: Translation<typeof english> = {
     unreadable: 'Nicht lesbar. Bitte die Zugriffsrechte prüfen.',
     badName: 'Der Name enthält unzulässige Zeichen. Bitte umbenennen.',
     tooLarge: 'Größer als 2 GB.',
-    diskFull: 'Die Festplatte des Arbeitsplatzes ist voll.',
+    diskFull: 'Die Festplatte des Computers ist voll.',
   },
   missing: {
     material: 'Die Datei nennt kein Material.',

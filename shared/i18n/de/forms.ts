@@ -32,7 +32,7 @@ export const forms: Translation<typeof english> = {
     product: 'Dieses Produkt gibt es nicht mehr.',
     print: 'Einen laufenden Druck von {{job}} gibt es nicht mehr.',
     file: 'Diese Datei gibt es nicht mehr.',
-    member: 'Diesen Arbeitsplatz gibt es in der Werkstatt nicht mehr.',
+    member: 'Diesen Computer gibt es in der Werkstatt nicht mehr.',
   },
   issues: {
     webAddress: 'Eine Adresse eingeben, die mit https:// oder http:// beginnt.',

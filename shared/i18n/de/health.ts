@@ -4,13 +4,13 @@ import type { health as english } from '../en/health.ts';
 export const health: Translation<typeof english> = {
   numbers: { one: 'einer', two: 'zwei', three: 'drei', four: 'vier', five: 'fünf' },
   healthy: 'Alles in Ordnung',
-  mayFail_one: 'Ein beliebiger Arbeitsplatz darf ausfallen, und die Werkstatt arbeitet weiter.',
-  mayFail_other: 'Beliebige {{number}} Arbeitsplätze dürfen ausfallen, und die Werkstatt arbeitet weiter.',
+  mayFail_one: 'Ein beliebiger Computer darf ausfallen, und die Werkstatt arbeitet weiter.',
+  mayFail_other: 'Beliebige {{number}} Computer dürfen ausfallen, und die Werkstatt arbeitet weiter.',
   needsReview: 'Prüfung nötig',
   needsReviewMessage: 'Die Werkstatt läuft, aber gespeicherte Änderungen könnten fehlen.',
   degraded: 'Kein Ausfallschutz',
   soleVoter:
-    'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Arbeitsplatz.',
+    'Für Änderungen muss {{name}} eingeschaltet bleiben. Ausfallschutz erfordert einen dritten, synchronisierten Computer.',
   onlyCopy: 'Einzige Kopie',
   onlyCopyMessage: 'Neue Änderungen liegen nur auf diesem Computer. Zum Kopieren einen weiteren einschalten.',
   allVotersNeeded: 'Änderungen brauchen {{running}}: keiner davon darf ausfallen.',
@@ -20,29 +20,28 @@ export const health: Translation<typeof english> = {
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
   someOf: '{{number}} von {{names}}',
   leaderUnreachable: 'Nur Lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
-  reconnecting: 'Nur Lesen: die Arbeitsplätze verbinden sich neu.',
-  conflict: 'Nur Lesen: die Arbeitsplätze haben verschiedene Daten. {{advice}}',
-  forked: 'Nur Lesen: dieser Arbeitsplatz hat Änderungen, die die anderen verloren haben.',
-  tooFewInSync: 'Nur Lesen: zu wenige Arbeitsplätze haben dieselben Daten.',
+  reconnecting: 'Nur Lesen: die Computer verbinden sich neu.',
+  conflict: 'Nur Lesen: die Computer haben verschiedene Daten. {{advice}}',
+  forked: 'Nur Lesen: dieser Computer hat Änderungen, die die anderen verloren haben.',
+  tooFewInSync: 'Nur Lesen: zu wenige Computer haben dieselben Daten.',
   diskStalled: 'Nur Lesen: die Festplatte dieses Computers antwortet nicht.',
-  diskFull: 'Nur Lesen: die Festplatte dieses Arbeitsplatzes ist voll.',
-  behind: 'Nur Lesen: dieser Arbeitsplatz holt auf, was die anderen geändert haben.',
-  tooFewDisks: 'Nur Lesen: zu wenige Arbeitsplätze können Änderungen speichern.',
+  diskFull: 'Nur Lesen: die Festplatte dieses Computers ist voll.',
+  behind: 'Nur Lesen: dieser Computer holt auf, was die anderen geändert haben.',
+  tooFewDisks: 'Nur Lesen: zu wenige Computer können Änderungen speichern.',
   conflictUndecided: 'PrintRaft kann nicht feststellen, welche Daten stimmen.',
   conflictNeedsVoters: '{{names}} einschalten, um den Konflikt zu lösen.',
   starting: 'Startet',
-  startingMessage: 'Startet: dieser Arbeitsplatz sucht die anderen.',
+  startingMessage: 'Startet: dieser Computer sucht die anderen.',
   noShop: 'Noch keine Werkstatt',
-  noShopMessage:
-    'Dieser Arbeitsplatz gehört noch zu keiner Werkstatt: hier eine gründen oder einer beitreten.',
+  noShopMessage: 'Dieser Computer gehört noch zu keiner Werkstatt: hier eine gründen oder einer beitreten.',
   connecting: 'Wird verbunden',
-  connectingMessage: 'Verbindung zu diesem Arbeitsplatz wird aufgebaut.',
+  connectingMessage: 'Verbindung zu PrintRaft wird aufgebaut.',
   disconnected: 'Keine Verbindung',
   disconnectedMessage:
-    'Nur Lesen: PrintRaft auf diesem Arbeitsplatz antwortet nicht. Diese Seite verbindet sich von selbst wieder; wenn nicht, PrintRaft auf diesem Arbeitsplatz starten.',
+    'Nur Lesen: PrintRaft auf diesem Computer antwortet nicht. Diese Seite verbindet sich von selbst wieder; wenn nicht, PrintRaft dort starten.',
   outdated: 'Versionskonflikt',
   outdatedMessage:
-    'Nur Lesen: diese Seite und PrintRaft auf diesem Arbeitsplatz sind verschiedene Versionen. Die Seite neu laden; wenn das nicht hilft, PrintRaft aktualisieren.',
+    'Nur Lesen: diese Seite und PrintRaft auf diesem Computer sind verschiedene Versionen. Die Seite neu laden; wenn das nicht hilft, PrintRaft aktualisieren.',
   offline: '{{name}} ist nicht erreichbar.',
   ofMember: '{{name}}: {{message}}',
   help: {
@@ -60,15 +59,15 @@ export const health: Translation<typeof english> = {
       'Die Firewall des anderen Computers muss PrintRaft zulassen. Unter Windows muss das Netzwerk privat sein, und ein Mac braucht die Berechtigung „Lokales Netzwerk“.',
   },
   warnings: {
-    dataDamaged: 'Mit den Daten dieses Arbeitsplatzes stimmte etwas nicht: {{detail}}',
+    dataDamaged: 'Mit den Daten dieses Computers stimmte etwas nicht: {{detail}}',
     dataDamagedHelp:
-      'Die Daten werden nach Möglichkeit von den anderen Arbeitsplätzen wiederhergestellt. Die Festplatte dieses Computers prüfen.',
+      'Die Daten werden nach Möglichkeit von den anderen Computern wiederhergestellt. Die Festplatte dieses Computers prüfen.',
     httpUnavailable: 'REST-API und Browserzugriff sind nicht verfügbar. {{reason}}',
     httpUnavailableHelp: 'Die App läuft ohne sie weiter.',
     lanUnavailable: 'HTTPS für andere Geräte ist hier aus. {{reason}}',
-    lanUnavailableHelp: 'Telefone und Tablets erreichen diesen Arbeitsplatz so lange nicht.',
+    lanUnavailableHelp: 'Telefone und Tablets erreichen diesen Computer so lange nicht.',
     unreachable:
-      'Andere Arbeitsplätze erreichen diesen Computer nicht. Möglicherweise blockiert eine Firewall Port {{port}}.',
+      'Andere Computer erreichen diesen Computer nicht. Möglicherweise blockiert eine Firewall Port {{port}}.',
     unreachableHelp: 'Bis dahin arbeitet er über ausgehende Verbindungen weiter.',
     publicNetwork:
       'Windows behandelt dieses Netzwerk als öffentlich. Die Firewall sperrt daher womöglich andere Computer, Tablets und Slicer aus.',
@@ -78,9 +77,9 @@ export const health: Translation<typeof english> = {
     clockSkewHelp: 'Die Uhr richtig stellen: Zeiten von Einträgen und Fälligkeiten hängen daran.',
     clockImplausible: {
       unset: 'Die Uhr von {{name}} ist nicht gestellt.',
-      outvoted: 'Die Uhr von {{name}} weicht von denen der anderen Arbeitsplätze ab.',
+      outvoted: 'Die Uhr von {{name}} weicht von denen der anderen Computer ab.',
       disputed:
-        'Die Uhr von {{name}} weicht von der eines anderen Arbeitsplatzes ab. Jede der beiden kann falsch gehen.',
+        'Die Uhr von {{name}} weicht von der eines anderen Computers ab. Jede der beiden kann falsch gehen.',
       beforeRecords: 'Die Uhr von {{name}} steht vor dem letzten Eintrag der Werkstatt.',
       longAfterRecords:
         'Die Uhr von {{name}} steht fast ein Jahr oder mehr nach dem letzten Eintrag der Werkstatt.',
@@ -89,10 +88,10 @@ export const health: Translation<typeof english> = {
     leaderClockHelp: 'Datum und Uhrzeit prüfen. Bis sie stimmen, startet nichts automatisch.',
     peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
     peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
-    outdated: 'Auf diesem Arbeitsplatz läuft ein älteres PrintRaft als auf {{names}}.',
+    outdated: 'Auf diesem Computer läuft ein älteres PrintRaft als auf {{names}}.',
     outdatedHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte ist fast voll: noch {{free}}.',
-    diskLowHelp: 'Platz schaffen: Mit voller Festplatte speichert ein Arbeitsplatz nichts mehr.',
+    diskLowHelp: 'Platz schaffen: Mit voller Festplatte speichert ein Computer nichts mehr.',
     diskFull: 'Die Festplatte ist voll.',
     diskFullHelp:
       'Platz schaffen, dann geht es von selbst weiter. Bis dahin lassen sich Drucke beobachten und pausieren.',
@@ -101,15 +100,15 @@ export const health: Translation<typeof english> = {
       'Es geht weiter, sobald sie antwortet. Vielleicht blockiert ein Virenscanner oder Sicherungsprogramm eine Datei. Dauert das lange: den Computer neu starten und die Festplatte prüfen.',
     peerDiskStalled: 'Auf {{names}} antwortet die Festplatte nicht.',
     peerDiskStalledHelp: 'Bleibt das so: den Computer dort neu starten und die Festplatte prüfen.',
-    behind: 'Dieser Arbeitsplatz ist zu weit im Rückstand, um Änderungen anzunehmen.',
+    behind: 'Dieser Computer ist zu weit im Rückstand, um Änderungen anzunehmen.',
     behindHelp:
-      'Es geht von selbst weiter; bis dahin an einem anderen Arbeitsplatz arbeiten. Passiert das oft, ist dieser Computer oder sein Netzwerk zu langsam.',
+      'Es geht von selbst weiter; bis dahin an einem anderen Computer arbeiten. Passiert das oft, ist dieser Computer oder sein Netzwerk zu langsam.',
     forked:
-      'Die anderen arbeiten ohne Änderungen weiter, die dieser Arbeitsplatz hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
+      'Die anderen arbeiten ohne Änderungen weiter, die dieser Computer hat: Ein Datenordner wurde aus einer Sicherung zurückgeholt, oder ein Datenträger war beschädigt.',
     forkedHelp:
-      'Jetzt hier alles exportieren und vergleichen. Dann diesen Arbeitsplatz an einem anderen entfernen und neu beitreten lassen.',
+      'Jetzt hier alles exportieren und vergleichen. Dann diesen Computer an einem anderen entfernen und neu beitreten lassen.',
     rolledBack: 'Der Datenordner auf {{names}} wurde durch eine ältere Kopie ersetzt.',
-    rolledBackHelp: 'Die anderen Arbeitsplätze einschalten. Bleibt der Abgleich aus, deren Warnungen prüfen.',
+    rolledBackHelp: 'Die anderen Computer einschalten. Bleibt der Abgleich aus, deren Warnungen prüfen.',
     diverged:
       'Gespeicherte Änderungen können fehlen, weil ein Datenordner zurückgeholt oder beschädigt wurde. {{name}} hat seine Daten in {{file}} aufbewahrt.',
     divergedHelp:
@@ -117,13 +116,13 @@ export const health: Translation<typeof english> = {
     lostChanges: 'Hier fehlen Änderungen, die bestätigt waren. Sie liegen noch auf {{names}}.',
     lostChangesHelp: 'Jetzt dort alles exportieren und vergleichen. Wie es weitergeht, steht dort.',
     recoveredElsewhere:
-      'Die Werkstatt wurde auf {{name}} ohne diesen Arbeitsplatz wiederhergestellt. Änderungen von hier kommen dort nicht mehr an.',
+      'Die Werkstatt wurde auf {{name}} ohne diesen Computer wiederhergestellt. Änderungen von hier kommen dort nicht mehr an.',
     recoveredElsewhereHelp:
       'Bis ein Admin erneut beitritt oder getrennt bleibt, startet hier kein Druck, und Slicer werden abgewiesen.',
     recoveredTwice:
       'Die Werkstatt wurde auch auf {{name}} wiederhergestellt. Es gibt jetzt zwei getrennte Werkstätten.',
     recoveredTwiceHelp:
-      'Bis ein Admin wählt, startet kein Druck. In der einen Werkstatt getrennt bleiben und ihr von jedem Arbeitsplatz der anderen erneut beitreten.',
+      'Bis ein Admin wählt, startet kein Druck. In der einen Werkstatt getrennt bleiben und ihr von jedem Computer der anderen erneut beitreten.',
     oldShopRunning: 'Auf {{names}} läuft noch die Werkstatt von vor der Wiederherstellung.',
     oldShopRunningHelp:
       'Änderungen von dort kommen hier nicht an. Dort erneut beitreten oder PrintRaft beenden.',
@@ -137,7 +136,7 @@ export const health: Translation<typeof english> = {
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
     folderMissing:
-      'Der Datenordner dieses Arbeitsplatzes wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
+      'Der Datenordner dieses Computers wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderMissingHelp:
       'Den Ordner zurücklegen oder eine Sicherung speichern, bevor PrintRaft hier beendet wird.',
   },

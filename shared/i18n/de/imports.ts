@@ -162,14 +162,14 @@ export const imports: Translation<typeof english> = {
     'Die Datei lässt sich nicht lesen: sie wurde verschoben oder geändert oder darf nicht gelesen werden.',
   checkFailed: 'Die Datei konnte nicht geprüft werden. {{reason}}',
   checkFailures: {
-    unavailable: 'Der Arbeitsplatz ist nicht erreichbar.',
-    internal: 'Auf dem Arbeitsplatz ist ein interner Fehler aufgetreten.',
+    unavailable: 'Der Computer ist nicht erreichbar.',
+    internal: 'Auf dem Computer ist ein interner Fehler aufgetreten.',
     unknown: 'Die Ursache ist unbekannt.',
   },
   notExported: {
-    unreachable: 'Nicht exportiert: dieser Arbeitsplatz ist nicht erreichbar.',
+    unreachable: 'Nicht exportiert: dieser Computer ist nicht erreichbar.',
     unknown: 'Nicht exportiert: der Export wurde unterbrochen.',
-    httpError: 'Nicht exportiert: der Arbeitsplatz antwortete mit {{status}}.',
+    httpError: 'Nicht exportiert: der Computer antwortete mit {{status}}.',
     tooMany:
       'Nicht exportiert: das sind zu viele Einträge für eine Datei. Nach Person, Art oder Suche eingrenzen.',
   },

@@ -3,13 +3,13 @@ import type { integrations as english } from '../en/integrations.ts';
 
 export const integrations: Translation<typeof english> = {
   title: 'Slicer und Spoolman-Clients',
-  description: 'Schlüssel gelten an jedem Arbeitsplatz. Der Netzwerkzugriff gilt nur für diesen.',
+  description: 'Schlüssel gelten an jedem Computer. Der Netzwerkzugriff gilt nur für diesen.',
   lan: 'Netzwerkzugriff',
   lanDescription:
     'Slicer und Spoolman-Clients auf anderen Geräten können sich verbinden. Sie nutzen unverschlüsseltes HTTP, daher nur in einem vertrauenswürdigen Netzwerk einschalten.',
   changePort: 'HTTP-Port ändern',
   portDescription: 'Der Port ist Teil der Adresse. Slicer und Spoolman-Clients danach anpassen.',
-  localOnly: 'Der Netzwerkzugriff ist aus, daher funktioniert die Adresse nur an diesem Arbeitsplatz.',
+  localOnly: 'Der Netzwerkzugriff ist aus, daher funktioniert die Adresse nur an diesem Computer.',
   nameHint: 'Erscheint im Verlauf und bei den API-Tokens.',
   printer: 'Drucker',
   noPrinter: 'Keiner',

@@ -205,7 +205,7 @@ export const jobs: Translation<typeof english> = {
   showOlder: 'Ältere zeigen',
   loading: 'Wird geladen …',
   nothingOlder: 'Keine älteren Aufträge.',
-  unreachable: 'Der Arbeitsplatz ist gerade nicht erreichbar.',
+  unreachable: 'Der Computer ist gerade nicht erreichbar.',
   history: {
     searching: 'Ältere Aufträge werden durchsucht …',
     progress: '{{percent}} % von {{jobs}} älteren Aufträgen durchsucht …',

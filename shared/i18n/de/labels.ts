@@ -22,6 +22,6 @@ export const labels: Translation<typeof english> = {
     retired: 'Diese Spule ist ausgemustert. Sie lässt sich unter „Filament“ wiederherstellen.',
     unknown: 'Spule nicht gefunden',
     noMatch:
-      'Keine Spule hat den Code „{{code}}“. Bei falschen Zeichen den Scanner auf das Tastaturlayout dieses Computers einstellen.',
+      'Keine Spule hat den Code „{{code}}“. Bei falschen Zeichen den Scanner auf das Tastaturlayout dieses Geräts einstellen.',
   },
 };

@@ -11,10 +11,10 @@ export const libraryErrors: Translation<typeof english> = {
   unsupportedFile: 'Das ist keine Druckdatei. Möglich sind .gcode, .bgcode, .gcode.3mf und .ufp.',
   damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut aus dem Slicer exportieren.',
   unsafeArchive: 'Das Archiv wurde abgelehnt, weil es unsichere Pfade enthält oder entpackt zu groß wäre.',
-  diskFull: 'Auf diesem Arbeitsplatz ist nicht genug Speicherplatz für diese Datei frei.',
+  diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',
   fileNotFound: 'Diese Datei ist nicht in der Bibliothek.',
   noThumbnail: 'Diese Platte hat kein Vorschaubild.',
   fileUnavailable:
-    'Kein Arbeitsplatz mit einer intakten Kopie dieser Datei ist erreichbar. Bitte einen einschalten oder die Datei erneut hinzufügen.',
+    'Kein Computer mit einer intakten Kopie dieser Datei ist erreichbar. Bitte einen einschalten oder die Datei erneut hinzufügen.',
 };

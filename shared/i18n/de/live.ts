@@ -6,7 +6,7 @@ export const live: Translation<typeof english> = {
     unreachable: 'Der Drucker ist nicht erreichbar. Bitte Strom, Netzwerk und Adresse prüfen.',
     timeout: 'Der Drucker hat nicht rechtzeitig geantwortet.',
     duplicate: 'Dieser Drucker ist bereits unter einem anderen Namen verbunden.',
-    noDriver: 'Der Arbeitsplatz hat keinen Treiber für diesen Drucker. PrintRaft dort aktualisieren.',
+    noDriver: 'Der Computer hat keinen Treiber für diesen Drucker. PrintRaft dort aktualisieren.',
     wrongKey: 'Der Drucker hat den API-Schlüssel, das Passwort oder den Zugangscode abgelehnt.',
     keyMissing:
       'API-Schlüssel, Passwort oder Zugangscode fehlt. Bitte in den Verbindungseinstellungen eingeben.',
@@ -71,7 +71,7 @@ export const live: Translation<typeof english> = {
     disconnected: 'Die Verbindung wurde während des Drucks geändert oder entfernt.',
     preflight: 'Nicht gestartet: {{blockers}}.',
     printFailed: 'Der Druck ist fehlgeschlagen.',
-    fileUnavailable: 'Kein laufender Arbeitsplatz hat die Datei.',
+    fileUnavailable: 'Kein laufender Computer hat die Datei.',
   },
   faults: {
     runout: 'Das Filament ist aufgebraucht.',

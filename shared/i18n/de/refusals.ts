@@ -132,14 +132,14 @@ export const refusals: Translation<typeof english> = {
   partFileDeleted: '{{name}} hat keine Platte in der Bibliothek: erst eine geslicte Datei hinzufügen.',
   ownedJob:
     '{{job}} druckt für eine Bestellung oder den Bestand. Für mehr Teile dort die Menge ändern oder den Auftrag duplizieren.',
-  lastCopies: 'Zu wenige andere Arbeitsplätze haben eine Kopie von {{name}}.',
+  lastCopies: 'Zu wenige andere Computer haben eine Kopie von {{name}}.',
   forbidden: 'Dieser Rolle fehlt die Berechtigung „{{action}}“ ({{permission}}).',
   duplicateName: 'Es gibt bereits eine Person namens {{name}}.',
   firstAdmin: 'Die erste Person mit Passwort oder PIN muss Admin sein.',
   lastAdmin: 'Nur {{name}} ist Admin: erst eine andere Person zum Admin machen.',
   noCredential: '{{name}} braucht zum Anmelden ein Passwort oder eine PIN.',
   shopKeyMissing:
-    'Kein erreichbarer Arbeitsplatz hat den Schlüssel zu den gespeicherten Secrets. Einen starten, der ihn hat, oder den Schlüsselbund entsperren und PrintRaft neu starten. Ist der Schlüssel verloren, alle Secrets löschen und neu eingeben.',
+    'Kein erreichbarer Computer hat den Schlüssel zu den gespeicherten Secrets. Einen starten, der ihn hat, oder den Schlüsselbund entsperren und PrintRaft neu starten. Ist der Schlüssel verloren, alle Secrets löschen und neu eingeben.',
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',
   inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{reason}}',

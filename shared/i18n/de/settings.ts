@@ -21,7 +21,7 @@ export const settings: Translation<typeof english> = {
   },
   shop: {
     title: 'Werkstatt-Einstellungen',
-    description: 'Gelten für alle Arbeitsplätze.',
+    description: 'Gelten für alle Computer.',
     printerControl: 'Druckersteuerung',
     printerControlDescription:
       'Ist sie aus, werden verbundene Drucker nur überwacht. Nichts wird hochgeladen, gestartet oder gestoppt.',
@@ -56,19 +56,19 @@ export const settings: Translation<typeof english> = {
     lowDescription: 'Wenn auf einer Spule nur noch wenig ist.',
     attention: 'Störungen',
     attentionDescription:
-      'Ein Druck scheitert oder pausiert, oder ein Drucker oder Arbeitsplatz hat ein Problem.',
+      'Ein Druck scheitert oder pausiert, oder ein Drucker oder Computer hat ein Problem.',
     joinRequest: 'Beitrittsanfragen',
     joinRequestDescription: 'Wenn ein anderer Computer in die Werkstatt aufgenommen werden möchte.',
     readOnly: 'Schreibschutz',
     readOnlyDescription:
-      'Wenn nichts geändert werden kann, weil zu wenige Arbeitsplätze laufen, und wenn es wieder geht.',
+      'Wenn nichts geändert werden kann, weil zu wenige Computer laufen, und wenn es wieder geht.',
     summary: 'Zusammenfassungen',
     summaryDescription: 'Viele Drucke und Spulen auf einmal, in einer Mitteilung.',
   },
   login: {
     title: 'Start',
     name: 'Beim Anmelden starten',
-    description: 'Der Arbeitsplatz läuft, sobald sich jemand anmeldet, im Infobereich und ohne Fenster.',
+    description: 'Der Computer läuft, sobald sich jemand anmeldet, im Infobereich und ohne Fenster.',
     sources:
       'Nur ein installiertes PrintRaft kann beim Anmelden starten; dieses wurde aus dem Quelltext gestartet.',
     everybody:
@@ -96,7 +96,7 @@ export const settings: Translation<typeof english> = {
   },
   join: {
     member:
-      'Dieser Arbeitsplatz gehört schon zu {{shop}}. Die Einladung ist für einen, der zu keiner Werkstatt gehört.',
+      'Dieser Computer gehört schon zu {{shop}}. Die Einladung ist für einen, der zu keiner Werkstatt gehört.',
   },
   problem: {
     kept: 'Es gilt, bis PrintRaft beendet wird, konnte aber nicht gespeichert werden: {{reason}}.',

@@ -2,7 +2,7 @@ import type { Translation } from '../language.ts';
 import type { shop as english } from '../en/shop.ts';
 
 export const shop: Translation<typeof english> = {
-  reachable: '{{reachable}} von {{number}} Arbeitsplätzen online',
+  reachable: '{{reachable}} von {{number}} Computern online',
   lastKnown: 'Letzter bekannter Stand',
   health: 'Zustand',
   shownFrom: 'Zuletzt synchronisiert: <moment/>, vor <since/>.',
@@ -15,22 +15,22 @@ export const shop: Translation<typeof english> = {
   },
   clearWarning: {
     submit: 'Warnung entfernen',
-    title: 'Diese Warnung an allen Arbeitsplätzen entfernen?',
+    title: 'Diese Warnung an allen Computern entfernen?',
     description: 'Vorher prüfen, ob Änderungen fehlen. Die Datei bleibt auf {{name}}.',
   },
   warnings: 'Zu beachten',
   explained:
-    'Jeder Arbeitsplatz hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Arbeitsplätze sie haben.',
+    'Jeder Computer hält eine vollständige Kopie der Daten und holt nach dem Einschalten auf. Eine Änderung ist gespeichert, sobald die meisten der bestätigenden Computer sie haben.',
   failoverHistory: 'Verlauf des Ausfallschutzes',
   more: {
-    one: 'Ein zweiter Arbeitsplatz hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
-    two: 'Solange beide Arbeitsplätze laufen, hält jeder eine Kopie aller Daten. Fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    one: 'Ein zweiter Computer hält eine Kopie aller Daten, und noch jemand kann gleichzeitig arbeiten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
+    two: 'Solange beide Computer laufen, hält jeder eine Kopie aller Daten. Fällt einer aus, müssen Änderungen unter Umständen auf ihn warten. Mit einem dritten darf jeder von ihnen ausfallen oder ausgeschaltet sein, und die Werkstatt läuft weiter.',
     alwaysOn:
       'Bleibt ein Computer nachts eingeschaltet, ihn in seinem Menü als „Immer an“ markieren. Dann arbeitet die Werkstatt weiter und erfasst Drucke, wenn die anderen heruntergefahren sind.',
     how: 'PrintRaft auf einem anderen Computer in diesem Netz installieren und dort „{{shop}}“ wählen, oder ihm eine Einladung geben.',
   },
   workstation: {
-    label: 'Arbeitsplatz {{name}}',
+    label: 'Computer {{name}}',
     self: 'Dieser Computer',
     pinned: 'Immer an',
     unknown: 'Zurzeit nicht bekannt',
@@ -81,24 +81,24 @@ export const shop: Translation<typeof english> = {
   find: {
     title: '{{name}} suchen',
     description:
-      'Für einen Arbeitsplatz, der an ist und nicht gefunden wird, etwa mit einem neuen Router. Seine Adresse steht auf seinem eigenen Bildschirm unter Werkstatt.',
+      'Für einen Computer, der an ist und nicht gefunden wird, etwa mit einem neuen Router. Seine Adresse steht auf seinem eigenen Bildschirm unter Einstellungen > Computer.',
     submit: 'Suchen',
     address: 'Adresse',
   },
-  onlyCopies_one: 'Eine Datei liegt nur auf diesem Arbeitsplatz und geht der Werkstatt verloren.',
-  onlyCopies_other: '{{count}} Dateien liegen nur auf diesem Arbeitsplatz und gehen der Werkstatt verloren.',
+  onlyCopies_one: 'Eine Datei liegt nur auf diesem Computer und geht der Werkstatt verloren.',
+  onlyCopies_other: '{{count}} Dateien liegen nur auf diesem Computer und gehen der Werkstatt verloren.',
   knownKeys:
     'Er kann die Schlüssel und Passwörter für {{names}} behalten. Bitte ändern, falls er in fremde Hände kommt.',
   remove: {
     title: '{{name}} entfernen',
     description:
-      'Er wird sofort getrennt und kann nur als neuer Arbeitsplatz wiederkommen. Die Daten bleiben bei den anderen. Offene Einladungen und Schlüsseldateien werden zurückgezogen, denn jemand dort könnte sie kennen.',
+      'Er wird sofort getrennt und kann nur als neuer Computer wiederkommen. Die Daten bleiben bei den anderen. Offene Einladungen und Schlüsseldateien werden zurückgezogen, denn jemand dort könnte sie kennen.',
     submit: 'Aus der Werkstatt entfernen',
   },
   leave: {
     title: 'Werkstatt verlassen',
     description:
-      'Dieser Arbeitsplatz gehört dann nicht mehr zur Werkstatt. Die anderen behalten die Daten und machen weiter. Er kann später als neuer Arbeitsplatz wieder beitreten.',
+      'Dieser Computer gehört dann nicht mehr zur Werkstatt. Die anderen behalten die Daten und machen weiter. Er kann später als neuer Computer wieder beitreten.',
     submit: 'Werkstatt verlassen',
   },
   replace: {
@@ -109,14 +109,14 @@ export const shop: Translation<typeof english> = {
     by: 'Ersetzen durch',
   },
   add: {
-    open: 'Arbeitsplatz hinzufügen',
-    title: 'Arbeitsplatz hinzufügen',
+    open: 'Computer hinzufügen',
+    title: 'Computer hinzufügen',
     description:
       'PrintRaft auf dem anderen Computer installieren und dort diese Werkstatt wählen: auf beiden Bildschirmen erscheinen sechs Ziffern, und jemand hier stimmt zu. Oder ihm eine Einladung geben.',
     label: 'Bezeichnung',
     labelHint: 'Optional. Hilft, Einladungen zu unterscheiden.',
     labelControls: 'Die Bezeichnung darf keine Steuerzeichen enthalten.',
-    uses: 'Anzahl der Arbeitsplätze',
+    uses: 'Anzahl der Computer',
     any: 'Beliebig viele',
     hours: 'Gültig für',
     hour: 'eine Stunde',
@@ -128,7 +128,7 @@ export const shop: Translation<typeof english> = {
     text: 'Einladung',
     link: 'Als Link',
     linkHint: 'Öffnet PrintRaft, falls installiert, mit ausgefüllter Einladung.',
-    once: 'Die Einladung ist nur dieses eine Mal zu sehen. Wer sie hat, kann beitreten, so oft und so lange wie angegeben; zurückziehen lässt sie sich unter Werkstatt.',
+    once: 'Die Einladung ist nur dieses eine Mal zu sehen. Wer sie hat, kann beitreten, so oft und so lange wie angegeben; zurückziehen lässt sie sich unter Einstellungen > Computer.',
     copied: 'Kopiert.',
     notCopied: 'Kopieren ging nicht: stattdessen den Text markieren.',
     copy: 'Einladung kopieren',
@@ -145,9 +145,9 @@ export const shop: Translation<typeof english> = {
     revokeNamed: '{{name}} zurückziehen',
     revokeTitle: '{{name}} zurückziehen?',
     revokeText: 'Niemand kann mehr damit beitreten. Wer schon beigetreten ist, bleibt.',
-    any: 'Beliebig viele Arbeitsplätze, noch {{time}}',
-    uses_one: 'Noch 1 Arbeitsplatz, noch {{time}}',
-    uses_other: 'Noch {{count}} Arbeitsplätze, noch {{time}}',
+    any: 'Beliebig viele Computer, noch {{time}}',
+    uses_one: 'Noch 1 Computer, noch {{time}}',
+    uses_other: 'Noch {{count}} Computer, noch {{time}}',
     soon: 'weniger als eine Minute',
     minutes_one: '1 Minute',
     minutes_other: '{{count}} Minuten',
@@ -198,7 +198,7 @@ export const shop: Translation<typeof english> = {
     cluster: 'Cluster',
     digest: 'Prüfsumme (bis zu 1 s alt)',
     build: 'Stand dieser Seite',
-    recent: 'Dieser Arbeitsplatz in den letzten fünf Minuten',
+    recent: 'Dieser Computer in den letzten fünf Minuten',
     earliest: 'vor 5 Min.',
     latest: 'jetzt',
     lines: { median: 'Median', queue: 'längste Schlange' },

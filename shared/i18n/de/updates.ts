@@ -41,7 +41,7 @@ export const updates: Translation<typeof english> = {
     turn: 'Wartet, bis {{names}} aktualisiert ist. Ein sofortiger Neustart kann die Werkstatt anhalten.',
     offline: 'Wartet auf {{names}}. Ein sofortiger Neustart würde die Werkstatt anhalten.',
     unsettled:
-      'Wartet, bis die anderen Arbeitsplätze übernehmen können. Ein sofortiger Neustart kann die Werkstatt anhalten.',
+      'Wartet, bis die anderen Computer übernehmen können. Ein sofortiger Neustart kann die Werkstatt anhalten.',
   },
   failed: {
     check: 'Die Suche nach Updates ist fehlgeschlagen. Adresse und Internetverbindung prüfen.',

@@ -10,8 +10,8 @@ export const account = {
   nobody: 'Nobody',
   signOut: 'Sign out',
   lock: 'Lock or switch user',
-  notSignedOut: 'You are still signed in, because the workstation is not responding.',
-  unreachable: 'The workstation is not responding.',
+  notSignedOut: 'You are still signed in, because the computer is not responding.',
+  unreachable: 'The computer is not responding.',
   outcomeUnknown: 'The change was not confirmed. Check whether it was saved before you try again.',
   retryIn_one: 'Too many attempts. Try again in a minute.',
   retryIn_other: 'Too many attempts. Try again in {{count}} minutes.',
@@ -27,10 +27,10 @@ export const account = {
     useToken: 'Use a token or link',
     forgotten: 'Forgot your password or PIN?',
     help: {
-      link: 'Run <code>printraft open</code> (from source: <code>npm run printraft -- open</code>) to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several workstations run here, add <code>--http {{host}}</code>.',
-      pair: 'On the workstation, open Settings, choose “Pair a tablet” and scan the QR code with this device.',
+      link: 'Run <code>printraft open</code> (from source: <code>npm run printraft -- open</code>) to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several computers run here, add <code>--http {{host}}</code>.',
+      pair: 'On the shop’s computer, open Settings, choose “Pair a tablet” and scan the QR code with this device.',
       reset:
-        'An admin can set a new one in Settings, under People. If no admin can sign in, use a browser on the workstation: run <code>printraft open</code>, or sign in with the token in <code>api-token</code> in the data folder.',
+        'An admin can set a new one in Settings, under People. If no admin can sign in, use a browser on the shop’s computer: run <code>printraft open</code>, or sign in with the token in <code>api-token</code> in the data folder.',
     },
   },
   password: {
@@ -74,10 +74,10 @@ export const account = {
     access: { manage: 'manage people, tokens or LAN access', disable: 'turn off sign-in' },
     backups: { manage: 'manage backups' },
     secrets: { manage: 'manage secrets' },
-    workstations: { manage: 'manage workstations' },
+    workstations: { manage: 'manage computers' },
   },
   roleHints: {
-    admin: 'Can do everything, including managing people, tokens and workstations.',
+    admin: 'Can do everything, including managing people, tokens and computers.',
     operator: 'Runs the printers and manages all jobs, filament and files.',
     submitter: 'Gets one page, to send prints and see when their own are ready.',
     viewer: 'Sees the shop, but cannot change anything.',
@@ -98,7 +98,7 @@ export const account = {
     first: {
       title: 'Turn on sign-in',
       description:
-        'Start with yourself, as the first admin. On other workstations, the app locks until someone signs in.',
+        'Start with yourself, as the first admin. On other computers, the app locks until someone signs in.',
       submit: 'Turn on sign-in',
     },
     add: {
@@ -139,22 +139,21 @@ export const account = {
   revokeToken: {
     label: 'Revoke {{name}}',
     title: 'Revoke {{name}}?',
-    description:
-      'Anything that uses this token will lose access to every workstation. This cannot be undone.',
+    description: 'Anything that uses this token will lose access to every computer. This cannot be undone.',
     submit: 'Revoke',
   },
   v1: {
     name: 'Original API',
     description:
-      'Lets any program on a workstation read and keep records through /api/v1 without a token. It cannot control printers.',
+      'Lets any program on a computer read and keep records through /api/v1 without a token. It cannot control printers.',
   },
   tablets: {
     title: 'Phones and tablets',
-    description: 'Applies to this workstation only.',
+    description: 'Applies to this computer only.',
     lan: 'LAN access',
-    lanDescription: 'Lets tablets, phones and other computers on your network sign in with a browser.',
+    lanDescription: 'Lets tablets, phones and other devices on your network sign in with a browser.',
     overridden: 'It was turned on with --lan-http and cannot be changed here.',
-    remote: 'Change this on the workstation itself.',
+    remote: 'Change this on this computer itself.',
     port: 'Port',
     changePort: 'Change port',
     portDescription: 'The port is part of the address, so pair your tablets again afterwards.',

@@ -31,7 +31,7 @@ export const actions = {
     wall: 'Wall display',
     about: 'About PrintRaft',
     settings: 'Settings',
-    inviteWorkstation: 'Invite a workstation…',
+    inviteWorkstation: 'Invite a computer…',
     themeSystem: 'Theme: system',
     themeLight: 'Theme: light',
     themeDark: 'Theme: dark',

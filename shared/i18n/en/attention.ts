@@ -34,7 +34,7 @@ export const attention = {
     shortage: 'Not enough filament',
     maintenance: 'Maintenance due',
     readOnly: 'Changes cannot be saved',
-    workstationDown: 'Workstation offline',
+    workstationDown: 'Computer offline',
     joinRequest: 'Wants to join',
     controlOff: 'Printer control is off',
     dispatchPaused: 'Auto-start is paused',

@@ -2,7 +2,7 @@
 export const backups = {
   title: 'Backups',
   description:
-    'A backup holds the whole shop, with its history, people and files. These settings apply to this workstation.',
+    'A backup holds the whole shop, with its history, people and files. These settings apply to this computer.',
   last: 'Last successful backup',
   never: 'None yet',
   verified: 'Saved and verified',
@@ -15,7 +15,7 @@ export const backups = {
     sameDisk: 'If this disk fails, these backups are lost too. Choose another drive or a network folder.',
     change: 'Change folder…',
     reset: 'Use default',
-    description: 'Enter a folder that this workstation can write to. Existing backups stay where they are.',
+    description: 'Enter a folder that this computer can write to. Existing backups stay where they are.',
     label: 'Full path',
   },
   keep: {
@@ -48,18 +48,18 @@ export const backups = {
     backup:
       'The newest daily backup of “{{shop}}” was made {{age}} ({{moment}}). To keep later changes and printer keys too, save a backup with a passphrase in the earlier version, and restore that instead.',
     noBackup:
-      'No daily backup was found that this version can restore. Save a backup in the earlier version or take one from another workstation, and restore it below. If it is too old to restore, export everything in the earlier version and import it into a new shop.',
-    others: 'Restore on one workstation only. On the others, join the restored shop.',
+      'No daily backup was found that this version can restore. Save a backup in the earlier version or take one from another computer, and restore it below. If it is too old to restore, export everything in the earlier version and import it into a new shop.',
+    others: 'Restore on one computer only. On the others, join the restored shop.',
     restore: 'Restore this backup…',
   },
   restore: {
     open: 'Restore from a backup…',
     title: 'Restore from a backup',
     description:
-      'Use this if no workstation is left. If one still has the shop, join it instead: its records are newer.',
+      'Use this if no computer is left. If one still has the shop, join it instead: its records are newer.',
     choose: 'Choose a backup…',
     last: 'Use the backup from {{moment}}',
-    path: 'Path on this workstation',
+    path: 'Path on this computer',
     pathHint:
       'For a daily backup, enter the path of its ZIP file instead, so that the files next to it are restored too.',
     next: 'Continue',

@@ -95,7 +95,7 @@ export const blockers = {
     model: 'Slice it for this printer, or add that model under “Also accepts files for”',
     slicedMaterial: 'Slice it for {{wants}} and add the file to its part',
     sliceForShop: 'Slice it for one of your printers',
-    superseded: 'Use a workstation of the recovered shop',
+    superseded: 'Use a computer of the recovered shop',
     noCopies: 'Add a copy, or print the job again',
     held: 'Resume the job',
     controlOff: 'Turn on printer control in Settings',

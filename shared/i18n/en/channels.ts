@@ -6,7 +6,7 @@ export const channels = {
   add: 'Add channel',
   edit: 'Edit {{name}}',
   save: 'Save',
-  reachable: 'Any workstation may do the sending, so use an address that all of them can reach.',
+  reachable: 'Any computer may do the sending, so use an address that all of them can reach.',
   turnOn: 'Turn on',
   turnOff: 'Turn off',
   turnOffAndDiscard: 'Turn off and discard waiting events',
@@ -130,7 +130,7 @@ export const channels = {
     rateLimited: 'The server is receiving too many messages.',
     badResponse: 'The server answered with an error.',
     secretMissing: 'The address is no longer stored. Edit the channel and enter it again.',
-    keyMissing: 'No reachable workstation can decrypt the address.',
+    keyMissing: 'No reachable computer can decrypt the address.',
     loopbackOnly: 'With --no-auth, only addresses on this computer are allowed.',
   },
 } as const;

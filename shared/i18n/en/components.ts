@@ -5,7 +5,7 @@ export const components = {
   dismiss: 'Dismiss',
   checkAgain: 'Check again',
   older: 'Show older',
-  unreachable: 'The workstation cannot be reached at the moment.',
+  unreachable: 'The computer cannot be reached at the moment.',
   files: 'Import and export',
   import: 'Import…',
   inputKept: '{{message}} Your input has been kept.',

@@ -28,9 +28,9 @@ export const desktop = {
   },
   error: {
     title: 'PrintRaft has stopped',
-    safe: 'Your saved data is safe on this computer and on the other workstations.',
+    safe: 'Your saved data is safe on this computer and on the other computers.',
     onlyWorkstation:
-      'If this is the shop’s only workstation, there is no other copy of the data. Start over, then restore from a backup.',
+      'If this is the shop’s only computer, there is no other copy of the data. Start over, then restore from a backup.',
     again: 'Try again',
     startOver: 'Start over',
     quit: 'Quit',
@@ -41,9 +41,9 @@ export const desktop = {
     notWritableHelp: 'Give this user write access to the folder, or reconnect the disk, then try again.',
     folderLockedHelp: 'PrintRaft seems to be running already. Quit the other instance and try again.',
     startOverHelp:
-      '“Start over” moves the local data to a separate folder; nothing is deleted. Then rejoin the shop to sync its data, and replace the old workstation on the Computers page.',
+      '“Start over” moves the local data to a separate folder; nothing is deleted. Then rejoin the shop to sync its data, and replace the old computer on the Computers page.',
     newerHelp:
-      'Quit PrintRaft, install the same version as the other workstations, and start it again. You can find their version in Settings.',
+      'Quit PrintRaft, install the same version as the other computers, and start it again. You can find their version in Settings.',
   },
   export: { title: 'Export', button: 'Export', table: 'Spreadsheet (CSV)', json: 'JSON' },
   notSaved: {

@@ -19,7 +19,7 @@ export const dispatch = {
     notConnected: 'Auto-start needs a connection to the printer.',
     controlOff: 'Printer control is off.',
     superseded: 'The shop was recovered on another computer.',
-    clock: 'A workstation’s clock needs to be checked.',
+    clock: 'A computer’s clock needs to be checked.',
     paused: 'Auto-start is paused.',
     busy: 'Waiting for the current print to end.',
     maintenance: 'The printer is in maintenance.',

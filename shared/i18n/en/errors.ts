@@ -10,7 +10,7 @@ export const errors = {
   folderClosed: 'The data folder {{directory}} has been closed.',
   earlierWriteFailed: 'The data folder {{directory}} is no longer in use: an earlier write failed.',
   voteLost:
-    'The sync state in {{directory}} is damaged: this workstation must rejoin the shop with a new identity.',
+    'The sync state in {{directory}} is damaged: this computer must rejoin the shop with a new identity.',
   logWriteLost: 'The log file {{path}} could not be opened: the disk is losing written data.',
   startTimeUnknown: 'Could not determine when this process started.',
   /* Data corruption. */
@@ -31,17 +31,17 @@ export const errors = {
   nameMismatch: 'does not match its file name',
   unterminatedLine: 'has an unterminated line',
   /* Divergence from other workstations. */
-  resyncing: 'This workstation’s data no longer matched the other workstations and is being synced again.',
-  diverged: 'This workstation’s data no longer matched the other workstations.',
+  resyncing: 'This computer’s data no longer matched the other computers and is being synced again.',
+  diverged: 'This computer’s data no longer matched the other computers.',
   divergedAgain:
     'The data in {{records}} went out of sync twice within a day. This points to faulty memory or a bug in PrintRaft. The earlier data is in {{diverged}}.',
   newerEntry:
-    'The shop has changes from a newer version of PrintRaft: please update PrintRaft on this workstation.',
+    'The shop has changes from a newer version of PrintRaft: please update PrintRaft on this computer.',
   newerRecords:
-    'The shop’s data was saved by a newer version of PrintRaft: please update PrintRaft on this workstation.',
+    'The shop’s data was saved by a newer version of PrintRaft: please update PrintRaft on this computer.',
   /* Identity files. */
-  newerFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
-  newerOwnFile: '{{path}} was written by a newer version of PrintRaft: please update this workstation.',
+  newerFile: '{{path}} was written by a newer version of PrintRaft: please update this computer.',
+  newerOwnFile: '{{path}} was written by a newer version of PrintRaft: please update this computer.',
   unreadable: '{{path}} cannot be read.',
   notJson: '{{path}} is damaged: it is not JSON.',
   damaged: '{{path}} is damaged.',
@@ -49,32 +49,31 @@ export const errors = {
   invalidContent: '{{path}} is damaged: {{detail}}.',
   invalidContentAt: '{{path}} is damaged at {{where}}: {{detail}}.',
   obsoleteFormat:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it. Save a backup with that version, and restore it in another folder with --data DIR --restore FILE (for the demo, use --fresh). If that backup is too old to restore, export everything with that version and import it into a new shop. If another workstation has restored the shop, join it from another folder instead.',
+    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it. Save a backup with that version, and restore it in another folder with --data DIR --restore FILE (for the demo, use --fresh). If that backup is too old to restore, export everything with that version and import it into a new shop. If another computer has restored the shop, join it from another folder instead.',
   obsoleteWithBackup:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Its newest daily backup is {{age}}. To restore that, start with --restore "{{backup}}" and, if you use --data, another folder. If another workstation has restored the shop, join it instead.',
+    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Its newest daily backup is {{age}}. To restore that, start with --restore "{{backup}}" and, if you use --data, another folder. If another computer has restored the shop, join it instead.',
   ageRecent: 'less than 2 hours old',
   ageHours: '{{hours}} hours old',
   ageDays: '{{days}} days old',
   shopFileMissing:
     '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
-  recordsMissing: 'The data in {{directory}} is missing: this workstation must rejoin the shop as a new one.',
+  recordsMissing: 'The data in {{directory}} is missing: this computer must rejoin the shop as a new one.',
   recordsNodeMismatch:
-    'The data in {{directory}} belongs to another workstation ("{{theirs}}"), not "{{own}}": restore the matching files.',
+    'The data in {{directory}} belongs to another computer ("{{theirs}}"), not "{{own}}": restore the matching files.',
   recordsShopMismatch:
     'The data in {{directory}} belongs to another shop ("{{theirs}}"), not the one in shop.json ("{{own}}"): restore the matching files.',
-  identityMissing:
-    'The identity in {{path}} is missing: restore it, or rejoin the shop as a new workstation.',
+  identityMissing: 'The identity in {{path}} is missing: restore it, or rejoin the shop as a new computer.',
   identityMismatch:
-    'The identity in {{path}} belongs to "{{theirs}}", not "{{own}}": restore the correct one, or rejoin the shop as a new workstation.',
-  noIdentity: 'This workstation has no identity yet.',
-  identityInvalid: '{{path}} does not belong to this workstation, or is damaged.',
+    'The identity in {{path}} belongs to "{{theirs}}", not "{{own}}": restore the correct one, or rejoin the shop as a new computer.',
+  noIdentity: 'This computer has no identity yet.',
+  identityInvalid: '{{path}} does not belong to this computer, or is damaged.',
   secretUnreadable: '{{path}} cannot be read or made private.',
   secretUnwritable: '{{path}} cannot be written or made private.',
   certificateNotSaved: 'The HTTPS certificate cannot be saved to {{path}}.',
   keyFileMissing: 'The key file {{path}} does not exist.',
   notAKeyFile: '{{path}} is not a PrintRaft key file.',
   keyFileTooLarge: '{{path}} is not a PrintRaft key file: it is too large.',
-  keyFileNewer: 'The key file {{path}} is from a newer version of PrintRaft: update this workstation first.',
+  keyFileNewer: 'The key file {{path}} is from a newer version of PrintRaft: update this computer first.',
   keyFileDamaged: 'The key file {{path}} is damaged: copy it again, or create a new one.',
   keyFileUnreadable: 'The key file {{path}} cannot be read: {{reason}}.',
   permissionDenied: 'permission denied',
@@ -99,10 +98,10 @@ export const errors = {
     'This backup has a passphrase. Enter it, or restore without printer keys and other secrets.',
   backupWrongPassphrase: 'The passphrase is wrong.',
   backupKeyMissing:
-    'No reachable workstation can read the shop’s secrets. Back up without a passphrase instead.',
-  backupNoShop: 'This workstation has no records to back up yet.',
+    'No reachable computer can read the shop’s secrets. Back up without a passphrase instead.',
+  backupNoShop: 'This computer has no records to back up yet.',
   backupInUse: '{{path}} already holds a shop. Restore into a new data folder, or start over first.',
-  backupLocalOnly: 'This can only be done on the workstation itself.',
+  backupLocalOnly: 'This can only be done on the computer itself.',
   backupNeedsDialog: 'Choose the location in the desktop app’s dialog.',
   backupBadFolder: 'Enter the full path of a folder outside the data folder.',
   backupNotFound: '{{path}} was not found. Check that its drive is connected.',
@@ -116,10 +115,10 @@ export const errors = {
   httpListenFailed: 'The web interface and REST API cannot listen on {{host}}, port {{port}}: {{reason}}.',
   notLoopback:
     'The web interface and REST API listen on 127.0.0.1, localhost or ::1 only, not on {{host}}; --lan-http HOST:PORT opens them to other machines, with HTTPS and a token for each device.',
-  portConflict: 'The web interface and workstation connections cannot both use port {{port}}.',
+  portConflict: 'The web interface and computer connections cannot both use port {{port}}.',
   noFreePort: 'No free port found at or above {{port}}.',
   listenFailedWithHint: '{{detail}}; choose another with {{flag}} HOST:PORT.',
-  peerListenFailed: 'Cannot listen for other workstations on {{address}}: {{reason}}.',
+  peerListenFailed: 'Cannot listen for other computers on {{address}}: {{reason}}.',
   addressInUse: 'the port is in use by another program',
   portNotAllowed: 'this user is not allowed to use that port',
   addressNotAvailable: 'this computer does not have that address',

@@ -106,7 +106,7 @@ export const fields = {
     outcome: 'result',
     failureReason: 'failure reason',
     operator: 'operator',
-    workstation: 'workstation',
+    workstation: 'computer',
   },
   /** Status values of printers, jobs and prints. */
   states: {

@@ -9,11 +9,11 @@ export const folder = {
   change: 'Change folder…',
   stop: 'Stop watching',
   path: 'Full path',
-  pathHint: 'A folder that this workstation can read. Files that are already there are left alone.',
+  pathHint: 'A folder that this computer can read. Files that are already there are left alone.',
   submit: 'Watch folder',
   watchedBy: 'Watched by {{name}}',
   notWatched: 'Not watched',
-  offline: 'Files wait until this workstation is back.',
+  offline: 'Files wait until this computer is back.',
   skipped_one: '1 file was already there and is not queued.',
   skipped_other: '{{count}} files were already there and are not queued.',
   include: {
@@ -27,9 +27,9 @@ export const folder = {
   problems: {
     missing: 'The folder cannot be found. Check its drive or network share.',
     unreadable: 'PrintRaft is not allowed to read the folder.',
-    abandoned: 'Its workstation has left the shop. Choose the folder again.',
+    abandoned: 'Its computer has left the shop. Choose the folder again.',
     relative: 'Enter the full path of the folder.',
-    remote: 'A folder can be chosen only at the workstation itself.',
+    remote: 'A folder can be chosen only at the computer itself.',
   },
   reasons: {
     notSliced: 'Not sliced. Export the sliced plate instead.',
@@ -38,7 +38,7 @@ export const folder = {
     unreadable: 'Cannot be read. Check its permissions.',
     badName: 'The name has unsupported characters. Rename it.',
     tooLarge: 'Larger than 2 GB.',
-    diskFull: 'The workstation’s disk is full.',
+    diskFull: 'The computer’s disk is full.',
   },
   missing: {
     material: 'The file states no material.',

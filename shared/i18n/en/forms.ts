@@ -32,7 +32,7 @@ export const forms = {
     product: 'This product no longer exists.',
     print: '{{job}} is no longer printing.',
     file: 'This file is no longer in the library.',
-    member: 'That workstation is no longer in the shop.',
+    member: 'That computer is no longer in the shop.',
   },
   /** Validation messages. */
   issues: {

@@ -163,14 +163,14 @@ export const imports = {
   unreadable: 'The file cannot be read. It may have been moved or changed, or you may not have permission.',
   checkFailed: 'The file could not be checked. {{reason}}',
   checkFailures: {
-    unavailable: 'The workstation cannot be reached.',
-    internal: 'An internal error occurred on the workstation.',
+    unavailable: 'The computer cannot be reached.',
+    internal: 'An internal error occurred on the computer.',
     unknown: 'The cause is unknown.',
   },
   notExported: {
-    unreachable: 'Not exported: this workstation cannot be reached.',
+    unreachable: 'Not exported: this computer cannot be reached.',
     unknown: 'Not exported: the export was interrupted.',
-    httpError: 'Not exported: the workstation returned error {{status}}.',
+    httpError: 'Not exported: the computer returned error {{status}}.',
     tooMany: 'Not exported: too many entries for one file. Filter by person or type, or use search.',
   },
   alternatives: '{{one}}, or {{other}}',

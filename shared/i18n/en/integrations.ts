@@ -1,13 +1,13 @@
 /** The settings for slicers and Spoolman clients. */
 export const integrations = {
   title: 'Slicers and Spoolman clients',
-  description: 'Keys work on every workstation. Network access applies to this one only.',
+  description: 'Keys work on every computer. Network access applies to this one only.',
   lan: 'Network access',
   lanDescription:
     'Lets slicers and Spoolman clients on other devices connect. They use unencrypted HTTP, so turn this on only in a network you trust.',
   changePort: 'Change HTTP port',
   portDescription: 'The port is part of the address, so update your slicers and Spoolman clients afterwards.',
-  localOnly: 'Network access is off, so the address works only on this workstation.',
+  localOnly: 'Network access is off, so the address works only on this computer.',
   nameHint: 'Shown in the activity log and under API tokens.',
   printer: 'Printer',
   noPrinter: 'None',

@@ -192,7 +192,7 @@ export const jobs = {
   showOlder: 'Show older',
   loading: 'Loading…',
   nothingOlder: 'No older jobs.',
-  unreachable: 'The workstation cannot be reached at the moment.',
+  unreachable: 'The computer cannot be reached at the moment.',
   history: {
     searching: 'Searching older jobs…',
     progress: 'Searched {{percent}}% of {{jobs}} older jobs…',

@@ -20,6 +20,6 @@ export const labels = {
     retired: 'This spool is retired. Restore it on the Filament screen to use it again.',
     unknown: 'Spool not found',
     noMatch:
-      'No spool has the code “{{code}}”. If that looks garbled, set the scanner to this computer’s keyboard layout.',
+      'No spool has the code “{{code}}”. If that looks garbled, set the scanner to this device’s keyboard layout.',
   },
 } as const;

@@ -7,10 +7,10 @@ export const libraryErrors = {
   unsupportedFile: 'This is not a sliced file. Add a .gcode, .bgcode, .gcode.3mf or .ufp file.',
   damagedFile: 'The file is incomplete or damaged. Export it from the slicer again.',
   unsafeArchive: 'The archive was refused because it has unsafe paths or unpacks to an excessive size.',
-  diskFull: 'There is not enough disk space for this file on this workstation.',
+  diskFull: 'There is not enough disk space for this file on this computer.',
   uploadInterrupted: 'The upload was interrupted. Add the file again.',
   fileNotFound: 'This file is not in the library.',
   noThumbnail: 'This plate has no thumbnail.',
   fileUnavailable:
-    'No workstation with an intact copy of this file can be reached. Turn one on, or add the file again.',
+    'No computer with an intact copy of this file can be reached. Turn one on, or add the file again.',
 } as const;

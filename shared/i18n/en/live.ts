@@ -4,7 +4,7 @@ export const live = {
     unreachable: 'The printer cannot be reached. Check its power, network and address.',
     timeout: 'The printer did not answer in time.',
     duplicate: 'This printer is already connected under another name.',
-    noDriver: 'The workstation has no driver for this printer. Update PrintRaft on it.',
+    noDriver: 'The computer has no driver for this printer. Update PrintRaft on it.',
     wrongKey: 'The printer rejected the API key, password or access code.',
     keyMissing: 'The API key, password or access code is missing. Enter it in the connection settings.',
     developerMode: 'Developer Mode seems to be off. Turn it on at the printer to start and control prints.',
@@ -65,7 +65,7 @@ export const live = {
     disconnected: 'The connection was changed or removed during the print.',
     preflight: 'Not started: {{blockers}}.',
     printFailed: 'The print failed.',
-    fileUnavailable: 'No running workstation has the file.',
+    fileUnavailable: 'No running computer has the file.',
   },
   faults: {
     runout: 'The filament has run out.',

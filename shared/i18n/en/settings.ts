@@ -19,7 +19,7 @@ export const settings = {
   },
   shop: {
     title: 'Shop settings',
-    description: 'Shared by all workstations.',
+    description: 'Shared by all computers.',
     printerControl: 'Printer control',
     printerControlDescription:
       'When off, connected printers are only monitored. Nothing is uploaded, started or stopped.',
@@ -54,12 +54,12 @@ export const settings = {
     low: 'Low spools',
     lowDescription: 'When a spool is running low.',
     attention: 'Trouble',
-    attentionDescription: 'A print fails or pauses, or a printer or workstation has a problem.',
+    attentionDescription: 'A print fails or pauses, or a printer or computer has a problem.',
     joinRequest: 'Join requests',
     joinRequestDescription: 'When another computer asks to join the shop.',
     readOnly: 'Read-only status',
     readOnlyDescription:
-      'When the shop becomes read-only because too few workstations are online, and when it recovers.',
+      'When the shop becomes read-only because too few computers are online, and when it recovers.',
     summary: 'Summaries',
     summaryDescription: 'Combine several print and spool updates into one notification.',
   },
@@ -92,7 +92,7 @@ export const settings = {
   },
   join: {
     member:
-      'This workstation is already part of {{shop}}. Use the invitation on a computer that has not joined a shop.',
+      'This computer is already part of {{shop}}. Use the invitation on a computer that has not joined a shop.',
   },
   problem: {
     kept: 'This setting applies until you quit PrintRaft, but could not be saved: {{reason}}.',

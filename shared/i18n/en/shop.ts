@@ -1,6 +1,6 @@
 /** The Computers page. */
 export const shop = {
-  reachable: '{{reachable}} of {{number}} workstations online',
+  reachable: '{{reachable}} of {{number}} computers online',
   lastKnown: 'Last known status',
   health: 'Health',
   shownFrom: 'Last synced <moment/>, <since/> ago.',
@@ -12,22 +12,22 @@ export const shop = {
   },
   clearWarning: {
     submit: 'Clear warning',
-    title: 'Clear this warning on every workstation?',
+    title: 'Clear this warning on every computer?',
     description: 'Do this once you have checked for missing changes. The file stays on {{name}}.',
   },
   warnings: 'Needs attention',
   explained:
-    'Every workstation keeps a full copy of the data, and catches up after being off. A change is saved once most of the workstations that confirm changes have stored it.',
+    'Every computer keeps a full copy of the data, and catches up after being off. A change is saved once most of the computers that confirm changes have stored it.',
   failoverHistory: 'Failover history',
   more: {
-    one: 'Add a second workstation to keep another copy of your data and let two people work at once. With three, the shop keeps running if any one goes offline.',
-    two: 'While both workstations are on, each keeps a copy of your data. The shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
+    one: 'Add a second computer to keep another copy of your data and let two people work at once. With three, the shop keeps running if any one goes offline.',
+    two: 'While both computers are on, each keeps a copy of your data. The shop may become read-only if one fails. With three, the shop keeps running if any one goes offline.',
     alwaysOn:
       'If one computer stays on at night, mark it “Always on” in its menu. The shop will then keep working and recording prints after the others shut down.',
     how: 'Install PrintRaft on another computer on this network and choose “{{shop}}”, or use an invitation.',
   },
   workstation: {
-    label: 'Workstation {{name}}',
+    label: 'Computer {{name}}',
     self: 'This computer',
     pinned: 'Always on',
     unknown: 'Status unknown',
@@ -71,49 +71,49 @@ export const shop = {
   },
   rename: {
     title: 'Rename {{name}}',
-    description: 'The new name appears on all workstations.',
+    description: 'The new name appears on all computers.',
     submit: 'Rename',
     name: 'Name',
   },
   find: {
     title: 'Find {{name}}',
     description:
-      'Use this if a workstation is on but shows as offline, for example after a router change. Enter the address from its Computers page.',
+      'Use this if a computer is on but shows as offline, for example after a router change. Enter the address from its Computers page.',
     submit: 'Find',
     address: 'Address',
   },
-  onlyCopies_one: 'One file is stored only on this workstation. The shop will lose it.',
-  onlyCopies_other: '{{count}} files are stored only on this workstation. The shop will lose them.',
+  onlyCopies_one: 'One file is stored only on this computer. The shop will lose it.',
+  onlyCopies_other: '{{count}} files are stored only on this computer. The shop will lose them.',
   knownKeys:
     'It may keep the keys and passwords for {{names}}. Change them if you do not trust its next user.',
   remove: {
     title: 'Remove {{name}}',
     description:
-      'The workstation is disconnected immediately and can only rejoin as a new one. The others keep the shop’s data. For security, all open invitations and key files are revoked.',
+      'The computer is disconnected immediately and can only rejoin as a new one. The others keep the shop’s data. For security, all open invitations and key files are revoked.',
     submit: 'Remove from the shop',
   },
   leave: {
     title: 'Leave the shop',
     description:
-      'This workstation will leave the shop. The others keep the data and continue working. You can rejoin later as a new workstation.',
+      'This computer will leave the shop. The others keep the data and continue working. You can rejoin later as a new computer.',
     submit: 'Leave the shop',
   },
   replace: {
     title: 'Replace {{name}}',
     description:
-      'Use this if a computer is gone for good. It is removed, and another workstation in the shop takes over its name and role.',
+      'Use this if a computer is gone for good. It is removed, and another computer in the shop takes over its name and role.',
     submit: 'Replace',
     by: 'Replace with',
   },
   add: {
-    open: 'Add a workstation',
-    title: 'Add a workstation',
+    open: 'Add a computer',
+    title: 'Add a computer',
     description:
       'Install PrintRaft on the other computer and choose this shop. Check that both screens show the same six-digit code, then approve it here. Or create an invitation below.',
     label: 'Label',
     labelHint: 'Optional. Helps you tell invitations apart.',
     labelControls: 'Label must not contain control characters.',
-    uses: 'Number of workstations',
+    uses: 'Number of computers',
     any: 'Unlimited',
     hours: 'Expires after',
     hour: '1 hour',
@@ -141,7 +141,7 @@ export const shop = {
     revoke: 'Revoke',
     revokeNamed: 'Revoke {{name}}',
     revokeTitle: 'Revoke {{name}}?',
-    revokeText: 'It can no longer be used to join. Workstations that have already joined are not affected.',
+    revokeText: 'It can no longer be used to join. Computers that have already joined are not affected.',
     any: 'Unlimited uses, expires in {{time}}',
     uses_one: '1 use left, expires in {{time}}',
     uses_other: '{{count}} uses left, expires in {{time}}',
@@ -196,7 +196,7 @@ export const shop = {
     cluster: 'Cluster',
     digest: 'State digest (up to 1 s old)',
     build: 'UI build',
-    recent: 'This workstation in the last five minutes',
+    recent: 'This computer in the last five minutes',
     earliest: '5 min ago',
     latest: 'now',
     lines: { median: 'median', queue: 'longest queue' },

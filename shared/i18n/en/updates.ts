@@ -36,7 +36,7 @@ export const updates = {
   waiting: {
     turn: 'Waiting for {{names}} to finish updating. Restarting now may pause the shop.',
     offline: 'Waiting for {{names}} to come back. Restarting now would pause the shop.',
-    unsettled: 'Waiting until the other workstations can take over. Restarting now may pause the shop.',
+    unsettled: 'Waiting until the other computers can take over. Restarting now may pause the shop.',
   },
   failed: {
     check: 'Could not check for updates. Check the address and your internet connection.',

@@ -50,7 +50,7 @@ export const DIALOGS: readonly Scene[] = [
     // Stubbed, because a real invitation would appear in every other scene.
     before: stubRequest('manage', { ok: true, invitation: INVITATION }),
     async act({ press, see }) {
-      await press('Add a workstation');
+      await press('Add a computer');
       await press('Create invitation');
       await see('.invitation-qr');
     },

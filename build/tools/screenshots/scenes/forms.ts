@@ -191,7 +191,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
     name: 'dialog-invite',
     stage: 'busy',
     screen: 'settings/computers',
-    act: press('Add a workstation'),
+    act: press('Add a computer'),
   },
   'shop.leave': {
     name: 'dialog-leave-shop',

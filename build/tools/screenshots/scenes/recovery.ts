@@ -167,7 +167,7 @@ export const RECOVERY: readonly Scene[] = [
     before: withBackup,
     async act({ press, field, see }) {
       await press('Restore from a backup…');
-      await field('Path on this workstation').fill(BACKUP.path);
+      await field('Path on this computer').fill(BACKUP.path);
       await press('Continue');
       await see('.backup-missing');
     },

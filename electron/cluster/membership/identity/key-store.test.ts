@@ -64,7 +64,7 @@ describe('KeyStore', () => {
 
     await store.writeNode((await createIdentity()).own);
     await expect(store.readAuthorities()).rejects.toThrow(
-      `${path('authority.json')} does not belong to this workstation, or is damaged.`,
+      `${path('authority.json')} does not belong to this computer, or is damaged.`,
     );
   });
 
@@ -81,7 +81,7 @@ describe('KeyStore', () => {
   it('does not write data that it could not read back', async () => {
     const { own, authority } = await createIdentity();
     const store = createKeyStore(directory);
-    await expect(store.writeAuthority(authority)).rejects.toThrow('This workstation has no identity yet.');
+    await expect(store.writeAuthority(authority)).rejects.toThrow('This computer has no identity yet.');
     await expect(store.writeNode({ ...own, node: '' })).rejects.toThrow();
     expect(await readdir(directory)).toEqual([]);
   });
@@ -121,9 +121,7 @@ describe('startBoot', () => {
   });
 
   it('rejects if the identity is missing or inaccessible', async () => {
-    await expect(startBoot(createKeyStore(directory))).rejects.toThrow(
-      'This workstation has no identity yet.',
-    );
+    await expect(startBoot(createKeyStore(directory))).rejects.toThrow('This computer has no identity yet.');
     await writeFile(join(directory, 'identity'), 'a file');
     await expect(startBoot(createKeyStore(directory))).rejects.toBeInstanceOf(IdentityError);
     await rm(join(directory, 'identity'));
@@ -137,7 +135,7 @@ it.each([
   [
     'a newer format',
     '{"format":2}',
-    /was written by a newer version of PrintRaft: please update this workstation\.$/,
+    /was written by a newer version of PrintRaft: please update this computer\.$/,
     NewerIdentityError,
   ],
 ])('rejects %s with a one-line error that names the file', async (_label, text, pattern, errorClass) => {

@@ -80,7 +80,7 @@ describe('number of voters', () => {
       rule: 'is one until three members are caught up',
       given: shop('A', 'AB'),
       then: '-',
-      messages: ['A confirms changes alone until two more workstations are up to date and stable'],
+      messages: ['A confirms changes alone until two more computers are up to date and stable'],
     },
     {
       rule: 'keeps a sole voter that is leaving until another member is online',
@@ -681,7 +681,7 @@ describe('a member that cannot reach the leader', () => {
       rule: 'gives the vote to a learner that reaches both',
       given: shop('A', 'ABC', { ...partial, A: { pinned: true } }),
       then: 'B | AC',
-      messages: ['B confirms changes alone: B can reach more workstations'],
+      messages: ['B confirms changes alone: B can reach more computers'],
     },
     {
       rule: 'keeps the vote from returning to the always-on member',

@@ -31,7 +31,7 @@ function InvitationRow({ invitation }: Readonly<{ invitation: OpenInvitation }>)
   return (
     <li className="open-invitation">
       <Icon size={16} />
-      <p className="truncate">
+      <p>
         {name} <span className="muted">{formatInvitation(translator, invitation)}</span>
       </p>
       <button
