@@ -195,7 +195,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
     await backups.start();
     const { workstation } = lifecycle;
     if (discovery !== null) network.start(() => shopHosts(workstation, discovery));
-    cleanups.push(async () => network.stop());
+    cleanups.push(() => Promise.resolve().then(() => network.stop()));
     if (membership === null) await joinUnattended(lifecycle, directory, startupMode);
     const auth = new Authenticator({
       workstation,

@@ -573,7 +573,7 @@ const readFields = (dialog: Locator): Promise<Readonly<Record<string, string>>> 
 /** Fills every field, including those revealed by other fields. */
 async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   const closed = dialog.locator('details:not([open]) > summary');
-  if ((await closed.count()) > 0) await closed.click();
+  while ((await closed.count()) > 0) await closed.first().click();
   for (const box of await dialog.getByRole('checkbox').all()) await box.click();
   const done = new Set<string>();
   // The picker that adds an order's lines keeps no value.

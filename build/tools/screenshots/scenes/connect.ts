@@ -150,7 +150,7 @@ export const CONNECT: readonly Scene[] = [
     before: stubRequests({ testConnection: { ok: false, problem: { code: 'identityChanged', detail: '' } } }),
     async act(driver) {
       await driver.menu('MK4S-6', 'Edit connection');
-      await driver.dialog().locator('summary').first().click();
+      await driver.dialog().locator('summary', { hasNotText: 'firewall' }).first().click();
       await runTest(driver);
     },
   },
