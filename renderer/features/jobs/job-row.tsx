@@ -27,6 +27,10 @@ import { MaterialChips } from './material-chips.tsx';
 import { isOpen, materialsPrinting, printersOf } from './selectors.ts';
 import { useWaiting } from './use-waiting.ts';
 
+/** The job's page has longer ones. */
+const MAX_NOTE = 24;
+const MAX_DETAIL = 48;
+
 export type JobProps = Readonly<{ job: Job }>;
 
 /**
@@ -78,7 +82,7 @@ export function jobColumns(
     {
       ...header('finish'),
       label: finishLabel(hasEnded),
-      width: '6.4rem',
+      width: '6rem',
       // An order or a file lists open and closed jobs together, so each cell has its own label.
       cell: (job) => (
         <p data-label={finishLabel(!isOpen(job.status))}>
@@ -88,7 +92,7 @@ export function jobColumns(
     },
     {
       ...header('due'),
-      width: '5.6rem',
+      width: '6.8rem',
       labelStyle: 'repeated',
       cell: (job) => (
         <>
@@ -103,7 +107,7 @@ export function jobColumns(
     },
     {
       ...header('status'),
-      width: 'minmax(19.5rem, 4fr)',
+      width: 'minmax(18.5rem, 4fr)',
       cell: (job) => (
         <>
           <div>{job.status === 'Queued' ? <WaitingStatus job={job} /> : <PrintStatus job={job} />}</div>
@@ -142,8 +146,6 @@ function PrintTime({ job }: JobProps) {
   return ms !== null && printTime(ms);
 }
 
-const MAX_NOTE = 24;
-
 function Byline({ job }: JobProps) {
   const translator = useTranslator();
   const name = useSubmitter(job);
@@ -177,7 +179,7 @@ function WaitingStatus({ job }: JobProps) {
       <p className="job-tone" data-tone={tone}>
         {text}
       </p>
-      <p className="job-detail">{detail}</p>
+      <p className="job-detail">{ifShort(detail, MAX_DETAIL)}</p>
     </>
   );
 }

@@ -7,7 +7,7 @@ import type { Job, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { countAutomatic } from '../dispatch/selectors.ts';
-import { formatWaitReason, type StartOption } from './queue-selectors.ts';
+import type { StartOption } from './queue-selectors.ts';
 import { needsLoad } from './start-plan.ts';
 
 /** `detail` may be empty. Trouble is red, and a task is amber. */
@@ -38,7 +38,7 @@ export function waitingFor(
     return say('trouble', formatObstacle(translator, obstacle));
   if (start?.printer) {
     const { printer, spools, blocked, clearPlate, substitution } = start;
-    if (blocked !== '') return say('task', formatWaitReason(translator, start));
+    if (blocked !== '') return say('task', t('jobs.status.printer', { printer }), blocked);
     if (clearPlate) return say('task', t('jobs.status.plate', { printer }), substitution);
     const filamentsOn = (mapped: typeof spools) =>
       mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool ?? '')?.filament ?? '') ?? []);

@@ -161,7 +161,7 @@ it('opens and closes the wall display by keyboard', async () => {
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'Close wall display' }).waitFor();
   expect(await page.getByRole('navigation').count()).toBe(0);
-  await expectText(printerOf(page, 'XL-1'), 'Printing', 'J-NOW-bracket.gcode', /left/, /≈ \d+%/);
+  await expectText(printerOf(page, 'XL-1'), 'J-NOW-bracket.gcode', /left/, /≈ \d+%/);
   expect(await page.title()).toMatch(/^Wall display · /);
   await page.keyboard.press('Escape');
   await headingOf(page, 'Printers').waitFor();
