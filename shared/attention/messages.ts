@@ -306,14 +306,6 @@ function formatSuggestion(translator: Translator, item: ItemOf<'samePart'>): [st
   return [t('attention.titles.revision'), sentences.filter(Boolean).join(' ')];
 }
 
-/** Whether a screen must show an item's detail in full, because it is the only place that says what stops a printer, or what an answer does. */
-export const needsFullDetail = (item: AttentionItem | null): boolean =>
-  item?.kind === 'waiting' ||
-  item?.kind === 'held' ||
-  item?.kind === 'colour' ||
-  item?.kind === 'samePart' ||
-  (item?.kind === 'plate' && (item.obstacle !== null || item.noFilament));
-
 const hasTitle = (code: string): code is keyof typeof attention.waits => code in attention.waits;
 
 function formatWaitTitle({ t }: Translator, { wait }: ItemOf<'waiting'>): string {

@@ -35,7 +35,7 @@ const STOPS: readonly Stop[] = [
   { route: 'printers/X1C-05', ready: '.side-panel .trays' },
   { route: 'wall', ready: '.tile' },
   { route: 'orders', ready: '.orders tbody' },
-  { route: 'orders', click: 'tbody th a', ready: '.jobs tbody' },
+  { route: 'orders/O-0006', ready: '.jobs tbody' },
   { route: 'filament', ready: 'main article' },
   { route: 'files', ready: 'main .thumbnail' },
   { route: 'reports', ready: 'main canvas' },

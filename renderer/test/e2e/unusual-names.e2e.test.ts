@@ -125,8 +125,8 @@ const SCREENS = [
   '#/wall',
   '#/filament',
   '#/jobs',
-  '#/activity',
   '#/settings/computers',
+  '#/activity',
   '#/settings/general',
 ];
 /** Screens with an alternative view, and the storage values that select it. */

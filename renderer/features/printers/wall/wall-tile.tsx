@@ -37,7 +37,7 @@ export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>)
         <FileName file={ifShort(file, MAX_NAME)} />
       </p>
       <PrinterPicture printer={id} camera="wall" />
-      {tone === 'printing' && <StaleMark printer={id} />}
+      {condition.item === null && <StaleMark printer={id} />}
       <p className="state-band" data-tone={tone}>
         {timeLeft || title}
       </p>
