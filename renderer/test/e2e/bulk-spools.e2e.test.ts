@@ -219,7 +219,7 @@ describe('bulk actions', () => {
     await page.getByRole('checkbox', { name: 'Select all shown' }).check();
     await button(bar(page), 'Weigh one by one…').click();
     const dialog = dialogOf(page, 'Weigh spools');
-    await expectText(dialog, first, '1 of 2');
+    await expectText(dialog, 'PLA Black', '1 of 2');
     await page.keyboard.type('abc');
     await page.keyboard.press('Enter');
     await expectText(dialog.getByRole('alert'), 'Enter a number like 12.5');
@@ -230,7 +230,7 @@ describe('bulk actions', () => {
     await expectText(dialog.getByRole('alert'), 'Do you mean');
     await field.fill('412,5');
     await page.keyboard.press('Enter');
-    await expectText(dialog, second, '2 of 2', `${first}: 412.5 g left.`);
+    await expectText(dialog, '2 of 2', /PLA Black.*: 412\.5 g left\./);
     // The focus moves shortly after the text appears.
     await hasFocus(field);
     await page.keyboard.type('88');

@@ -145,7 +145,7 @@ describe('concurrent changes', () => {
     await runElsewhere({ type: 'spool.move', id: 'S-theirs', printer: 'P-slot', slot: 1 });
     await expect.poll(() => dialog.page().locator('main').textContent()).toContain('P-slot');
     await submitButton(dialog).click();
-    await expectText(dialog, 'S-theirs');
+    await expectText(dialog, 'already holds PLA Red');
   });
 });
 

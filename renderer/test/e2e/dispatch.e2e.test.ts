@@ -50,7 +50,7 @@ it('sets up auto-start, works through Today and releases a hold', async () => {
   await button(page, 'Turn on auto-start (1)').click();
   await button(page, 'Tiles').click();
   await goTo(page, 'Jobs');
-  await expectText(jobOf(page, 'J-1'), 'PETG', 'late');
+  await expectText(jobOf(page, 'J-1'), 'PETG', /late/i);
 
   await goTo(page, 'Today');
   const settings = await openByButton(page, 'Set hours', 'Auto-start settings');

@@ -30,7 +30,8 @@ const fixture = setupE2e(
     printer('A'),
     printer('B'),
     printer('C'),
-    ...['S1', 'OLD', 'NEW', 'LOW'].map((id) => spool(id)),
+    // Screens show a spool's colour, not its id.
+    ...['S1', 'OLD', 'NEW', 'LOW'].map((id) => spool(id, {}, { colour: id })),
     { type: 'spool.move', id: 'S1', printer: 'A', slot: 1 },
     { type: 'spool.weigh', id: 'S1', remainingMg: 95_000 },
     ...print('hook', 'A', 'S1'),
@@ -54,7 +55,7 @@ async function gramsOn(id: string): Promise<number> {
 it('undoes a mistyped weighing after a print, restores it, and moves the print', async () => {
   const page = await fixture().ui.open(1);
   await goTo(page, 'Filament');
-  await spoolOf(page, 'S1').getByRole('link', { name: 'S1' }).click();
+  await spoolOf(page, 'S1').getByRole('link').click();
   const history = page.getByRole('region', { name: 'History', exact: true });
   const weighing = rowOf(history, 'Weighed: 95 g');
   await expectText(history, /hook.*−20 g.*75 g.*Weighed.*−905 g.*95 g.*Loaded.*Starting weight.*1000 g/s);

@@ -95,7 +95,7 @@ it('asks whether to load the right colour or to print in the loaded one', async 
   await expectText(dialog, 'needs Blue, has Orange', 'Plate is clear, start anyway');
   await dialog.getByRole('radio', { name: 'Load a spool first' }).check();
   await submit(dialog, 'Plate is clear and spool is loaded, start');
-  await expectText(card, 'Printing', 'S-BLUE');
+  await expectText(card, 'Printing', /PETG\s+Blue/);
 });
 
 it('explains a failed start, and asks about a print that a reboot interrupted', async () => {

@@ -34,7 +34,7 @@ describe('a long list', () => {
   it.each([
     ['Jobs', 'Queued jobs', JOBS, `bracket-${JOBS - 5}.`],
     // The row that unfolds the spools comes first.
-    ['Filament', 'Spools of F-0001', SPOOLS + 1, `S-0${SPOOLS - 5}`],
+    ['Filament', 'Spools of F-0001', SPOOLS + 1, `Spool S-0${SPOOLS - 5}`],
   ] as const)('on %s mounts only the rows near the viewport', async (screen, name, length, id) => {
     const page = await fixture().ui.open(1);
     await goTo(page, screen);
@@ -44,7 +44,7 @@ describe('a long list', () => {
     expect(await table.getAttribute('aria-rowcount')).toBe(String(length + 1));
     expect(await rowsOf(table).count()).toBeLessThan(MAX_ROWS);
     await rowsOf(table).last().scrollIntoViewIfNeeded();
-    await expectText(rowAt(table, length - 5), id);
+    await expect.poll(() => rowAt(table, length - 5).getAttribute('aria-label')).toContain(id);
     expect(await rowAt(table, 5).count()).toBe(0);
     expect(await rowsOf(table).count()).toBeLessThan(MAX_ROWS);
   });

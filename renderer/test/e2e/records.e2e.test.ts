@@ -251,7 +251,7 @@ describe('retiring', () => {
     await retire();
     await goTo(page, 'Jobs');
     const dialog = await openByButton(page.getByRole('main'), 'New job', 'New job');
-    const offered = await fieldOf(dialog, 'Printer').locator('option').allInnerTexts();
+    const offered = await fieldOf(dialog, 'Printer').locator('option').allTextContents();
     expect(offered.some((text) => text.startsWith('XL-1'))).toBe(true);
     expect(offered.some((text) => text.startsWith('OLD-1'))).toBe(false);
   });
