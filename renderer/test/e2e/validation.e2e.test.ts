@@ -74,7 +74,7 @@ const measure = [
 const tags = [
   tooLong(40),
   control,
-  [Array.from({ length: 21 }, (_, n) => `t${n}`).join(','), /at most 20 tags/],
+  [Array.from({ length: 21 }, (_, n) => `t${n}`).join(','), /List no more than 20/],
 ] as const;
 const count = [
   ['0', /Enter 1 or more\./],
