@@ -15,7 +15,8 @@ export function findClippedText(): readonly string[] {
   const isCut = (element: Element, line: DOMRect) => {
     // A line's box is taller than its letters.
     const leading = line.height * 0.15;
-    let [scrollsAcross, scrollsDown] = [false, false];
+    let scrollsAcross = false;
+    let scrollsDown = false;
     return ancestry(element).some((one) => {
       const { overflowX, overflowY } = getComputedStyle(one);
       const { left, right, top, bottom } = one.getBoundingClientRect();
