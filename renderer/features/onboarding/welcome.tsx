@@ -70,7 +70,17 @@ export function Welcome({ unjoined, membershipAction }: WelcomeProps) {
         </p>
       )}
       {isJoining ? (
-        <JoinOptions {...{ unjoined, name, values, onChange, link, busy, run }}>{found}</JoinOptions>
+        <JoinOptions
+          unjoined={unjoined}
+          name={name}
+          values={values}
+          onChange={onChange}
+          link={link}
+          busy={busy}
+          run={run}
+        >
+          {found}
+        </JoinOptions>
       ) : (
         <>
           <div className="card onboarding-choice">

@@ -120,7 +120,7 @@ it('needs only a brand, an address and a key, and numbers printers of one model'
     await submit(dialog, 'Add printer');
     await printerOf(page, name).waitFor();
   }
-  const printers = await (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers`)).json();
+  const printers: unknown = await (await fetchAsOwner(`${fixture().shop.url(1)}/api/v2/printers`)).json();
   expect(printers).toHaveProperty(
     'items',
     expect.arrayContaining([expect.objectContaining({ name: 'P1S 2', maker: 'Bambu Lab', model: 'P1S' })]),

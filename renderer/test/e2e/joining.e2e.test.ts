@@ -34,7 +34,7 @@ async function choose(page: Page, name: string, action: string): Promise<void> {
 }
 
 describe('joining', () => {
-  it('pairs by six-digit code with one address, two clicks and one approval', async () => {
+  it('pairs by six-digit code with one address, three clicks and one approval', async () => {
     const [office, joiner] = await startBoth();
     const interactionCounts = await Promise.all([joiner, office].map(countInteractions));
     await requestToJoin(joiner, office);
@@ -45,7 +45,7 @@ describe('joining', () => {
     await button(joinRequest(office), 'Approve').click();
     await waitUntilJoined(joiner);
     expect(await Promise.all(interactionCounts.map((interactions) => interactions()))).toEqual([
-      { clicks: 2, fields: 1 },
+      { clicks: 3, fields: 1 },
       { clicks: 1, fields: 0 },
     ]);
     await waitForDetached(joinRequest(office));

@@ -86,7 +86,13 @@ it('takes three files in one form, and delivers the order by keyboard', async ()
 
   const main = page.getByRole('main');
   await page.getByRole('heading', { level: 1, name: 'Zed Ltd', exact: true }).waitFor();
-  await expectText(main, 'Open', '0 of 3 parts', '7.50');
+  await expectText(
+    main,
+    'Open',
+    '0 of 3 parts',
+    '7.50',
+    /The cost needs the price of PETG Orange.*machine rate/,
+  );
   await sidebarEntry.waitFor();
   await seedAsOwner(
     shop.url(1),
