@@ -358,7 +358,7 @@ export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slo
   const answers = (values: Partial<Values>) =>
     rows.flatMap((row) => {
       const [spool = '', material = '', colour = ''] = ['spool', 'material', 'colour'].map(
-        (name) => values[name + row.slot],
+        (name) => values[`${name}${row.slot}`],
       );
       return spool === '' ? [] : { ...row, spool, material, colour };
     });
@@ -370,7 +370,7 @@ export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slo
       defaults={Object.fromEntries(
         rows.flatMap(({ slot, preselected }) =>
           Object.entries({ spool: preselected, ...filamentValues(tables, printer, slot) }).map(
-            ([name, value]) => [name + slot, value],
+            ([name, value]) => [`${name}${slot}`, value],
           ),
         ),
       )}

@@ -32,7 +32,6 @@ it('adds the spools of a changer in one step, and the spool that a job lacks fro
   const page = await fixture().ui.open(1);
   await goTo(page, 'Filament');
   const trays = await openByButton(page, 'Add the spools in A', 'Choose the spools in A');
-  //SHOT trays
   await submit(trays, 'Save');
   await expectText(page.getByRole('main'), '4 spools');
 
@@ -41,9 +40,7 @@ it('adds the spools of a changer in one step, and the spool that a job lacks fro
   ]);
   await goTo(page, 'Jobs');
   await expectText(jobOf(page, 'J'), 'short of PETG');
-  //SHOT row
   const spool = await openByButton(jobOf(page, 'J'), 'Add spool', 'Add spool');
-  //SHOT add
   expect(await valuesOf(spool, ['Material'])).toEqual({ Material: 'PETG' });
   await fill(spool, { Colour: 'Green' });
   await submit(spool, 'Add spool');
@@ -60,7 +57,6 @@ it('returns to the Start dialog once a blocker is fixed', async () => {
   await button(page, 'Start anyway…').click();
   const start = dialogOf(page, 'Start K.gcode');
   await expectText(start, 'needs a 0.6 mm nozzle');
-  //SHOT start
   const edit = await openByButton(start, 'Edit printer', 'Edit printer N');
   await fill(edit, { 'Nozzles (mm)': '0.6' });
   await submit(edit, 'Save');

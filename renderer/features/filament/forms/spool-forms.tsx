@@ -4,6 +4,7 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { isHex } from '#shared/domain/filaments/matching.ts';
+import { filamentSuits } from '#shared/domain/jobs/suitability.ts';
 import type { Spool } from '#shared/domain/model.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
@@ -36,7 +37,12 @@ type AddSpoolProps = Readonly<{
 const KEPT = ['maker', 'material', 'totalMg', 'priceCents', 'location', 'another'];
 
 /** Adds spools of one of the shop's filaments, or of a new one. */
-export function AddSpool({ filament = '', material, colour, kept }: AddSpoolProps) {
+export function AddSpool({
+  material,
+  colour = null,
+  kept,
+  filament = onlyMatch(material, colour),
+}: AddSpoolProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { spoolCreate, decimal } = useSchemas();
@@ -93,6 +99,15 @@ export function AddSpool({ filament = '', material, colour, kept }: AddSpoolProp
       <CheckboxField name="another" label={t('forms.spool.another')} />
     </CommandForm>
   );
+}
+
+/** The shop's filament for a material and colour, if it has exactly one. */
+function onlyMatch(material: string | undefined, colour: string | null): string {
+  if (material === undefined) return '';
+  const [only, another] = [...useReplica.getState().tables.filaments.values()].filter(
+    (one) => !one.retired && filamentSuits({ material, colour, colourRequired: true }, one),
+  );
+  return only && !another ? only.id : '';
 }
 
 /** The weight and price of a filament's next spool: those of its latest, or else its own. */
