@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type ReportedState } from '#shared/contract/printer-status.ts';
 import { automaticShop } from '#shared/domain/testing/dispatch.ts';
 import { STALL_SAMPLE_MS } from './stall-timer.ts';
@@ -17,4 +17,17 @@ it('marks a status as stalled once a blocker has lasted, even if it flaps, and u
   expect([stalledAfter('busy', 10_000), stalledAfter('idle', 60_000)]).toEqual([false, false]);
   expect([stalledAfter('busy', 10_000), stalledAfter('idle', 2_000)]).toEqual([false, false]);
   expect([stalledAfter('offline', 10_000), stalledAfter('idle', 10_000)]).toEqual([true, false]);
+});
+
+it('knows since when a state has lasted only if it saw it begin', () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const store = new StatusStore();
+  const since = (state: ReportedState, at: number) => {
+    vi.setSystemTime(at);
+    const report = { ...OFFLINE_REPORT, state };
+    store.update('P1', 'a', { ...NO_CONNECTION_STATUS, revision: 0, connected: true, silent: false, report });
+    return store.statuses.get('P1')?.stateSince;
+  };
+  expect([since('printing', 1), since('paused', 2), since('paused', 3)]).toEqual([undefined, 2, 2]);
 });

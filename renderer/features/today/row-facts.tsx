@@ -22,7 +22,7 @@ export function StoppedFor({ printer }: Readonly<{ printer: string }>) {
   return (
     typeof at === 'number' && (
       <span className="muted today-since">
-        <Trans t={t} i18nKey="printers.duration" components={{ since: <Elapsed at={at} /> }} />
+        <Trans t={t} i18nKey="today.since" components={{ since: <Elapsed at={at} /> }} />
       </span>
     )
   );

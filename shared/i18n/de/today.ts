@@ -14,6 +14,7 @@ export const today: Translation<typeof english> = {
   calm: 'Nichts zu tun',
   nothingUrgent: 'Nichts Dringendes',
   done: 'Erledigt',
+  since: 'steht <since/>',
   bring: '{{filament}} mitbringen',
   bringFrom: '{{filament}} mitbringen ({{place}})',
   noSpare: 'Keine weitere Spule {{filament}} erfasst',

@@ -12,6 +12,7 @@ export const today = {
   calm: 'Nothing needs you',
   nothingUrgent: 'Nothing urgent',
   done: 'Done',
+  since: 'for <since/>',
   bring: 'Bring {{filament}}',
   bringFrom: 'Bring {{filament}} from {{place}}',
   noSpare: 'No spare {{filament}} on record',

@@ -17,9 +17,9 @@ export const WallTile = memo(function WallTile({ id }: Readonly<{ id: string }>)
   const condition = useCondition(id);
   const progress = useProgress(id);
   if (!condition) return null;
-  const { tone, state, title, file } = condition;
+  const { tone, title, file } = condition;
   // The bar already says that it is printing.
-  const timeLeft = tone === 'printing' && state === 'printing' && progress?.time;
+  const timeLeft = tone === 'printing' && progress?.time;
   return (
     <article
       className="tile"
