@@ -25,12 +25,12 @@ import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
-import { RestartFirmware } from '../printers/controls/printer-controls.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { allOf } from './direct-start.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
+import { useNeedsRestart } from './fault-steps.tsx';
 import { UnknownSkuMenu } from './unknown-sku.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
@@ -55,12 +55,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
   const { id } = item.subject;
   switch (item.kind) {
     case 'fault':
-      if (item.action === 'openPrinter') return <Faulty printer={id} />;
-      return (
-        <DialogButton needs="printer.release" dialog={{ form: 'printer.release', id }}>
-          {t('tasks.actions.release')}
-        </DialogButton>
-      );
+      return <Fault item={item} />;
     case 'runout':
       return (
         <DialogButton needs="printer.changeSpool" dialog={{ form: 'printer.changeSpool', id }}>
@@ -240,11 +235,16 @@ function PartsGood({ id }: Readonly<{ id: string }>) {
   );
 }
 
-/** Restarting the firmware ends a print, so it is the next step only if that has stopped already. */
-function Faulty({ printer }: Readonly<{ printer: string }>) {
-  const isHalted = useLivePrinter(printer, ({ status }) => status?.state === 'error');
-  const open = <Open href={routeHref('printers', printer)} />;
-  return isHalted ? <RestartFirmware printer={printer}>{open}</RestartFirmware> : open;
+/** A fault that holds nothing ends when the printer stops reporting it, unless its firmware has to be restarted. */
+function Fault({ item: { action, subject } }: Readonly<{ item: ItemOf<'fault'> }>) {
+  const { t } = useTranslator();
+  const { id } = subject;
+  if (!useNeedsRestart(id) && action !== 'release') return <Open href={routeHref('printers', id)} />;
+  return (
+    <DialogButton needs="printer.release" dialog={{ form: 'printer.release', id }}>
+      {t('tasks.actions.release')}
+    </DialogButton>
+  );
 }
 
 function FromFolder({ item }: Readonly<{ item: ItemOf<'notImported' | 'notQueued'> }>) {

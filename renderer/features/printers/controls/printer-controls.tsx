@@ -9,12 +9,11 @@ import {
   Snowflake,
   SquareDashed,
 } from 'lucide-react';
-import { type ReactNode, useId, useState } from 'react';
+import { useId, useState } from 'react';
 import { Allowed } from '../../../components/allowed.tsx';
 import { BusyButton } from '../../../components/busy-button.tsx';
 import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { CloseButton, Modal } from '../../../components/modal.tsx';
-import { useAllows } from '../../../store/access/auth-store.ts';
 import { useLivePrinter } from '../../../store/live/use-live-shop.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { type Panel, panelOf } from './control-selectors.ts';
@@ -103,31 +102,6 @@ function Controls({ printer }: Props) {
         dialog !== null && <Confirm printer={printer} action={dialog} sender={sender} onClose={close} />
       )}
     </section>
-  );
-}
-
-/** A halted firmware has to be restarted before anything else. `children` stand in where that is not offered. */
-export function RestartFirmware({ printer, children }: Props & Readonly<{ children: ReactNode }>) {
-  const { t } = useTranslator();
-  const isAllowed = useAllows()('prints.control');
-  const isOffered = useLivePrinter(printer, (live) => panelOf(live)?.offered.includes('restart-firmware'));
-  const sender = useSender(printer, `printer:${printer}`);
-  const [isAsking, setAsking] = useState(false);
-  if (!isAllowed || !isOffered) return children;
-  return (
-    <>
-      <BusyButton busy={sender.isSending('restart-firmware')} onClick={() => setAsking(true)}>
-        {t('controls.restart-firmware.action')}
-      </BusyButton>
-      {isAsking && (
-        <Confirm
-          printer={printer}
-          action="restart-firmware"
-          sender={sender}
-          onClose={() => setAsking(false)}
-        />
-      )}
-    </>
   );
 }
 
