@@ -8,6 +8,7 @@ import { productName } from '#shared/contract/refusal-messages.ts';
 import { type Feed, feedsOf, runOutFeed } from '#shared/contract/run-out.ts';
 import type { SingleInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
+import { emptyToolsOf } from '#shared/domain/machines/status.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import { recordedSlots, slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
@@ -31,7 +32,7 @@ import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './record-pickers.tsx';
 import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds } from './spool-ranking.ts';
-import { allOf } from './direct-start.ts';
+import { allOf, type Start } from './direct-start.ts';
 import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
 import { AlreadyDone } from './already-done.tsx';
 
@@ -73,6 +74,26 @@ function useSpoolStartsPrint(printer: string): boolean {
   const isPlanned = useAgenda(({ spoolChanges }) => spoolChanges.some((one) => one.printer === printer));
   const isDelayed = usePlan(({ delay }) => delay !== null);
   return useWaitsForSpool(printer) && isPlanned === true && !isDelayed;
+}
+
+/**
+ * The job that the suggested spools are for, if it starts with them. A printer that reports its filament has yet to
+ * confirm the change, so its start is left to dispatch.
+ */
+function useSpoolStart(printer: string): Start | null {
+  const id = useAgenda(({ spoolChanges }) => spoolChanges.find((one) => one.printer === printer)?.job);
+  const start = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }): Start | null => {
+    const job = jobs.get(id ?? '');
+    if (
+      !job ||
+      status?.state !== 'idle' ||
+      connection?.machine.trays.length ||
+      emptyToolsOf(status).length > 0
+    )
+      return null;
+    return { name: job.name, command: { type: 'job.start', id: job.id, printer } };
+  });
+  return (useSpoolStartsPrint(printer) && start) || null;
 }
 
 type ChangeProps = Readonly<{
@@ -137,6 +158,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
     return actions.includes('resume') && file === target.file;
   });
   const isCounted = live.print?.attempt !== null || live.print.run !== null;
+  const start = useSpoolStart(id);
   const schema = z.object({
     feed: z.string(),
     spool: Id.or(z.literal(NO_RECORD)),
@@ -175,16 +197,19 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
         // Nobody changes a spool that is feeding, so this one has been there all along.
         if (from === null && live.status?.state === 'printing')
           return { type: 'spool.move', id: spool, printer: id, slot };
-        return {
-          type: 'printer.changeSpool',
-          id,
-          slot,
-          from,
-          spool,
-          usedMg,
-          retire: retire === 'yes' && from !== null,
-          print: live.print?.id ?? live.printer.connection?.external?.print,
-        };
+        return allOf(
+          {
+            type: 'printer.changeSpool',
+            id,
+            slot,
+            from,
+            spool,
+            usedMg,
+            retire: retire === 'yes' && from !== null,
+            print: live.print?.id ?? live.printer.connection?.external?.print,
+          },
+          spool === suggested && start?.command,
+        );
       }}
       // The change stands whatever the printer answers, and the task that remains is only to resume.
       after={async ({ resume }) =>
@@ -209,8 +234,10 @@ type LabelProps = Readonly<{
 function ChangeLabel({ printer, canResume, suggested, feedOf }: LabelProps) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
+  const start = useSpoolStart(printer);
   const starts = useSpoolStartsPrint(printer) && values.spool === suggested;
   if (canResume && values.resume === 'yes') return t('tasks.spool.loadedResume');
+  if (starts && start) return t('tasks.spool.loadedStartJob', { name: start.name });
   if (starts) return t('tasks.spool.loadedStart', { count: 1 });
   return t(feedOf(values).from === null ? 'tasks.spool.load' : 'tasks.spool.change');
 }

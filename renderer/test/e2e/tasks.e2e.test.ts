@@ -180,6 +180,26 @@ it('settles an unknown outcome and its plate in the same dialog as any failure',
   await expectRecord('jobs/J-H', { failed: 1, running: 1 });
 });
 
+it('starts the job that a spool was fetched for', async () => {
+  const { printer, rows } = await printing('I', true);
+  const url = fixture().shop.url(1);
+  printer.finish();
+  await expectRecord('printers/I', { state: 'plate' });
+  const { connection } = (await read('printers/I')) as { connection: { lastPrint: string } };
+  await seedAsOwner(url, [
+    { type: 'spool.move', id: 'I-old' },
+    spool('I-abs', 'Black', 'ABS'),
+    { type: 'spool.move', id: 'I-abs', printer: 'I' },
+    { type: 'printer.clear', id: 'I', after: connection.lastPrint },
+  ]);
+  await expectText(rows, 'Spool to change', 'Bring');
+  await submit(
+    await openByButton(rows, 'Change spool', 'Spool for I'),
+    'Spool is loaded, start corner-bracket',
+  );
+  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+});
+
 // The app has only one window.
 const inTwoTabs = it.runIf(inject('host') === 'browser');
 

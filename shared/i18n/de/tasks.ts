@@ -83,6 +83,7 @@ export const tasks: Translation<typeof english> = {
     loaded_other: 'Spulen sind eingelegt',
     loadedStart_one: 'Eingelegt, nächsten starten',
     loadedStart_other: 'Eingelegt, nächsten starten',
+    loadedStartJob: 'Eingelegt, {{name}} starten',
     loadedResume: 'Eingelegt, fortsetzen',
   },
   choose: {

@@ -81,6 +81,7 @@ export const tasks = {
     loaded_other: 'Spools are loaded',
     loadedStart_one: 'Spool is loaded, start next',
     loadedStart_other: 'Spools are loaded, start next',
+    loadedStartJob: 'Spool is loaded, start {{name}}',
     loadedResume: 'Spool is loaded, resume',
   },
   choose: {
