@@ -49,8 +49,9 @@ it('prints in a shop without spools, and takes a word on what a slot holds', asy
   await expectText(card, 'Not recorded');
   await page.keyboard.press('Escape');
   await goTo(page, 'Today');
-  await button(todayRow(page, 'M Ready to start'), 'Start…').click();
-  await submit(page.getByRole('dialog'), 'Start');
+  await todayRow(page, 'M Ready to start')
+    .getByRole('button', { name: /^Start / })
+    .click();
   await expect.poll(() => get('jobs/J'), WAIT).toMatchObject({ running: 1 });
   expect(await toastOf(page, 'You started job').innerText()).not.toContain('spool');
 
