@@ -46,7 +46,7 @@ function main(): void {
     early: siblingPath('scheme.cjs'),
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
-    start: async (onFatal, startOver) => {
+    start: async (onFatal, startOver, desktopWarnings) => {
       const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--create` would create a second shop with the same name.
@@ -64,6 +64,7 @@ function main(): void {
         noAuth: options.auth === false,
         httpOptional: true,
         keychain: systemKeychain,
+        desktopWarnings,
       };
       // Most of the code is loaded here, while the window's own process starts.
       const { runNode } = await import('./node/run-node.ts');

@@ -1,13 +1,15 @@
 /** The desktop app: a window, a tray icon and the workstation, which runs in the main process. */
 import { join } from 'node:path';
-import { app, Menu, powerMonitor, session } from 'electron';
+import { app, Menu, powerMonitor, powerSaveBlocker, session } from 'electron';
 import type { PageActionId } from '#shared/contract/actions.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import type { HealthWarning } from '#shared/contract/health.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
 import { createViolationReporter } from './violations.ts';
+import { KeepAwake } from './keep-awake.ts';
 import { buildAppMenu } from './menu.ts';
 import { createMenuBar } from './menu-bar.ts';
 import { createProtocolHandler } from './protocol.ts';
@@ -63,8 +65,13 @@ export type DesktopOptions = Readonly<{
   /**
    * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
    * @param startOver archive the existing data first and start without a shop
+   * @param warnings returns what the app has to add to the workstation's health
    */
-  start: (onFatal: (cause: unknown) => void, startOver: boolean) => Promise<DesktopNode>;
+  start: (
+    onFatal: (cause: unknown) => void,
+    startOver: boolean,
+    warnings: () => readonly HealthWarning[],
+  ) => Promise<DesktopNode>;
   log: Logger;
   /** The file that `log` writes to. */
   logs: LogFile;
@@ -142,7 +149,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   let startupError: ErrorFormatter | null = null;
   let running: Promise<DesktopNode> | null = null;
   let windowSession: WindowSession | null = null;
-  let unwatchSession: (() => void) | null = null;
+  let detach: (() => void) | null = null;
   /** The workstation as the window's user may use it. Null while the window is locked. */
   const authorized = () => (windowSession?.state().identity ? windowSession.workstation() : null);
   const updates = createUpdateService({
@@ -221,6 +228,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
         [...(authorized()?.printers.statuses().values() ?? [])].flatMap(({ webUrl }) => webUrl ?? []),
       onGiveUp: () => fail(({ t }) => ({ message: t('desktop.error.window'), help: '' })),
       isQuitting: () => quitState.quitting,
+      onSessionEnd: () => endSession(),
       onUnexpectedClose: () => {
         reportViolation('closed its window');
         // Stay in the tray, as if the user had closed the window.
@@ -276,6 +284,12 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     else page.navigate(route);
     appWindow.show();
   };
+  const keepAwake = new KeepAwake({
+    blocker: powerSaveBlocker,
+    settings,
+    startsAtLogin: services.startsAtLogin,
+    onChange: () => indicators.setAwake(keepAwake.isAwake),
+  });
   const indicators = createStatusIndicators({
     icons: options.icons,
     dispatch,
@@ -299,7 +313,10 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
         appWindow.window.webContents.closeDevTools();
     };
     windowSession = node.windowSession;
-    unwatchSession = windowSession.watch(update);
+    const stops = [windowSession.watch(update), keepAwake.watch(node.workstation)];
+    detach = () => {
+      for (const stop of stops) stop();
+    };
     update();
     menuBar.setWorkstation(node.workstation);
   };
@@ -308,7 +325,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     startupError = formatError;
     log.fatal(formatError(ENGLISH).message);
     if (quitState.quitting) return;
-    unwatchSession?.();
+    detach?.();
     indicators.failed((translator) => formatError(translator).message);
     menuBar.setWorkstation(null);
     show();
@@ -317,7 +334,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
   const start = (startOver = false) => {
     startupError = null;
-    const starting = stopNode().then(() => options.start(failWith, startOver));
+    const starting = stopNode().then(() => options.start(failWith, startOver, () => keepAwake.warnings));
     running = starting;
     indicators.starting();
     menuBar.setWorkstation(null);
@@ -339,18 +356,13 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const stopNode = async () => {
     const stopping = running;
     running = null;
-    unwatchSession?.();
+    detach?.();
     windowSession = null;
-    unwatchSession = null;
+    detach = null;
     // A failed start leaves nothing to stop, and a fatal error has already been reported.
     await stopping?.then((node) => node.stop()).catch(() => undefined);
   };
 
-  watchPowerEvents(
-    powerMonitor,
-    () => running,
-    () => app.quit(),
-  );
   const links = handleDeepLinks({ argv: process.argv, show: goTo, log });
   for (const link of linkInbox.early) links.open(link);
   linkInbox.open = links.open;
@@ -359,7 +371,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     if (!links.handleArgv(argv) && !argv.includes(HIDDEN_FLAG)) appWindow.show();
   });
   app.on('activate', () => appWindow.show());
-  installQuitHandlers(quitState, {
+  const endSession = installQuitHandlers(quitState, {
     closeWindow: () => {
       // Chromium writes local storage (drafts, pending commands) lazily.
       session.defaultSession.flushStorageData();
@@ -371,6 +383,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     },
     log,
   });
+  watchPowerEvents(powerMonitor, () => running, endSession);
   options.onControls({
     quit: () => app.quit(),
     reload: () => {

@@ -8,7 +8,7 @@ export type Suspendable = Readonly<{ sleep: () => void; wake: () => void }>;
 
 /**
  * @param node returns the running node, if any
- * @param quit called on system shutdown or logout
+ * @param quit called on system shutdown or logout. Windows tells the window instead.
  */
 export function watchPowerEvents(
   power: Pick<PowerMonitor, 'on'>,

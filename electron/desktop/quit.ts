@@ -21,15 +21,28 @@ export type QuitSteps = Readonly<{
   log: Logger;
 }>;
 
-/** Quits on termination signals and runs the given steps on quit. */
-export function installQuitHandlers(quitState: QuitState, { closeWindow, stop, log }: QuitSteps): void {
+/**
+ * Quits on termination signals and runs the given steps on quit.
+ * @returns a function that quits because the system is shutting down. It closes the window last, since Windows ends a
+ * program that has none.
+ */
+export function installQuitHandlers(quitState: QuitState, steps: QuitSteps): () => void {
+  const { closeWindow, log } = steps;
+  let stopped: Promise<void> | null = null;
+  const stop = () => (stopped ??= steps.stop());
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => app.quit());
   let closed = Promise.resolve();
-  const beforeQuit = () => {
+  const begin = () => {
     if (quitState.quitting) return;
     quitState.quitting = true;
     setTimeout(exitWhenDiskIdle, STOP_TIMEOUT_MS);
     setTimeout(() => (hasPendingIo() ? exitWithoutWaiting(log) : app.exit(0)), DISK_WAIT_MS);
+  };
+  let isClosing = false;
+  const beforeQuit = () => {
+    begin();
+    if (isClosing) return;
+    isClosing = true;
     closed = closeWindow();
   };
   app.on('before-quit', beforeQuit);
@@ -46,6 +59,10 @@ export function installQuitHandlers(quitState: QuitState, { closeWindow, stop, l
       .then(() => closed)
       .finally(exitWhenDiskIdle);
   });
+  return () => {
+    begin();
+    void stop().finally(() => app.quit());
+  };
 }
 
 /** Waits for pending disk I/O first, because no timer can fire while `app.exit` blocks on it. */

@@ -42,6 +42,7 @@ export type DesktopServices = Readonly<{
   handleRequest: (params: DesktopParams) => Promise<DesktopStatus>;
   /** Opens the log folder. Rejects with `OsError` if the OS cannot open it. */
   openLogs: () => Promise<void>;
+  startsAtLogin: () => Promise<boolean>;
 }>;
 
 const LOG_TAIL_LINES = 50;
@@ -82,19 +83,21 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     const workstation = options.workstation();
     return workstation !== null && hasPermission(workstation.shop, workstation.principal, permission);
   };
+  const login = createLoginItem(options.loginArgs);
+  const startsAtLogin = async () => (await login.getStatus(translatorStore.translator())).on;
   const handleRequest = createDesktopHandler({
     settings,
     translator: translatorStore.translator,
     languages,
     can,
     log,
-    login: createLoginItem(options.loginArgs),
+    login,
     updates: options.updates,
     about: { version, build, records: directory },
     copyDiagnostics,
     openLogs,
   });
-  return { handleRequest, openLogs };
+  return { handleRequest, openLogs, startsAtLogin };
 }
 
 function createLoginItem(args: readonly string[]): LoginItem {

@@ -33,6 +33,8 @@ export type StatusIndicators = Readonly<{
   starting: () => void;
   /** Tracks this workstation, replacing any previous one, and shows only what `allows` permits. */
   setWorkstation: (workstation: Workstation, allows: Allows) => void;
+  /** Says whether the computer is being kept awake. */
+  setAwake: (isAwake: boolean) => void;
   /** Shows why no workstation is running. */
   failed: (formatReason: (translator: Translator) => string) => void;
   close: () => void;
@@ -56,6 +58,7 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
   /** Starts updating the tray and returns a cleanup function. Called again when the language changes. */
   let bindTray: () => () => void = () => () => undefined;
   let unbindTray = bindTray();
+  let isAwake = false;
   const stopNotifications = () => {
     for (const stop of stops) stop();
     stops = [];
@@ -77,7 +80,7 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
   return {
     starting: () => setTraySource(staticSource(startingView)),
     setWorkstation: (workstation, allows) => {
-      setTraySource(() => syncTray(translatorStore.translator(), workstation, tray, allows));
+      setTraySource(() => syncTray(translatorStore.translator(), workstation, tray, allows, isAwake));
       stops = [
         watchNotifications(workstation, {
           notify,
@@ -88,11 +91,14 @@ export function createStatusIndicators(options: StatusIndicatorOptions): StatusI
         }),
       ];
     },
+    setAwake: (next) => {
+      isAwake = next;
+      rebindTray();
+    },
     failed: (formatReason) =>
       setTraySource(staticSource((translator) => failedView(translator, formatReason(translator)))),
     close: () => {
-      stopNotifications();
-      unbindTray();
+      setTraySource(() => () => undefined);
       unsubscribe();
       tray.close();
     },

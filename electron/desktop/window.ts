@@ -32,6 +32,8 @@ export type WindowOptions = Readonly<{
    * event.
    */
   onUnexpectedClose: () => void;
+  /** Called when Windows shuts down, restarts or signs out. It waits until the window is gone. */
+  onSessionEnd: () => void;
 }>;
 
 export type AppWindow = Readonly<{
@@ -201,6 +203,14 @@ export function openWindow(options: WindowOptions): AppWindow {
     window.off('ready-to-show', show);
     window.hide();
   });
+  window.on('query-session-end', (event) => {
+    event.preventDefault();
+    // Windows waits only for a program that has a visible window ("Shutdown Changes for Windows Vista").
+    window.showInactive();
+    options.onSessionEnd();
+  });
+  // A forced shutdown does not ask first.
+  window.on('session-end', options.onSessionEnd);
   window.on('closed', () => {
     clearTimeout(saveTimer);
     if (!options.isQuitting()) options.onUnexpectedClose();

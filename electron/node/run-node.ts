@@ -91,6 +91,8 @@ export type NodeOptions = RequestedAddresses &
     httpOptional?: boolean;
     /** Protects the shop key at rest. Only the desktop app has one. */
     keychain?: Keychain;
+    /** What the desktop app has noticed about this computer. */
+    desktopWarnings?: () => readonly HealthWarning[];
     /** Directory of the built web UI, or null to serve REST only. */
     uiDirectory: string | null;
     build: string;
@@ -180,7 +182,13 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
         {
           ...options,
           http,
-          warnings: () => [...warnings, ...prepared.warnings, ...backups.warnings(), ...network.warnings()],
+          warnings: () => [
+            ...warnings,
+            ...prepared.warnings,
+            ...backups.warnings(),
+            ...network.warnings(),
+            ...(options.desktopWarnings?.() ?? []),
+          ],
           network,
           discovery,
           metrics: meters,

@@ -227,7 +227,10 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
 }
 
 const WARNING_TITLES: Partial<
-  Record<string, 'backup' | 'channel' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network'>
+  Record<
+    string,
+    'backup' | 'channel' | 'disk' | 'diskLow' | 'diskFull' | 'clock' | 'update' | 'network' | 'alwaysOn'
+  >
 > = {
   backupFailed: 'backup',
   channelFailing: 'channel',
@@ -245,6 +248,8 @@ const WARNING_TITLES: Partial<
   lanUnavailable: 'network',
   publicNetwork: 'network',
   unreachable: 'network',
+  maySleep: 'alwaysOn',
+  noAutostart: 'alwaysOn',
 };
 
 function formatOrderItem(

@@ -18,6 +18,8 @@ const enabled = z.boolean().catch(true);
 
 export const DesktopSettings = z.object({
   language: z.enum(LANGUAGE_CHOICES).catch('system'),
+  /** Whether to keep this computer from sleeping while the shop depends on it. */
+  keepAwake: enabled,
   notices: z
     .object({
       finished: enabled,
@@ -38,6 +40,7 @@ export const DEFAULT_SETTINGS: DesktopSettings = DesktopSettings.parse({ notices
 /** A change to one setting. */
 export const SettingsChange = z.union([
   z.strictObject({ language: z.enum(LANGUAGE_CHOICES) }),
+  z.strictObject({ keepAwake: z.boolean() }),
   z.strictObject({ notice: z.enum(NOTICE_KINDS), enabled: z.boolean() }),
 ]);
 export type SettingsChange = z.output<typeof SettingsChange>;

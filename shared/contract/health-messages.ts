@@ -92,6 +92,8 @@ const MILD: readonly HealthWarning['code'][] = [
   'clockSkew',
   'httpUnavailable',
   'lanUnavailable',
+  'maySleep',
+  'noAutostart',
   'outdated',
   'peerOutdated',
   'publicNetwork',
@@ -199,6 +201,8 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
     case 'behind':
     case 'folderMissing':
     case 'forked':
+    case 'maySleep':
+    case 'noAutostart':
     case 'publicNetwork':
       return { message: t(`health.warnings.${code}`), help };
   }

@@ -95,6 +95,8 @@ export const WorkstationWarning = z.discriminatedUnion('code', [
   z.object({ code: z.literal('oldShopRunning'), names: z.array(z.string()) }),
   /** This shop was restored from a backup, and the named workstations still run the shop that it was made in. */
   z.object({ code: z.literal('originalRunning'), names: z.array(z.string()) }),
+  /** This workstation is marked as always on, but is allowed to sleep, or does not start at login. */
+  z.object({ code: z.enum(['maySleep', 'noAutostart']) }),
   /** The log directory was deleted or moved at runtime. */
   z.object({ code: z.literal('folderMissing') }),
   /** This workstation holds changes that the rest of the shop has lost. */

@@ -42,8 +42,8 @@ export class OsError extends Error {
 /** The lock screen needs the status and the language. */
 function permissionFor(params: DesktopParams): Permission | null {
   if (params.type === 'status') return null;
-  if (params.type === 'change') return 'language' in params.change ? null : 'shop.view';
-  return 'settings.manage';
+  if (params.type !== 'change' || 'keepAwake' in params.change) return 'settings.manage';
+  return 'language' in params.change ? null : 'shop.view';
 }
 
 /** @returns a request handler that never rejects */

@@ -15,6 +15,7 @@ afterEach(() => rm(folder, { recursive: true, force: true }));
 
 it('defaults to the system language with all notifications on', async () => {
   expect((await openSettings(file())).get()).toEqual({
+    keepAwake: true,
     language: 'system',
     updates: { enabled: false, feed: '' },
     notices: { finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true },

@@ -70,6 +70,7 @@ export function trayView(
   counts: JobCounts,
   allows: Allows = ALLOW_ALL,
   items: readonly AttentionItem[] = [],
+  isAwake = false,
 ): TrayView {
   const { t } = translator;
   const health = sanitiseNames(rawHealth);
@@ -96,6 +97,7 @@ export function trayView(
     menu: [
       textItem(message),
       ...(names === null ? [] : [textItem(t('actions.tray.switchOn', { names }))]),
+      ...(isAwake ? [textItem(t('actions.tray.awake'))] : []),
       ...requests.map(({ name }) =>
         textItem(t('actions.tray.wantsToJoin', { name: sanitiseLine(name, MAX_NAME_LENGTH) })),
       ),

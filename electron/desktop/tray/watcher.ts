@@ -18,11 +18,12 @@ export function syncTray(
   workstation: Pick<Workstation, 'shop' | 'watch' | 'watchHealth' | 'health'> & LiveSource,
   tray: Pick<TrayHandle, 'show'>,
   allows: Allows,
+  isAwake = false,
 ): () => void {
   let health = workstation.health();
   let items: readonly AttentionItem[] = [];
   let timer: NodeJS.Timeout | null = null;
-  const show = () => tray.show(trayView(translator, health, counts.current(), allows, items));
+  const show = () => tray.show(trayView(translator, health, counts.current(), allows, items, isAwake));
   const scheduleUpdate = () => {
     timer ??= setTimeout(() => {
       timer = null;

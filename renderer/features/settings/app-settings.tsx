@@ -1,4 +1,4 @@
-import { type DesktopSettings, NOTICE_KINDS, type StartAtLogin } from '#shared/contract/desktop.ts';
+import { type DesktopSettings, type DesktopStatus, NOTICE_KINDS } from '#shared/contract/desktop.ts';
 import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { SettingsGroup, Toggle } from './settings-controls.tsx';
@@ -23,13 +23,13 @@ export function NotificationSettings({ notices, request }: NotificationSettingsP
   );
 }
 
-/** The start-at-login toggle, as reported by the OS. */
-export function StartAtLoginSetting({
-  start,
+/** Whether this computer starts PrintRaft at login, as the OS reports it, and stays awake. */
+export function StartupSettings({
+  status,
   request,
-}: Readonly<{ start: StartAtLogin; request: DesktopRequestFn }>) {
+}: Readonly<{ status: DesktopStatus; request: DesktopRequestFn }>) {
   const { t } = useTranslator();
-  const { on, fixed, message } = start;
+  const { on, fixed, message } = status.startAtLogin;
   return (
     <SettingsGroup title={t('settings.login.title')}>
       <Toggle
@@ -38,6 +38,12 @@ export function StartAtLoginSetting({
         disabledReason={fixed ? (message ?? '') : null}
         on={on}
         onChange={(enabled) => request({ type: 'startAtLogin', on: enabled })}
+      />
+      <Toggle
+        name={t('settings.login.awake')}
+        description={t('settings.login.awakeDescription')}
+        on={status.settings.keepAwake}
+        onChange={(keepAwake) => request({ type: 'change', change: { keepAwake } })}
       />
     </SettingsGroup>
   );

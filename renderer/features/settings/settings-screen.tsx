@@ -32,7 +32,7 @@ import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { ComputerSettings } from '../shop/computer-settings.tsx';
 import { About, BrowserAbout } from './about.tsx';
-import { NotificationSettings, StartAtLoginSetting } from './app-settings.tsx';
+import { NotificationSettings, StartupSettings } from './app-settings.tsx';
 import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
 import { ShopSettings } from './shop-settings.tsx';
 import { UpdateSettings } from './update-settings.tsx';
@@ -94,7 +94,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
       <>
         <Appearance inApp={inApp} request={request} />
         {managesShop && <ShopSettings />}
-        {managesApp && <StartAtLoginSetting start={desktop.startAtLogin} request={request} />}
+        {managesApp && <StartupSettings status={desktop} request={request} />}
       </>
     ),
     people: managesAccess && <PeopleSettings />,

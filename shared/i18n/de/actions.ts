@@ -108,6 +108,7 @@ export const actions: Translation<typeof english> = {
     wantsToJoin: '{{name}} möchte beitreten.',
     quitLast: 'Beenden (die Werkstatt ist dann schreibgeschützt)',
     switchOn: 'Abhilfe: {{names}} einschalten oder das Netzwerk prüfen.',
+    awake: 'Dieser Computer bleibt für die Werkstatt wach',
     noJobs: 'Keine Aufträge in Arbeit oder wartend',
     jobs: 'Aufträge: {{printing}} in Arbeit, {{waiting}} wartend',
   },

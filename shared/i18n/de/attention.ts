@@ -128,6 +128,7 @@ export const attention: Translation<typeof english> = {
     clock: 'Uhr prüfen',
     update: 'Update nötig',
     network: 'Netzwerkproblem',
+    alwaysOn: 'Bleibt evtl. nicht an',
     other: 'Prüfung nötig',
   },
   slots: {

@@ -135,6 +135,12 @@ export const health: Translation<typeof english> = {
     backupFailed: 'Die automatische Sicherung ist fehlgeschlagen. {{reason}}',
     backupFailedHelp:
       'Den Sicherungsordner prüfen oder einen anderen wählen. PrintRaft versucht es später erneut.',
+    maySleep: 'Dieser Computer ist als „Immer an“ markiert, darf aber in den Ruhezustand gehen.',
+    maySleepHelp: 'Abhilfe: in seinen Einstellungen „Wach bleiben“ einschalten.',
+    noAutostart:
+      'Dieser Computer ist als „Immer an“ markiert, aber PrintRaft startet nach einem Neustart nicht.',
+    noAutostartHelp:
+      'Abhilfe: in seinen Einstellungen „Beim Anmelden starten“ einschalten und die automatische Anmeldung einrichten.',
     folderMissing:
       'Der Datenordner dieses Computers wurde gelöscht oder verschoben: er kann nicht wieder mit seinen Daten starten.',
     folderMissingHelp:

@@ -66,7 +66,10 @@ export const settings: Translation<typeof english> = {
     summaryDescription: 'Viele Drucke und Spulen auf einmal, in einer Mitteilung.',
   },
   login: {
-    title: 'Start',
+    title: 'Start und Ruhezustand',
+    awake: 'Wach bleiben',
+    awakeDescription:
+      'Dieser Computer bleibt wach, solange Drucker ihn brauchen, oder dauerhaft, wenn er als „Immer an“ markiert ist. Der Bildschirm darf ausgehen. Zuklappen, ein Neustart für Updates oder ein leerer Akku beenden ihn trotzdem.',
     name: 'Beim Anmelden starten',
     description: 'Der Computer läuft, sobald sich jemand anmeldet, im Infobereich und ohne Fenster.',
     sources:

@@ -108,6 +108,7 @@ export const actions = {
     wantsToJoin: '{{name}} wants to join.',
     quitLast: 'Quit (the shop will become read-only)',
     switchOn: 'To fix this, turn on {{names}} or check the network.',
+    awake: 'Keeping this computer awake for the shop',
     noJobs: 'No jobs in progress or queued',
     jobs: 'Jobs: {{printing}} in progress, {{waiting}} queued',
   },

@@ -128,6 +128,7 @@ export const attention = {
     clock: 'Check the clock',
     update: 'Update needed',
     network: 'Network problem',
+    alwaysOn: 'May not stay on',
     other: 'Needs review',
   },
   slots: {

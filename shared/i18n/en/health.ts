@@ -129,6 +129,10 @@ export const health = {
     channelFailingHelp: 'An admin can see why in Settings.',
     backupFailed: 'The automatic backup failed. {{reason}}',
     backupFailedHelp: 'Check the backup folder, or choose another one. PrintRaft will try again.',
+    maySleep: 'This computer is marked “Always on”, but it may go to sleep.',
+    maySleepHelp: 'Turn on “Stay awake” in its settings.',
+    noAutostart: 'This computer is marked “Always on”, but PrintRaft will not start after a restart.',
+    noAutostartHelp: 'Turn on “Start at login” in its settings, and have it sign in automatically.',
     folderMissing:
       'This computer’s data folder was moved or deleted. Its data will be missing after a restart.',
     folderMissingHelp: 'Restore the folder, or save a backup before you quit PrintRaft.',

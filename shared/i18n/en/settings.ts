@@ -64,7 +64,10 @@ export const settings = {
     summaryDescription: 'Combine several print and spool updates into one notification.',
   },
   login: {
-    title: 'Startup',
+    title: 'Startup and sleep',
+    awake: 'Stay awake',
+    awakeDescription:
+      'Keep this computer awake while printers depend on it, or at all times if it is marked “Always on”. Its screen can still turn off. Closing the lid, a restart for updates or an empty battery still stops it.',
     name: 'Start at login',
     description: 'Start PrintRaft in the system tray when you log in.',
     sources: 'Only available when PrintRaft is installed. This copy is running from source.',
