@@ -35,9 +35,7 @@ it('adds the spools of a changer in one step, and the spool that a job lacks fro
   await submit(trays, 'Save');
   await expectText(page.getByRole('main'), '4 spools');
 
-  await seedAsOwner(url, [
-    job('J', { materials: [{ material: 'PETG', colour: 'Green', weightMg: 20_000 }] }),
-  ]);
+  await seedAsOwner(url, [job('J', { material: 'PETG', colour: 'Green' })]);
   await goTo(page, 'Jobs');
   await expectText(jobOf(page, 'J'), 'short of PETG');
   const spool = await openByButton(jobOf(page, 'J'), 'Add spool', 'Add spool');
@@ -50,7 +48,7 @@ it('adds the spools of a changer in one step, and the spool that a job lacks fro
 it('returns to the Start dialog once a blocker is fixed', async () => {
   await seedAsOwner(fixture().shop.url(1), [
     printer('N', { nozzlesUm: [400] }),
-    job('K', { printer: 'N', nozzleUm: 600, materials: [{ material: 'PLA', weightMg: 20_000 }] }),
+    job('K', { printer: 'N', nozzleUm: 600 }),
   ]);
   const page = await fixture().ui.open(1);
   await page.evaluate(() => (location.hash = '#/jobs/K'));
