@@ -112,7 +112,7 @@ function Item({ action, choose }: Readonly<{ action: MenuAction; choose: Choose 
       onSelect={() => choose(run)}
     >
       {icon}
-      <span className="truncate">{label}</span>
+      <span className="wrap">{label}</span>
       {hint !== undefined && <span className="menu-hint">{hint}</span>}
     </DropdownMenu.Item>
   );

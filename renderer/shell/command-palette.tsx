@@ -125,7 +125,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
       <Command.Group heading={heading}>
         {section.actions.map((action) => (
           <Command.Item key={action.id} value={`action:${action.id}`} onSelect={() => onAction(action.id)}>
-            <span className="truncate">{t(`actions.names.${action.id}`)}</span>
+            <span className="wrap">{t(`actions.names.${action.id}`)}</span>
             <KeyCaps action={action} />
           </Command.Item>
         ))}
@@ -147,9 +147,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
           ) : (
             <>
               {found.kind !== 'part' && <span className="id">{found.name}</span>}
-              <span className={found.kind === 'part' ? 'truncate' : 'truncate muted'}>
-                {found.description}
-              </span>
+              <span className={found.kind === 'part' ? 'wrap' : 'wrap muted'}>{found.description}</span>
             </>
           )}
         </Command.Item>
@@ -169,7 +167,7 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   return (
     <div className="palette-job">
       <FileName file={job.name} />
-      <p className="muted truncate">{joinFacts(...facts)}</p>
+      <p className="muted wrap">{joinFacts(...facts)}</p>
     </div>
   );
 }

@@ -174,8 +174,8 @@ function Option({ option, count = 1 }: Readonly<{ option: PickerOption; count?: 
     <>
       {icon}
       <span className="picker-text" title={title}>
-        <span className="truncate">{title}</span>
-        {detail && <span className="truncate picker-detail">{detail}</span>}
+        <span className="wrap">{title}</span>
+        {detail && <span className="wrap picker-detail">{detail}</span>}
       </span>
       {amount && (
         <span className="picker-amount">

@@ -90,8 +90,8 @@ const FilamentHeader = memo(function FilamentHeader({
     <header className="card-head">
       <Swatch hex={hex} colour={colour} more={moreHexes} large />
       <div className="card-title">
-        <h2 className="truncate">{colour}</h2>
-        <p className="muted truncate">
+        <h2 className="wrap">{colour}</h2>
+        <p className="muted wrap">
           {maker !== '' && `${maker} `}
           <span className="material">{material}</span>{' '}
           {diameterUm !== USUAL_DIAMETER_UM && `${millimetres(diameterUm)} `}

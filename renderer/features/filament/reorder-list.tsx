@@ -32,7 +32,7 @@ export function ReorderList() {
           <li key={`${material} ${colour ?? ''}`}>
             <span className="product">
               <Swatch colour={colour} />
-              <span className="truncate">{formatMaterial(translator, { material, colour })}</span>
+              <span className="wrap">{formatMaterial(translator, { material, colour })}</span>
             </span>
             <span className="reorder-left">{t('materials.shortForJobs', { missing: roughly(shortMg) })}</span>
           </li>
@@ -41,9 +41,9 @@ export function ReorderList() {
           <li key={filament.id}>
             <span className="product">
               <Swatch hex={filament.hex} colour={filament.colour} more={filament.moreHexes} />
-              <span className="truncate">{productName(filament)}</span>
+              <span className="wrap">{productName(filament)}</span>
             </span>
-            {filament.article !== '' && <span className="muted truncate">{filament.article}</span>}
+            {filament.article !== '' && <span className="muted wrap">{filament.article}</span>}
             <div className="reorder-left">
               {shortMg > 0 && <div>{t('materials.shortForJobs', { missing: roughly(shortMg) })}</div>}
               {missingMg > shortMg &&

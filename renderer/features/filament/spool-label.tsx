@@ -12,7 +12,7 @@ export function SpoolLabel({ id }: Readonly<{ id: string }>) {
   return (
     <span className="product">
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
-      <span className="truncate">{name}</span>
+      <span className="wrap">{name}</span>
     </span>
   );
 }

@@ -45,7 +45,7 @@ export const SpoolRow = memo(function SpoolRow({
           )}
           {lot !== '' && <span className="muted">{t('filament.spool.lot', { lot })}</span>}
           {note !== '' && (
-            <span className="muted truncate" title={note}>
+            <span className="muted wrap" title={note}>
               {note}
             </span>
           )}
@@ -87,9 +87,7 @@ export function SpoolGroupRow({
         <button type="button" aria-expanded={isOpen} onClick={onToggle}>
           <Chevron aria-hidden size={15} />
           <strong>{t(`filament.group.${kind}`, { number: number(spools.length) })}</strong>{' '}
-          <span className="muted truncate">
-            {joinFacts(...facts.map((fact) => fact && ifShort(fact, 60)))}
-          </span>
+          <span className="muted wrap">{joinFacts(...facts.map((fact) => fact && ifShort(fact, 60)))}</span>
         </button>
       </td>
     </tr>

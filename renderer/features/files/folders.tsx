@@ -26,8 +26,7 @@ export function FolderList({ rows, files, open }: FolderListProps) {
       onClick={() => setFilter('files', { folder })}
     >
       {label === folder && <Folder size={15} />}
-      <span className="truncate">{label}</span>{' '}
-      <span className="segment-count">{number(countIn(folder))}</span>
+      <span className="wrap">{label}</span> <span className="segment-count">{number(countIn(folder))}</span>
     </button>
   );
   return (

@@ -59,7 +59,7 @@ export function Models({ plates }: Pick<PartRow, 'plates'>) {
   });
   const text = distinct(names).join(', ') || t('files.noPrinter');
   return (
-    <span className="truncate" title={text}>
+    <span className="wrap" title={text}>
       {text}
     </span>
   );
@@ -81,7 +81,7 @@ export function Filament({ row: { plates } }: RowProps) {
   return (
     <span className="product" title={text}>
       <Swatch hex={colour} more={moreColours} />
-      <span className="truncate">{text}</span>
+      <span className="wrap">{text}</span>
     </span>
   );
 }
@@ -126,7 +126,7 @@ export function Tags({ tags }: Readonly<{ tags: readonly string[] }>) {
   return (
     <ul className="file-tags">
       {tags.map((tag) => (
-        <li key={tag} className="tag truncate">
+        <li key={tag} className="tag wrap">
           {tag}
         </li>
       ))}

@@ -99,7 +99,7 @@ function Name({ row, showsFolder }: RowProps & Readonly<{ showsFolder: boolean }
       </a>
       <MissingCopy row={row} />
       {showsFolder && folder !== '' && (
-        <span className="muted truncate file-folder" title={folder}>
+        <span className="muted wrap file-folder" title={folder}>
           <Folder aria-hidden size={13} /> {folder}
         </span>
       )}

@@ -54,7 +54,7 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <FilamentLine key={filament.tool} file={file} filament={filament} />
         ))}
         <details>
-          <summary className="muted truncate">{name}</summary>
+          <summary className="muted wrap">{name}</summary>
           <FileDetails file={file} />
         </details>
         {plate.replacedBy === null && <PlateBlockers plate={plate} name={row.name} />}

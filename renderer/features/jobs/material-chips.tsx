@@ -45,7 +45,7 @@ function Chip(material: ShownMaterial) {
       {filament ? (
         <>
           <Swatch hex={filament.hex} more={filament.moreHexes} colour={filament.colour} />
-          <span className="truncate">{formatMaterial(translator, filament)}</span>
+          <span className="wrap">{formatMaterial(translator, filament)}</span>
         </>
       ) : (
         <Wanted {...material} />
@@ -59,12 +59,12 @@ function Wanted({ material = null, colour = null, colourRequired }: ShownMateria
   const translator = useTranslator();
   if (colour !== null && colourRequired === false)
     return (
-      <span className="truncate">{translator.t('materials.inAnyColour', { material: material ?? '' })}</span>
+      <span className="wrap">{translator.t('materials.inAnyColour', { material: material ?? '' })}</span>
     );
   return (
     <>
       {colour && <Swatch colour={colour} />}
-      <span className="truncate">{formatMaterial(translator, { material, colour })}</span>
+      <span className="wrap">{formatMaterial(translator, { material, colour })}</span>
     </>
   );
 }

@@ -143,7 +143,7 @@ function Delayed({ delay }: Readonly<{ delay: Delay }>) {
   const name = delay.kind === 'order' ? customer : jobName(delay.id);
   return (
     <p className="delayed">
-      <span className="truncate" title={delay.kind === 'order' ? `${name} (${delay.id})` : name}>
+      <span className="wrap" title={delay.kind === 'order' ? `${name} (${delay.id})` : name}>
         {name}
       </span>{' '}
       <Verdict outlook={delay} />

@@ -30,7 +30,7 @@ export function PrinterLink({ printer }: Readonly<{ printer: string }>) {
   };
   return (
     <a
-      className="printer-link truncate"
+      className="printer-link wrap"
       href={routeHref('printers', printer)}
       aria-current={isOpen || undefined}
       onClick={open}

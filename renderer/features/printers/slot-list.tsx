@@ -94,7 +94,7 @@ function SlotWithoutSpool({ printer: record, slot }: SlotProps) {
     return (
       <>
         <Swatch hex={content?.hex} colour={content?.colour} />
-        <span className="truncate slot-label">
+        <span className="wrap slot-label">
           {content ? formatMaterial(translator, content) : t('materials.unknown')}
         </span>
         {isStated && (
@@ -167,7 +167,7 @@ function LoadedSpool({
   return (
     <>
       <Swatch hex={filament?.hex} colour={filament?.colour} more={filament?.moreHexes} />
-      <span className="truncate slot-label" title={filament?.maker}>
+      <span className="wrap slot-label" title={filament?.maker}>
         {filament?.material ?? id} <span className="muted">{filament?.colour}</span>
       </span>
       <a

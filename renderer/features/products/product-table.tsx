@@ -55,7 +55,7 @@ function productColumns(
       ...header('sku'),
       width: '10rem',
       cell: ({ product: { sku, aliases } }) => (
-        <p className="truncate" title={joinFacts(sku, ...aliases)}>
+        <p className="wrap" title={joinFacts(sku, ...aliases)}>
           {sku}
         </p>
       ),
@@ -99,7 +99,7 @@ function Name({ product, colours }: ProductRow) {
     <>
       <div className="product-line">
         <PartThumbnail part={parts[0]?.part} />
-        <span className="truncate" title={name}>
+        <span className="wrap" title={name}>
           {name}
         </span>
         {partCount > 1 && <span className="muted nowrap">{t('products.parts', { count: partCount })}</span>}

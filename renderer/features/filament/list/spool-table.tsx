@@ -116,7 +116,7 @@ function spoolColumns(translator: Translator): Column<SpoolEntry, SpoolColumn>[]
       cell: ({ spool: { id, note } }) => (
         <>
           {note !== '' && (
-            <p className="muted truncate" title={note}>
+            <p className="muted wrap" title={note}>
               {note}
             </p>
           )}
@@ -137,7 +137,7 @@ function Product({ spool, filament }: SpoolEntry) {
       <Swatch hex={hex} colour={colour} more={moreHexes} />
       <span className="product-text">
         <a href={routeHref('filament', spool.id)}>{colour}</a>
-        <span className="muted truncate">
+        <span className="muted wrap">
           <span className="material">{material}</span> {maker}
         </span>
       </span>

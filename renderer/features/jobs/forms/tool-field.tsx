@@ -99,7 +99,7 @@ export function MappedFilament({ mapped: { spool, slot, byHand }, slots }: Mappe
   return (
     <span className="product">
       <Swatch hex={state.content?.hex} colour={state.content?.colour} />
-      <span className="truncate">{formatContent(translator, state)}</span>
+      <span className="wrap">{formatContent(translator, state)}</span>
     </span>
   );
 }

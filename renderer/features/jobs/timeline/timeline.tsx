@@ -102,7 +102,7 @@ const Row = memo(function Row({ printer, entries = [], scale, ...position }: Row
   const { view } = scale;
   return (
     <li {...position} className="timeline-row">
-      <a className="timeline-printer truncate" href={routeHref('printers', printer)}>
+      <a className="timeline-printer wrap" href={routeHref('printers', printer)}>
         {printerName(printer)}
       </a>
       <div className="timeline-track">

@@ -115,7 +115,7 @@ function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProd
       <div className="order-line-name">
         <PartThumbnail part={parts[0]?.part} />
         <div>
-          <p className="truncate" title={name}>
+          <p className="wrap" title={name}>
             {name}
           </p>
           <p className="hint">

@@ -90,7 +90,7 @@ function Picker({ printer, sender, print, onClose }: Props & Readonly<{ print: P
                   disabled={skipped.includes(id)}
                   onChange={() => toggle(id)}
                 />
-                <strong>{index + 1}</strong> <span className="truncate">{name}</span>
+                <strong>{index + 1}</strong> <span className="wrap">{name}</span>
                 {skipped.includes(id) && <span className="muted">{t('controls.skip.skipped')}</span>}
               </label>
             </li>

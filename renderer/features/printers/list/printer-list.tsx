@@ -114,7 +114,7 @@ type CellProps = Readonly<{ id: string }>;
 
 function Group({ id }: CellProps) {
   const group = useReplica(({ tables }) => tables.printers.get(id)?.group);
-  return <p className="muted truncate">{group}</p>;
+  return <p className="muted wrap">{group}</p>;
 }
 
 function State({ id }: CellProps) {

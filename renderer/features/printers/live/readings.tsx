@@ -70,10 +70,10 @@ export function Trays({ printer }: Props) {
             title={details || undefined}
           >
             <span className="muted">
-              {material !== null && <Swatch hex={colourHex} />} <span className="truncate">{label}</span>
+              {material !== null && <Swatch hex={colourHex} />} <span className="wrap">{label}</span>
               {feeding && <ArrowDownToDot size={12} />}
             </span>
-            <span className="truncate">{formatTrayContent(translator, tray)}</span>
+            <span className="wrap">{formatTrayContent(translator, tray)}</span>
             {details !== '' && <span className="sr-only">{details}</span>}
           </li>
         );
@@ -92,7 +92,7 @@ function Owner({ printer }: Props) {
   if (workstation === undefined || !status || (status.stale && status.updatedAt !== null)) return null;
   if (status.state === 'offline' && status.plug?.on === false) return null;
   return (
-    <span className="truncate">
+    <span className="wrap">
       {t(status.state === 'offline' ? 'live.connecting' : 'live.owner', { workstation })}
     </span>
   );

@@ -139,7 +139,7 @@ function Waiting({ id, printer }: Readonly<{ id: string; printer: string }>) {
       </a>
       {job.held && <Pause role="img" aria-label={t('printers.page.onHold')} size={13} />}
       {job.printer === printer && <Pin role="img" aria-label={t('printers.page.named')} size={13} />}
-      <span className="muted truncate">{job.customer}</span>
+      <span className="muted wrap">{job.customer}</span>
     </li>
   );
 }
