@@ -82,7 +82,6 @@ export const forms: Translation<typeof english> = {
   full: 'Voll',
   asFilament: 'Wie beim Filament',
   numbered: 'Automatisch',
-  emptyNumbered: 'Leer lassen, um sie automatisch zu vergeben.',
   mayBeEmpty: 'Optional.',
   fields: {
     id: 'Kennung',

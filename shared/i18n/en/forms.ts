@@ -84,7 +84,6 @@ export const forms = {
   full: 'Full',
   asFilament: 'Same as filament',
   numbered: 'Automatic',
-  emptyNumbered: 'Leave blank to assign one automatically.',
   mayBeEmpty: 'Optional.',
   fields: {
     id: 'ID',
