@@ -53,6 +53,12 @@ export function plannedStart({ jobs }: Shop, printer: Printer, preview: Preview 
   return { name: job.name, command: { type: 'job.start', id: job.id, printer: printer.id, decision } };
 }
 
+export type Loaded = Readonly<{ slot: number; spool: string | undefined }>;
+
+/** Whether this spool is all that a planned change loads. With any other, the start of its job would be refused. */
+export const isWholeChange = (planned: readonly Loaded[], { slot, spool }: Loaded): boolean =>
+  planned.every((one) => one.slot === slot && one.spool === spool);
+
 /** What an automatic printer starts at once after a person's step. Undefined until the plan has caught up with it. */
 export function usePlannedStart(printer: string, step: 'clear' | 'release'): Start | null | undefined {
   const plan = usePlan(({ previews, printers, delay }) =>

@@ -13,7 +13,6 @@ import type { Printer, Shop } from '#shared/domain/model.ts';
 import { recordedSlots, slotLabel } from '#shared/domain/machines/slot-states.ts';
 import { Mg } from '#shared/domain/quantities.ts';
 import { Id } from '#shared/domain/text.ts';
-import { joinFacts } from '#shared/i18n/bidi.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { CheckboxField, ChoiceField, TextField } from '../../components/forms/fields.tsx';
 import { grams } from '../../components/forms/parse-input.ts';
@@ -32,7 +31,7 @@ import { formatReported } from '../printers/slot-selectors.ts';
 import { SpoolPicker } from './record-pickers.tsx';
 import { changeValues, mismatchOf, replacementsFor } from './spool-change.ts';
 import { rankedIds } from './spool-ranking.ts';
-import { allOf, type Start } from './direct-start.ts';
+import { allOf, isWholeChange, type Loaded, type Start } from './direct-start.ts';
 import { ADD, answerCommand, NO_RECORD, type SlotChoice, slotChoices, UNLOAD } from './slot-choices.ts';
 import { AlreadyDone } from './already-done.tsx';
 
@@ -69,31 +68,22 @@ function useWaitsForSpool(printer: string): boolean {
   return isReady === true;
 }
 
-/** Whether the planner's suggestion for the printer's spools starts a print at once. */
-function useSpoolStartsPrint(printer: string): boolean {
-  const isPlanned = useAgenda(({ spoolChanges }) => spoolChanges.some((one) => one.printer === printer));
-  const isDelayed = usePlan(({ delay }) => delay !== null);
-  return useWaitsForSpool(printer) && isPlanned === true && !isDelayed;
-}
-
 /**
- * The job that the suggested spools are for, if it starts with them. A printer that reports its filament has yet to
- * confirm the change, so its start is left to dispatch.
+ * Returns the start of the job that a spool was suggested for. A printer that reports its filament has yet to confirm
+ * the change, so its start is left to dispatch.
  */
-function useSpoolStart(printer: string): Start | null {
-  const id = useAgenda(({ spoolChanges }) => spoolChanges.find((one) => one.printer === printer)?.job);
-  const start = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }): Start | null => {
-    const job = jobs.get(id ?? '');
-    if (
-      !job ||
-      status?.state !== 'idle' ||
-      connection?.machine.trays.length ||
-      emptyToolsOf(status).length > 0
-    )
-      return null;
-    return { name: job.name, command: { type: 'job.start', id: job.id, printer } };
+function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
+  const change = useAgenda(({ spoolChanges }) => spoolChanges.find((one) => one.printer === printer));
+  const isDelayed = usePlan(({ delay }) => delay !== null);
+  const waits = useWaitsForSpool(printer);
+  const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
+    const reports = Boolean(connection?.machine.trays.length) || (status && emptyToolsOf(status).length > 0);
+    return status?.state === 'idle' && !reports ? jobs.get(change?.job ?? '')?.name : undefined;
   });
-  return (useSpoolStartsPrint(printer) && start) || null;
+  return (loaded) =>
+    change && name && waits && !isDelayed && isWholeChange(change.loads, loaded)
+      ? { name, command: { type: 'job.start', id: change.job, printer } }
+      : null;
 }
 
 type ChangeProps = Readonly<{
@@ -158,7 +148,9 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
     return actions.includes('resume') && file === target.file;
   });
   const isCounted = live.print?.attempt !== null || live.print.run !== null;
-  const start = useSpoolStart(id);
+  const startWith = useSpoolStart(id);
+  const startOf = (values: Partial<Values>) =>
+    startWith({ slot: feedOf(values).slot ?? 1, spool: values.spool });
   const schema = z.object({
     feed: z.string(),
     spool: Id.or(z.literal(NO_RECORD)),
@@ -170,9 +162,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
     <CommandForm
       title={t('tasks.spool.title', { printer: id })}
       description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
-      submit={
-        <ChangeLabel printer={id} canResume={canResume === true} suggested={suggested} feedOf={feedOf} />
-      }
+      submit={<ChangeLabel canResume={canResume === true} startOf={startOf} feedOf={feedOf} />}
       schema={schema}
       defaults={{ feed: String(first), resume: 'yes', anyway: '', ...valuesFor(first) }}
       isBlocked={(values) =>
@@ -208,7 +198,7 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
             retire: retire === 'yes' && from !== null,
             print: live.print?.id ?? live.printer.connection?.external?.print,
           },
-          spool === suggested && start?.command,
+          startOf({ feed, spool })?.command,
         );
       }}
       // The change stands whatever the printer answers, and the task that remains is only to resume.
@@ -225,20 +215,17 @@ function ChangeForm({ printer: current, slot, spool: suggested }: ChangeProps) {
 type FeedOf = (values: Partial<Values>) => Feed;
 
 type LabelProps = Readonly<{
-  printer: string;
   canResume: boolean;
-  suggested: string | undefined;
+  startOf: (values: Partial<Values>) => Start | null;
   feedOf: FeedOf;
 }>;
 
-function ChangeLabel({ printer, canResume, suggested, feedOf }: LabelProps) {
+function ChangeLabel({ canResume, startOf, feedOf }: LabelProps) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
-  const start = useSpoolStart(printer);
-  const starts = useSpoolStartsPrint(printer) && values.spool === suggested;
+  const start = startOf(values);
   if (canResume && values.resume === 'yes') return t('tasks.spool.loadedResume');
-  if (starts && start) return t('tasks.spool.loadedStartJob', { name: start.name });
-  if (starts) return t('tasks.spool.loadedStart', { count: 1 });
+  if (start) return t('tasks.spool.loadedStart', { name: start.name });
   return t(feedOf(values).from === null ? 'tasks.spool.load' : 'tasks.spool.change');
 }
 
@@ -346,9 +333,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
     <CommandForm
       title={t('tasks.spool.titleSeveral', { printer: id })}
       description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
-      submit={t(useSpoolStartsPrint(id) ? 'tasks.spool.loadedStart' : 'tasks.spool.loaded', {
-        count: loads.length,
-      })}
+      submit={t('tasks.spool.loaded', { count: loads.length })}
       schema={z.object(Object.fromEntries(loads.map(({ slot }) => [field(slot), Id])))}
       defaults={Object.fromEntries(loads.map(({ slot, spool }) => [field(slot), spool]))}
       command={(values) => {
@@ -366,7 +351,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
           key={slot}
           name={field(slot)}
           label={t('materials.slot', { slot: slotLabel(printer, slot) })}
-          hint={joinFacts(tables.spools.get(spool)?.location, spool)}
+          hint={tables.spools.get(spool)?.location}
           values={() => choicesFor(spool)}
         />
       ))}
@@ -392,7 +377,8 @@ export function ChooseSpools({ printer, slot }: Readonly<{ printer: Printer; slo
   return (
     <CommandForm
       title={t('tasks.choose.title', { printer: id, count: rows.length })}
-      submit={t(useSpoolStartsPrint(id) ? 'tasks.choose.saveStart' : 'forms.save')}
+      description={useWaitsForSpool(id) ? t('tasks.spool.mayStart') : undefined}
+      submit={t('forms.save')}
       schema={z.record(z.string(), z.string())}
       defaults={Object.fromEntries(
         rows.flatMap(({ slot, preselected }) =>

@@ -81,9 +81,7 @@ export const tasks: Translation<typeof english> = {
     change: 'Spule wechseln',
     loaded_one: 'Spule ist eingelegt',
     loaded_other: 'Spulen sind eingelegt',
-    loadedStart_one: 'Eingelegt, nächsten starten',
-    loadedStart_other: 'Eingelegt, nächsten starten',
-    loadedStartJob: 'Eingelegt, {{name}} starten',
+    loadedStart: 'Eingelegt, {{name}} starten',
     loadedResume: 'Eingelegt, fortsetzen',
   },
   choose: {
@@ -91,7 +89,6 @@ export const tasks: Translation<typeof english> = {
     title_other: 'Spulen in {{printer}} wählen',
     later: 'Später entscheiden',
     empty: 'Keine Spule',
-    saveStart: 'Speichern, nächsten starten',
   },
   failure: {
     title: 'Fehldruck auf {{printer}}',

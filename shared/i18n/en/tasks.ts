@@ -79,9 +79,7 @@ export const tasks = {
     change: 'Change spool',
     loaded_one: 'Spool is loaded',
     loaded_other: 'Spools are loaded',
-    loadedStart_one: 'Spool is loaded, start next',
-    loadedStart_other: 'Spools are loaded, start next',
-    loadedStartJob: 'Spool is loaded, start {{name}}',
+    loadedStart: 'Spool is loaded, start {{name}}',
     loadedResume: 'Spool is loaded, resume',
   },
   choose: {
@@ -89,7 +87,6 @@ export const tasks = {
     title_other: 'Choose the spools in {{printer}}',
     later: 'Decide later',
     empty: 'No spool',
-    saveStart: 'Save, start next',
   },
   failure: {
     title: 'Failed print on {{printer}}',
