@@ -53,6 +53,7 @@ describe('learnModel', () => {
     ['a generic profile', [printer()], 'Generic Klipper Printer'],
     ['a file of another printer', [printer(), printer(P1S)], 'Bambu Lab P1S'],
     ['a file of another brand', [printer({ maker: 'Voron' })], 'MK4S'],
+    ['a Bambu Lab file, which no other firmware runs', [printer()], 'Bambu Lab P1S'],
     ['a file for one of two', [printer(), printer()], 'MK4S'],
     ['a file that would start by itself', [printer({ autoDispatch: true })], 'MK4S'],
     ['a second model', [printer({ model: '2.4' })], 'MK4S'],

@@ -84,14 +84,21 @@ export function describePrinter(
  * Gives the only printer of unknown model the one that a file is sliced for, unless another printer takes that file.
  * A printer that starts jobs by itself is left alone, because nobody would check its first one.
  */
-export function learnModel(printers: readonly Printer[], slicedFor: string): SingleInput | null {
+export function learnModel(printers: readonly Printer[], slicedFor: string) {
   const active = printers.filter(({ retired }) => !retired);
   const [printer, another] = active.filter(({ model }) => isGenericModel(model));
   if (!printer || another || printer.autoDispatch) return null;
   if (active.some((one) => matchModel(slicedFor, one) !== 'other')) return null;
   const { maker, model } = splitModel(modelName(slicedFor, []));
-  if (maker !== '' && printer.maker in COMMON_MODELS && maker !== printer.maker) return null;
+  // A Bambu Lab printer is always known by its brand, and its G-code suits no other.
+  const needsSameMaker = maker === 'Bambu Lab' || (maker !== '' && printer.maker in COMMON_MODELS);
+  if (needsSameMaker && maker !== printer.maker) return null;
   const learnt = { maker: maker || printer.maker, model };
   const fits = matchModel(slicedFor, { ...learnt, slicerModels: [] }) === 'same';
-  return { type: 'printer.edit', id: printer.id, ...learnt, ...(!fits && { slicerModels: [slicedFor] }) };
+  return {
+    type: 'printer.edit',
+    id: printer.id,
+    ...learnt,
+    ...(!fits && { slicerModels: [slicedFor] }),
+  } satisfies SingleInput;
 }

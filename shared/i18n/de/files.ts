@@ -158,6 +158,7 @@ export const files: Translation<typeof english> = {
     queued_other: '{{count}} Aufträge eingereiht, einer je Platte',
     notQueued: 'Datei hinzugefügt, aber kein Auftrag bestätigt.',
     incomplete: 'Noch nicht eingereiht: Material oder Gewicht fehlt.',
+    learnt: 'Das Modell von {{printer}} ist jetzt {{model}}, wie in dieser Datei.',
     addDetails: 'Angaben ergänzen',
     cancel: 'Übertragung von {{name}} abbrechen',
     cancelAll: 'Alle abbrechen',

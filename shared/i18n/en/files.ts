@@ -149,6 +149,7 @@ export const files = {
     queued_other: '{{count}} jobs queued, one per plate',
     notQueued: 'Added to the library, but no job was confirmed.',
     incomplete: 'Not queued yet: the material or weight is missing.',
+    learnt: 'The model of {{printer}} is now {{model}}, as in this file.',
     addDetails: 'Add details',
     cancel: 'Cancel the upload of {{name}}',
     cancelAll: 'Cancel all',

@@ -1,6 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { newRecord } from '#shared/domain/fields.ts';
+import { printerFields } from '#shared/domain/printers/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
@@ -18,7 +20,7 @@ function setup(accepts = true) {
     return { ok: true, id: change.id };
   });
   const run = vi.fn((_command: CommandInput) => Promise.resolve(accepts));
-  return { ...createUploader({ upload, replica, run }), upload, run };
+  return { ...createUploader({ upload, replica, run, mayEditPrinters: () => true }), upload, run, replica };
 }
 const files = (...names: string[]) => names.map((name) => new File(['G28'], name));
 const states = (uploads: readonly Upload[]) => uploads.map(({ status }) => status.state);
@@ -61,4 +63,14 @@ it('puts new files into a folder, and leaves known ones where they are', async (
   await add(files('a'), 'library');
   await add(files('a', 'b'), 'library', 'Acme');
   expect(run.mock.calls).toEqual([[{ type: 'file.edit', id: fileId('b'), folder: 'Acme' }]]);
+});
+
+it('says which printer has taken its model from a file', async () => {
+  const { add, replica } = setup();
+  const entity = newRecord(printerFields, { id: 'P', maker: 'Klipper', model: 'Unknown', createdAt: 0 });
+  replica.setState(({ tables }) => ({
+    tables: withChanges(tables, [{ table: 'printers', id: 'P', entity }]),
+  }));
+  const uploads = await add(files('a', 'b'), 'queue');
+  expect(uploads.map(({ learnt }) => learnt)).toEqual([{ printer: 'P', model: 'MK4S' }, undefined]);
 });

@@ -7,7 +7,7 @@ import type { LibraryFile } from '#shared/domain/model.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
-import { distinct } from '#shared/lib/arrays.ts';
+import { distinctBy } from '#shared/lib/arrays.ts';
 import { learnModel } from '../../printers/new-printer.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 
@@ -39,7 +39,14 @@ export type UploadStatus = Readonly<
   | { state: 'added' | 'known' | 'uploaded' | 'queued' | 'notQueued' | 'incomplete'; record: LibraryFile }
 >;
 
-export type Upload = Readonly<{ key: number; file: File; target: UploadTarget; status: UploadStatus }>;
+export type Upload = Readonly<{
+  key: number;
+  file: File;
+  target: UploadTarget;
+  status: UploadStatus;
+  /** The model that a printer has taken from this file. */
+  learnt?: Readonly<{ printer: string; model: string }>;
+}>;
 
 export type Uploader = Readonly<{
   store: StoreApi<Readonly<{ uploads: readonly Upload[] }>>;
@@ -68,10 +75,11 @@ export function createUploader({ upload, replica, run, mayEditPrinters }: Upload
   let previous: Promise<unknown> = Promise.resolve();
 
   const find = (key: number) => store.getState().uploads.find((entry) => entry.key === key);
-  const setStatus = (key: number, status: UploadStatus) =>
+  const update = (key: number, change: Partial<Upload>) =>
     store.setState(({ uploads }) => ({
-      uploads: uploads.map((entry) => (entry.key === key ? { ...entry, status } : entry)),
+      uploads: uploads.map((entry) => (entry.key === key ? { ...entry, ...change } : entry)),
     }));
+  const setStatus = (key: number, status: UploadStatus) => update(key, { status });
 
   const send = async ({ key, file, target }: Upload): Promise<void> => {
     const fail = (error: TransferError) => setStatus(key, { state: 'failed', error });
@@ -106,9 +114,14 @@ export function createUploader({ upload, replica, run, mayEditPrinters }: Upload
   /** Files for several models leave it open which one a new printer is. */
   const completePrinter = async (uploads: readonly Upload[]) => {
     const printers = [...replica.getState().tables.printers.values()];
-    const models = uploads.flatMap(({ status }) => ('record' in status && status.record.printerModel) || []);
-    const [edit, another] = distinct(models).flatMap((model) => learnModel(printers, model) ?? []);
-    if (edit && !another && mayEditPrinters?.()) await run(edit);
+    const modelOf = ({ status }: Upload) => ('record' in status && status.record.printerModel) || '';
+    const [lesson, another] = distinctBy(uploads, modelOf).flatMap((one) => {
+      const edit = modelOf(one) && learnModel(printers, modelOf(one));
+      return edit ? { key: one.key, edit } : [];
+    });
+    if (!lesson || another || !mayEditPrinters?.()) return;
+    const { key, edit } = lesson;
+    if (await run(edit)) update(key, { learnt: { printer: edit.id, model: edit.model } });
   };
 
   /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
