@@ -68,6 +68,7 @@ function Toast({ done: { subject, undo, member } }: Readonly<{ done: CompletedAc
     <div
       ref={element}
       className="toast"
+      data-action={'action' in subject ? subject.action : undefined}
       data-quiet={'changes' in subject && screenShows(madeOn, subject.action)}
     >
       <p>

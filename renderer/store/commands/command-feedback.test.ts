@@ -338,3 +338,15 @@ describe('undoKey', () => {
     expect(undoKey('8', '7')).not.toBe(key);
   });
 });
+
+it('counts the spools that were added from the trays of one printer', async () => {
+  const slots = [1, 2, 3, 4];
+  const { commandClient, reported } = setup(
+    [],
+    slots.map((slot) => anActivity(slot, 'printer.addSpool')),
+  );
+  const commands = slots.map((slot): SingleInput => ({ type: 'printer.addSpool', id: 'A', slot }));
+  await commandClient.send({ type: 'batch', commands }, 'key');
+  await commandClient.settled();
+  expect(reported).toMatchObject([{ subject: { action: 'spool.create', count: 4 } }]);
+});

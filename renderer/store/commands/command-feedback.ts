@@ -112,8 +112,12 @@ async function describeBatch(
   // An answer to a failure cannot be undone, so neither can the steps that rest on it.
   const isFinal = commands.some(({ type }) => ['print.fail', 'print.cancel', 'job.fail'].includes(type));
   const undo = isFinal ? [] : Array.from({ length: end - begin }, (_, n) => String(end - n));
-  // Each command without an id creates a distinct record.
-  const records = new Set(commands.map((command) => ('id' in command && command.id) || command));
+  // Each command without an id creates a distinct record, and so does a tray's, whose id is its printer's.
+  const records = new Set(
+    commands.map(
+      (command) => (command.type !== 'printer.addSpool' && 'id' in command && command.id) || command,
+    ),
+  );
   // Bad parts or a failure are what there is to say about a plate, whatever follows them.
   const isBadPlate = commands[0]?.type === 'job.reject' || commands[0]?.type === 'job.fail';
   const endsWithStart = commands.at(-1)?.type === 'job.start';
@@ -132,6 +136,7 @@ function summarise(commands: readonly SingleInput[], effective: number): BatchSu
   const relevant = creates.length === effective ? creates : commands;
   const [action = null, ...others] = new Set(relevant.map(({ type }) => type));
   if (others.length > 0) return { action: null, count: effective };
+  if (action === 'printer.addSpool') return { action: 'spool.create', count: commands.length };
   if (action !== 'spool.create') return { action, count: effective };
   return {
     action,
