@@ -118,6 +118,7 @@ describe('concurrent changes', () => {
   it('an edit is refused, not dropped, if the job has ended', async () => {
     const dialog = await editJob('J-edit');
     await fill(dialog, { Copies: '5' });
+    await dialog.locator('summary').click();
     await runElsewhere(
       { type: 'job.finish', id: 'J-edit' },
       { type: 'job.edit', id: 'J-edit', note: 'theirs' },

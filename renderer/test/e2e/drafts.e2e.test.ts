@@ -133,6 +133,7 @@ const INPUTS: Fields = {
   partsPerPlate: '1',
   badParts: '2',
   reason: 'Warped',
+  printerModel: 'XL',
   slicerModels: 'K1, K1C',
   preset: 'belts',
   everyHours: '120',
@@ -576,10 +577,10 @@ async function fillAll(dialog: Locator, refused: Fields): Promise<void> {
   while ((await closed.count()) > 0) await closed.first().click();
   for (const box of await dialog.getByRole('checkbox').all()) await box.click();
   const done = new Set<string>();
-  // The picker that adds an order's lines keeps no value.
+  // The picker that adds an order's lines keeps no value, and a connection has a key, so it has no draft.
   const names = () =>
     dialog
-      .locator('[name]:not([type=radio], [name=add])')
+      .locator('[name]:not([type=radio], [name=add], [name=kind])')
       .evaluateAll((all) => all.map((item) => item.getAttribute('name') ?? ''));
   for (;;) {
     const name = (await names()).find((item) => !done.has(item));
