@@ -20,7 +20,7 @@ export function RenameMember({ member }: MemberProps) {
   const translator = useTranslator();
   const { t } = translator;
   const [{ name }, update] = useDraftFields({ name: member.name });
-  const checked = checkName(translator, 'name', name);
+  const checked = checkName(translator, name, member.name);
   return (
     <ActionDialog
       title={t('shop.rename.title', { name: member.name })}
