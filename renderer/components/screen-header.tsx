@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-type ScreenHeaderProps = Readonly<{ title: string; summary: string; children?: ReactNode }>;
+type ScreenHeaderProps = Readonly<{ title: string; summary?: string; children?: ReactNode }>;
 
 /** A screen's title, summary and actions. */
 export function ScreenHeader({ title, summary, children }: ScreenHeaderProps) {

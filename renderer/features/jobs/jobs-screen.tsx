@@ -28,7 +28,7 @@ import { useJobsView } from './view-store.ts';
 
 /** All jobs as a list or a timeline, or a single job's page. */
 export function JobsScreen() {
-  const { t, number } = useTranslator();
+  const { t } = useTranslator();
   const jobs = useTable('jobs');
   const isPaused = useShopSetting('dispatchPaused');
   const { item } = useRoute();
@@ -37,16 +37,14 @@ export function JobsScreen() {
   if (jobs.size === 0 && !isTimeline)
     return (
       <>
-        <ScreenHeader title={t('jobs.title')} summary={t('jobs.none')} />
+        <ScreenHeader title={t('jobs.title')} />
         <PendingRecords subject="job" />
-        <NoJobs action={<NewJob />} />
+        <NoJobs />
       </>
     );
-  const counts = jobCounts(jobs);
-  const summary = t('jobs.summary', { running: number(counts.Running), waiting: number(counts.Queued) });
   return (
     <div className="jobs-screen">
-      <ScreenHeader title={t('jobs.title')} summary={isPaused ? t('dispatch.waits.paused') : summary}>
+      <ScreenHeader title={t('jobs.title')} summary={isPaused ? t('dispatch.waits.paused') : ''}>
         <ViewSwitch isTimeline={isTimeline} />
         <PickFilesButton target="queue" />
         <NewOrderButton />
@@ -122,45 +120,22 @@ function NewJob() {
   );
 }
 
-/** Empty state that prompts for a missing printer or spool. */
-function NoJobs({ action }: Readonly<{ action: React.ReactNode }>) {
+function NoJobs() {
   const { t } = useTranslator();
-  const printers = useReplica(({ tables }) => tables.printers.size);
-  const spools = useReplica(({ tables }) => tables.spools.size);
-  const ready = printers > 0 && spools > 0;
   return (
     <EmptyState
       icon={<ListChecks size={32} />}
       title={t('jobs.empty.first')}
       action={
-        ready ? (
-          <div className="empty-actions">
-            {action}
-            <NewOrderButton />
-            <PickFilesButton target="queue" />
-            <ImportButton />
-          </div>
-        ) : (
-          <div className="empty-actions">
-            {printers === 0 && (
-              <DialogButton needs="printer.create" dialog={{ form: 'printer.create' }}>
-                <Plus size={16} />
-                {t('jobs.empty.addPrinter')}
-              </DialogButton>
-            )}
-            {spools === 0 && (
-              <DialogButton needs="spool.create" dialog={{ form: 'spool.create' }}>
-                <Plus size={16} />
-                {t('jobs.empty.addSpool')}
-              </DialogButton>
-            )}
-            <PickFilesButton target="queue" />
-            <ImportButton />
-          </div>
-        )
+        <div className="empty-actions">
+          <NewJob />
+          <NewOrderButton />
+          <PickFilesButton target="queue" />
+          <ImportButton />
+        </div>
       }
     >
-      {ready ? t('jobs.empty.ready') : t('jobs.empty.notReady')}
+      {t('jobs.empty.ready')}
     </EmptyState>
   );
 }

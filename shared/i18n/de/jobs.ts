@@ -3,8 +3,6 @@ import type { jobs as english } from '../en/jobs.ts';
 
 export const jobs: Translation<typeof english> = {
   title: 'Aufträge',
-  summary: '{{running}} im Druck, {{waiting}} wartend',
-  none: 'Noch keine',
   search: 'Aufträge suchen',
   newJob: 'Neuer Auftrag',
   export: 'Als CSV exportieren',
@@ -226,10 +224,6 @@ export const jobs: Translation<typeof english> = {
     notRecent: 'Nicht unter den neuesten Aufträgen.',
     first: 'Noch keine Aufträge',
     ready: 'Geslicte Dateien in diesem Fenster ablegen oder einen Auftrag von Hand anlegen.',
-    notReady:
-      'Geslicte Dateien in diesem Fenster ablegen, um sie einzureihen. Zum Starten sind ein Drucker und eine Spule nötig.',
-    addPrinter: 'Drucker hinzufügen',
-    addSpool: 'Spule hinzufügen',
   },
 
   outcome: {

@@ -1,8 +1,6 @@
 /** The Jobs screen: queue and history. */
 export const jobs = {
   title: 'Jobs',
-  summary: '{{running}} printing, {{waiting}} queued',
-  none: 'None yet',
   search: 'Search jobs',
   newJob: 'New job',
   export: 'Export as CSV',
@@ -214,10 +212,6 @@ export const jobs = {
     notRecent: 'No matches in recent jobs.',
     first: 'No jobs yet',
     ready: 'Drop sliced files on this window to queue them, or create a job by hand.',
-    notReady:
-      'Drop sliced files on this window to queue them. To start a job, you also need a printer and a spool.',
-    addPrinter: 'Add printer',
-    addSpool: 'Add spool',
   },
 
   /** Outcomes of failed commands. */
