@@ -81,8 +81,8 @@ type DataTableProps<Row, SortKey> = Readonly<{
   stackedGrid?: string;
   /** Headings, by the key of the row that each stands above. They only repeat what their rows say. */
   headings?: ReadonlyMap<string, string> | undefined;
-  /** Without an order, the headers do not sort. */
-  order?: SortOrder<SortKey>;
+  /** Without an order, the headers do not sort. With a null column, none is marked as sorted. */
+  order?: SortOrder<SortKey | null>;
   onSort?: (key: SortKey) => void;
   /** Adds a column of checkboxes. */
   selection?: TableSelection & Readonly<{ rowLabel: (row: Row) => string }>;

@@ -5,7 +5,7 @@ import { type Selection, withAll, withoutAll } from '../lib/selection.ts';
 import type { SortOrder } from '../lib/sorting.ts';
 
 type SortHeaderProps<C> = ComponentProps<'th'> &
-  Readonly<{ column: C; order: SortOrder<C>; onSort: (column: C) => void }>;
+  Readonly<{ column: C; order: SortOrder<C | null>; onSort: (column: C) => void }>;
 
 export function SortHeader<C>({ column, order, onSort, children, ...attributes }: SortHeaderProps<C>) {
   const sorted = order.column === column;

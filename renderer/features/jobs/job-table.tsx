@@ -218,7 +218,8 @@ export function JobList({
       stackAt={68}
       stackedGrid={STACKED_GRID}
       headings={headings}
-      order={order}
+      // Trouble first is a grouping, which its headings explain.
+      order={order?.column === 'status' ? { ...order, column: null } : order}
       onSort={sortJobsBy}
     />
   );
