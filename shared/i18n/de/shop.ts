@@ -88,7 +88,7 @@ export const shop: Translation<typeof english> = {
   onlyCopies_one: 'Eine Datei liegt nur auf diesem Computer und geht der Werkstatt verloren.',
   onlyCopies_other: '{{count}} Dateien liegen nur auf diesem Computer und gehen der Werkstatt verloren.',
   knownKeys:
-    'Er kann die Schlüssel und Passwörter für {{names}} behalten. Bitte ändern, falls er in fremde Hände kommt.',
+    'Falls er in fremde Hände kommt, bitte die Schlüssel und Passwörter ändern, die er behalten kann: für {{names}}.',
   remove: {
     title: '{{name}} entfernen',
     description:

@@ -85,7 +85,7 @@ export const shop = {
   onlyCopies_one: 'One file is stored only on this computer. The shop will lose it.',
   onlyCopies_other: '{{count}} files are stored only on this computer. The shop will lose them.',
   knownKeys:
-    'It may keep the keys and passwords for {{names}}. Change them if you do not trust its next user.',
+    'If you do not trust its next user, change the keys and passwords that it may keep for {{names}}.',
   remove: {
     title: 'Remove {{name}}',
     description:
