@@ -37,7 +37,7 @@ function Inventory() {
   if (!hasFilaments) {
     return (
       <>
-        <ScreenHeader title={t('filament.title')} summary={t('filament.noneYet')} />
+        <ScreenHeader title={t('filament.title')} />
         {saving}
         <ReorderList />
         <EmptyState

@@ -130,7 +130,7 @@ function EmptyScreen() {
   const { t } = useTranslator();
   return (
     <>
-      <ScreenHeader title={t('printers.title')} summary={t('printers.none')} />
+      <ScreenHeader title={t('printers.title')} />
       <PendingRecords subject="printer" />
       <NoPrinters />
     </>

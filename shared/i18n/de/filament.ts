@@ -3,7 +3,6 @@ import type { filament as english } from '../en/filament.ts';
 
 export const filament: Translation<typeof english> = {
   title: 'Filament',
-  noneYet: 'Noch keins',
   addReported: 'Spulen in {{printer}} hinzufügen',
   addSpool: 'Spule hinzufügen',
   addSpoolOf: 'Eine Spule {{colour}} hinzufügen',

@@ -3,7 +3,6 @@ import type { printers as english } from '../en/printers.ts';
 
 export const printers: Translation<typeof english> = {
   title: 'Drucker',
-  none: 'Noch keine',
   add: 'Drucker hinzufügen',
   showRetired: 'Ausgemusterte zeigen',
   exportCsv: 'Als CSV exportieren',

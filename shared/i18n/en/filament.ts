@@ -1,7 +1,6 @@
 /** The Filament screen, including bulk actions on spools. */
 export const filament = {
   title: 'Filament',
-  noneYet: 'None yet',
   addReported: 'Add the spools in {{printer}}',
   addSpool: 'Add spool',
   addSpoolOf: 'Add a spool of {{colour}}',

@@ -1,7 +1,6 @@
 /** The printer overview and detail pages. */
 export const printers = {
   title: 'Printers',
-  none: 'None yet',
   add: 'Add printer',
   showRetired: 'Show retired',
   exportCsv: 'Export as CSV',
