@@ -49,7 +49,7 @@ describe('leader failure', () => {
     await shop.waitForLeader();
     expect(await valuesOf(dialog, PRINTER_LABELS)).toEqual(printerFields('kept'));
     await submit(dialog, 'Add printer');
-    await printerOf(dialog.page(), 'PR-0001').waitFor();
+    await printerOf(dialog.page(), 'kept').waitFor();
     await shop.start(leader);
     expect(await countPrinters(shop, 'kept')).toEqual([1, 1, 1]);
   });

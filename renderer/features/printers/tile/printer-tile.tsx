@@ -44,7 +44,7 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy, camera }: Prin
           <PrinterLink printer={id} />
         </h2>
         <Lines printer={id} condition={roomy || !item ? condition : { ...condition, detail: '' }} />
-        {roomy && <Subtitle id={id} />}
+        <Subtitle id={id} roomy={roomy} />
         <SavingIndicator subject="printer" id={id} />
         <Note id={id} condition={condition} />
         <PrinterActions id={id} />
@@ -60,10 +60,11 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy, camera }: Prin
   );
 });
 
-function Subtitle({ id }: Readonly<{ id: string }>) {
+/** A printer that was imported without a name has only a number, so its model always shows. */
+function Subtitle({ id, roomy }: Pick<PrinterTileProps, 'id' | 'roomy'>) {
   const subtitle = useReplica(({ tables }) => {
     const printer = tables.printers.get(id);
-    return printer && formatPrinterSubtitle(printer);
+    return printer && (roomy || /^PR-\d+$/.test(printer.name)) ? formatPrinterSubtitle(printer) : undefined;
   });
   return <Remark text={subtitle} />;
 }
