@@ -137,7 +137,7 @@ it.each<[Partial<LiveStatus>, CommandInput[], RegExp]>([
   [WARM, [], /^P1: bed turned on/],
   [PROMPT, [], /^P1: /],
   [{ emptyTools: [0] }, [], /^P1: the sensor of tool 1 detects no filament/],
-  [{}, [{ type: 'dispatch.pause', paused: true }], /dispatch is paused/],
+  [{}, [{ type: 'dispatch.pause', paused: true }], /Auto-start is paused/],
   [{}, [{ type: 'settings.edit', printerControl: false }], /control is off/],
 ])('says why it promises no time with %j after %j', (report, commands, reason) => {
   const shop = nightShop();

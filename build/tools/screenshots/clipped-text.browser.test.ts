@@ -109,6 +109,8 @@ describe('the farm', () => {
       }
       expect(found).toEqual([]);
     },
+    // The suite's limit is for one screen.
+    STOPS.length * 30_000,
   );
 });
 

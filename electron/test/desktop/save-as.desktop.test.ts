@@ -77,7 +77,7 @@ describe('import and export', () => {
     await dialog.getByText('1 printer will be added.').waitFor();
     await dialog.getByRole('button', { name: 'Import all' }).click();
     await dialog.getByText('Imported: 1 printer added.').waitFor();
-    await dialog.locator('footer').getByRole('button', { name: 'Close' }).click();
+    await dialog.locator('footer').getByRole('button', { name: 'Done' }).click();
     await page.getByRole('article', { name: 'Printer P1' }).waitFor();
   });
 

@@ -38,7 +38,7 @@ describe('error boundaries', () => {
     const page = await fixture().ui.open(1);
     const repair = await corruptPrinters(page);
     await expectText(page.getByRole('main').getByRole('alert'), BROKEN);
-    await goTo(page, 'Computers');
+    await goTo(page, 'Settings');
     await heading(page, 'Settings').waitFor();
     await goTo(page, 'Printers');
     await heading(page, BROKEN).waitFor();

@@ -18,7 +18,7 @@ it('reports a failure, prices it and exports it', async () => {
   const page = await fixture().ui.open(1);
   const main = page.getByRole('main');
   await main.getByRole('button', { name: /fail/i }).click();
-  await fill(page.getByRole('dialog'), { Reason: 'Clog' });
+  await page.locator('input[name=note]').fill('Clog');
   await page.locator('input[name=usedMg]').fill('40');
   await page.keyboard.press('Enter');
   await goTo(page, 'Reports');

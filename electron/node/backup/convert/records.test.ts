@@ -210,6 +210,7 @@ it.each([
   const key = await new KeyFiles(shopKeysDir(directory), undefined, testLogger()).get(keyId);
   expect(decrypt(key!, ciphertext, id).toString()).toBe(query);
   expect([...secrets.values()].filter((secret) => secret.keyId !== keyId)).toEqual([]);
+  await node.stop();
   expect(findLeaks({ query }, await readFiles(directory))).toEqual([]);
 });
 
