@@ -16,7 +16,7 @@ type AccessFormProps<Body> = Readonly<{
   send: (body: Body) => Promise<Answer>;
   /** The field to clear and focus after a failure. */
   retype?: string;
-  /** Called after a success, or by the Cancel button, which appears only if this is set. */
+  /** Closes the dialog that the form is in, after a success. The Close button appears only if this is set. */
   onClose?: () => void;
   /** Skips `onClose` after a success. */
   staysOpen?: boolean;

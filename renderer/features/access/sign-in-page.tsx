@@ -123,7 +123,6 @@ function Unlock({ person, onBack }: Readonly<{ person: People[number]; onBack: (
           schema={SecretForm}
           retype="secret"
           send={({ secret }) => unlock({ action: 'signIn', id, method, secret })}
-          onClose={onBack}
         >
           <CredentialField name="secret" kind={method} label={t(`account.${method}.label`)} autoFocus />
         </AccessForm>
@@ -131,6 +130,11 @@ function Unlock({ person, onBack }: Readonly<{ person: People[number]; onBack: (
       {hasPin && hasPassword && (
         <button type="button" className="button" onClick={() => setPrefersPin(!prefersPin)}>
           {t(prefersPin ? 'account.password.use' : 'account.pin.use')}
+        </button>
+      )}
+      {onBack && (
+        <button type="button" className="button" onClick={onBack}>
+          {t('account.signIn.back')}
         </button>
       )}
       <Forgotten />

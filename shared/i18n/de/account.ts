@@ -28,6 +28,7 @@ export const account: Translation<typeof english> = {
     choose: 'Den eigenen Namen wählen.',
     token: 'Token oder Link',
     useToken: 'Token oder Link verwenden',
+    back: 'Andere Person wählen',
     forgotten: 'Passwort oder PIN vergessen?',
     help: {
       link: '<code>printraft open</code> ausführen (im Projektordner: <code>npm run printraft -- open</code>), um einen Anmeldelink zu erhalten, oder den Inhalt von <code>api-token</code> aus dem Datenordner einfügen. Laufen hier mehrere Computer, <code>--http {{host}}</code> anhängen.',

@@ -25,6 +25,7 @@ export const account = {
     choose: 'Choose your name.',
     token: 'Token or link',
     useToken: 'Use a token or link',
+    back: 'Choose someone else',
     forgotten: 'Forgot your password or PIN?',
     help: {
       link: 'Run <code>printraft open</code> (from source: <code>npm run printraft -- open</code>) to get a sign-in link, or paste the contents of <code>api-token</code> from the data folder. If several computers run here, add <code>--http {{host}}</code>.',
