@@ -57,7 +57,7 @@ it('offers About, diagnostics and language selection during onboarding', async (
   await until('the menu in German', isGerman);
 
   await page.getByLabel('Name der Werkstatt').fill('Halle');
-  await button(page, 'Gründen').click();
+  await button(page, 'Werkstatt gründen').click();
   await page.getByRole('heading', { level: 1, name: 'Heute' }).waitFor();
   await until('the whole menu', async () => (await evalInMain(app, `${item('newJob')}.enabled`)) === true);
 });
