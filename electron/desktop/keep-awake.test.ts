@@ -18,9 +18,9 @@ function healthWith(mode: Health['mode'], ...changes: Partial<Health['members'][
 
 function setup(shop: ShopFixture, health: Health, { keepAwake = true, startsAtLogin = true } = {}) {
   const blocked = new Set<number>();
-  const pc = { blocked, health, setHealth: (_: Health) => undefined as void };
+  const pc = { blocked, health, setHealth: (_: Health): void => undefined };
   const awake = new KeepAwake({
-    blocker: { start: () => (blocked.add(7), 7), stop: (id) => blocked.delete(id) },
+    blocker: { start: () => blocked.add(blocked.size + 1).size, stop: (id) => blocked.delete(id) },
     settings: { get: () => ({ ...DEFAULT_SETTINGS, keepAwake }), subscribe: () => () => undefined },
     startsAtLogin: () => Promise.resolve(startsAtLogin),
     onChange: () => undefined,

@@ -9,7 +9,10 @@ import { toProblem } from '../printers/connection/supervisor.ts';
 import { DriverError } from '../printers/drivers/driver.ts';
 import { NetworkWatch } from './network-watch.ts';
 
-const [VPN, VIRTUAL_BOX, CABLE, WIFI] = ['10.5.0.2', '192.168.56.1', '192.168.7.2', '192.168.1.20'];
+const VPN = '10.5.0.2';
+const VIRTUAL_BOX = '192.168.56.1';
+const CABLE = '192.168.7.2';
+const WIFI = '192.168.1.20';
 const adapter = (address: string, mac: string): NetworkInterfaceInfo[] => [
   { address, mac, family: 'IPv4', netmask: '255.255.255.0', internal: false, cidr: null },
 ];

@@ -88,8 +88,10 @@ export function compatibilityAmong(facts: ShopFacts, job: Job, printers: readonl
     // A shortage of slots can be made up for by changing spools.
     const permanent = blockers.filter((one) => severityOf(one) !== 'manual' && one.code !== 'slots');
     if (permanent.length === 0) compatible.push(printer);
-    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest))
-      [closest, nearest] = [printer, permanent];
+    else if (nearest.length === 0 || distanceOf(permanent) < distanceOf(nearest)) {
+      closest = printer;
+      nearest = permanent;
+    }
   }
   // If several printers are all the wrong model, naming one of them would be arbitrary.
   if (job.printer === null && printers.length > 1)
