@@ -5,6 +5,7 @@ import { compareNatural } from '#shared/lib/strings.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { ifShort } from '../../lib/if-short.ts';
 import { printersInOrder } from '../../store/replica/printer-selectors.ts';
+import { UNKNOWN_MODEL } from './new-printer.ts';
 
 /** A null `group` matches all. The group `''` holds ungrouped printers. */
 export type PrinterScope = Readonly<{ retired: boolean; group: string | null; search: string }>;
@@ -36,5 +37,5 @@ const searchText = weakMemo(({ name, maker, model, group, note, tags }: Printer)
 
 /** `Prusa MK4S · Hall 2 · By the window`. */
 export function formatPrinterSubtitle({ maker, model, group, note }: Printer): string {
-  return joinFacts(`${maker} ${model}`, group, ifShort(note, 60));
+  return joinFacts(model === UNKNOWN_MODEL ? maker : `${maker} ${model}`, group, ifShort(note, 60));
 }

@@ -36,6 +36,9 @@ export const COMMON_MODELS = {
   Voron: ['0.2', '2.4', 'Trident'],
 };
 
+/** A printer must have a model, so this stands in until its first file tells. */
+export const UNKNOWN_MODEL = 'Unknown';
+
 type Machine = Pick<Printer, 'maker' | 'model'>;
 
 /** Splits a name such as `Voron 2.4 350` or `MK4S`. The maker is empty if the name does not tell it. */
@@ -74,7 +77,7 @@ export function describePrinter(
   const split = splitModel(reported.model ?? '');
   const maker =
     typed.maker || reported.maker || split.maker || (/^(Bambu Lab|Prusa|\w*)/.exec(brand)?.[0] ?? '');
-  const model = typed.model || (reported.maker ? reported.model : split.model) || 'Unknown';
+  const model = typed.model || (reported.maker ? reported.model : split.model) || UNKNOWN_MODEL;
   const ownName = FACTORY_NAME.test(reported.name ?? '') ? '' : reported.name;
   const name = ownName || (isGenericModel(model) ? maker : ownModelName({ maker, model }));
   return { maker, model, name: typed.name || freeName(name, others) };
