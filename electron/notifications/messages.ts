@@ -121,7 +121,7 @@ export function stateTopics(
       state === 'retired' ? '' : JSON.stringify(printerState(shop, printer, statuses.get(id), stop));
     topics.set(printerTopic(prefix, id), payload);
   }
-  const openJobs = shop.jobs.size - shop.index.finishedCount();
+  const openJobs = shop.jobs.size - shop.index.finishedCount('jobs');
   const { dispatchPaused } = settingsOf(shop);
   return topics.set(`${prefix}/shop`, JSON.stringify({ name, printers, openJobs, dispatchPaused }));
 }

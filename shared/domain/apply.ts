@@ -11,7 +11,7 @@ import {
   type SingleCommand,
 } from './commands.ts';
 import { Draft } from './state/draft.ts';
-import { archiveFinishedJobs } from './state/archive-append.ts';
+import { archiveFinished } from './state/archive-append.ts';
 import { logActivity } from './activity/log.ts';
 import { ShopOverlay } from './state/overlay.ts';
 import type { Change, ArchiveAppend, State } from './model.ts';
@@ -70,10 +70,10 @@ export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<u
   return finalise(draft, answer);
 }
 
-/** Queues the notifications for accepted commands, and archives old jobs. */
+/** Queues the notifications for accepted commands, and archives old jobs and orders. */
 function* followUp(state: State, draft: Draft, meta: Meta, commands: number): Generator<undefined, void> {
   if (state.channels.size > 0) enqueue(draft, eventsIn(draft), meta);
-  yield* archiveFinishedJobs(draft, commands);
+  yield* archiveFinished(draft, commands);
 }
 
 /** Applies an undo list. Each activity gets its own draft, so a refused one leaves nothing behind and the rest go ahead. */

@@ -2,6 +2,7 @@
 import type { Entities, EntityTable, TableName } from './entities.ts';
 import type { Job } from './jobs/schema.ts';
 import type { KeyedTable } from './state/keys.ts';
+import type { Order } from './orders/schema.ts';
 import type { Print } from './prints/schema.ts';
 import type { Id } from './text.ts';
 import type { Principal } from './access/permissions.ts';
@@ -45,17 +46,23 @@ export type Activity = Readonly<{
   changes: readonly ActivityChange[];
 }>;
 
-/** The record types of the append-only archives: finished jobs, their prints and the activity log. */
-export type Archived = Readonly<{ jobs: Job; prints: Print; activity: Activity }>;
+/** The record types of the append-only archives: finished jobs, their prints, closed orders and the activity log. */
+export type Archived = Readonly<{ jobs: Job; prints: Print; orders: Order; activity: Activity }>;
 export type ArchiveName = keyof Archived;
-export const ARCHIVES = ['jobs', 'prints', 'activity'] as const satisfies readonly ArchiveName[];
+export const ARCHIVES = ['jobs', 'prints', 'orders', 'activity'] as const satisfies readonly ArchiveName[];
+export type ArchivedTable = ArchiveName & TableName;
+export const hasArchive = (table: TableName): table is ArchivedTable => ARCHIVES.some((one) => one === table);
+/** The tables whose records are archived in the order in which they finished. Prints go with their jobs. */
+export type FinishingTable = 'jobs' | 'orders';
 
-/** An append-only list. If an id is appended again, its latest version wins. */
+/** An append-only list. If an id is appended again, its latest version wins, unless the live table has it. */
 export type Archive<T> = Readonly<{
   /** Total number of appends. */
   length: number;
   has: (id: Id) => boolean;
   get: (id: Id) => T | undefined;
+  /** The records of which any version has had this `archiveKeyOf`. */
+  find: (key: string) => Iterable<Id>;
   /** @param position 0-based, less than `length` */
   at: (position: number) => T | undefined;
   /** Returns the raw block of records just before position `end` (> 0). Only for archives stored as text. */
@@ -75,9 +82,9 @@ export type Indexes = Readonly<{
   openJobs: () => Iterable<Id>;
   /** The jobs for which `needsAllocation` holds. */
   jobsToAllocate: () => Iterable<Id>;
-  /** The number of finished jobs that are not yet archived. */
-  finishedCount: () => number;
-  oldestFinished: (count: number) => readonly Id[];
+  /** The number of finished jobs or closed orders in the live table. */
+  finishedCount: (table: FinishingTable) => number;
+  oldestFinished: (table: FinishingTable, count: number) => readonly Id[];
   printsOf: (job: Id) => Iterable<Id>;
   /** The running prints that use a spool. */
   runningPrintsOf: (spool: Id) => Iterable<Id>;

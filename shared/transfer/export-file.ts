@@ -20,7 +20,7 @@ export function exportFile(kind: ExportTarget | 'activity', state: State): Expor
   const name = exportFileName(kind);
   if (kind === 'everything') return { name, type: 'application/json', parts: exportShop(state) };
   if (kind === 'orders') return { name, type: 'text/csv', parts: writeOrders(state) };
-  if (typeof kind === 'object') return { name, type: 'text/csv', parts: writeOrders(state, [kind.order]) };
+  if (typeof kind === 'object') return { name, type: 'text/csv', parts: writeOrders(state, kind.order) };
   if (kind === 'prints') return { name, type: 'text/csv', parts: writePrints(state) };
   const parts =
     kind === 'activity'

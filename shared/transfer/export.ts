@@ -1,7 +1,7 @@
 /** Exports the whole shop as JSON, for migration, inspection or backup. */
 import { EXPORT_FORMAT, EXPORT_VERSION } from '../contract/full-export.ts';
 import { ENTITY_TABLES, type EntityTable } from '../domain/entities.ts';
-import type { State } from '../domain/model.ts';
+import { hasArchive, type State } from '../domain/model.ts';
 import type { Id } from '../domain/text.ts';
 import { archivedRecords } from './archived-records.ts';
 
@@ -38,7 +38,7 @@ function* sections(state: State): Generator<readonly [name: string, records: Ite
 }
 
 function* recordsOf(state: State, table: EntityTable): Generator<object> {
-  if (table === 'jobs' || table === 'prints')
-    yield* archivedRecords<Readonly<{ id: Id }>>(state.archive[table]);
+  const archived = hasArchive(table) ? archivedRecords<Readonly<{ id: Id }>>(state.archive[table]) : [];
+  for (const record of archived) if (!state[table].has(record.id)) yield record;
   yield* state[table].values();
 }

@@ -4,6 +4,7 @@
  * CSV import, a refused record is skipped with a warning, and a large file is restored one batch at a time by
  * importing it repeatedly.
  */
+import { liveOrArchived } from '../domain/state/archives.ts';
 import { fileMessage } from '../contract/file-issues.ts';
 import { MAX_CLOSED_ORDERS } from '../contract/full-export.ts';
 import { MAX_CHANGE_BYTES } from '../contract/limits.ts';
@@ -102,8 +103,7 @@ class RestorePlanner {
   restore(sheet: RestoredSheet, row: Fields): void {
     const { table } = sheet;
     const id = String(row['id']);
-    const existing: Fields | undefined =
-      this.#shop[table].get(id) ?? (table === 'jobs' ? this.#shop.archive.jobs.get(id) : undefined);
+    const existing: Fields | undefined = liveOrArchived(this.#shop, table, id);
     if (existing === undefined) return this.#addIfItFits(() => this.#add(sheet, id, row));
     const path = formatPath([table, id]);
     if (IDENTITY[table].every((field) => existing[field] === row[field]))
@@ -131,7 +131,7 @@ class RestorePlanner {
 
   /** Restores an order, product or part. It keeps its creation time, which tells it from another with the same id. */
   restoreOrderRecord({ table, record: { id, createdAt }, command }: OrderRecord): void {
-    const existing = this.#shop[table].get(id);
+    const existing = liveOrArchived(this.#shop, table, id);
     const path = formatPath([table, id]);
     if (existing === undefined) this.#create(table, id, () => command(this.#builder.dryRun.shop));
     else if (existing.createdAt === createdAt) this.#builder.same.push({ path: table, id });

@@ -2,6 +2,7 @@
  * One client's connection to a workstation, independent of the transport: requests in, replies and pushes
  * out. Used by both the web UI's WebSocket and the desktop app's IPC.
  */
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { z } from 'zod';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
@@ -262,9 +263,7 @@ function toService(request: RequestName, { operator, ...params }: z.output<typeo
 async function readRecord(workstation: Workstation, { table, id, consistency }: ValidParams<'read'>) {
   if (consistency === 'linearizable') await workstation.barrier();
   const { shop, appliedIndex } = workstation;
-  const record =
-    shop[table].get(id) ?? (table === 'prints' || table === 'jobs' ? shop.archive[table].get(id) : undefined);
-  return { index: appliedIndex, record: record ?? null };
+  return { index: appliedIndex, record: liveOrArchived(shop, table, id) ?? null };
 }
 
 async function readCamera(

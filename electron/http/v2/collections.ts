@@ -1,4 +1,5 @@
 /** The collections of `/api/v2` and record lookup. */
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import { presentPrint } from '#shared/contract/journal.ts';
 import { formatSnippetWarning } from '#shared/contract/snippet-warning.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
@@ -71,17 +72,12 @@ export function present(shop: State, kind: KindName, record: object): object {
 /** Returns a record as the API presents it. Also searches the archive, and follows a merged part. */
 export function findRecord(shop: State, kind: KindName, id: string): object | undefined {
   switch (kind) {
-    case 'jobs':
-    case 'prints': {
-      const record = shop[kind].get(id) ?? shop.archive[kind].get(id);
-      return record && present(shop, kind, record);
-    }
     case 'parts':
       return findPart(shop, id);
     case 'activity':
       return shop.archive.activity.get(id);
     default: {
-      const record = shop[kind].get(id);
+      const record = liveOrArchived(shop, kind, id);
       return record && present(shop, kind, record);
     }
   }

@@ -1,4 +1,5 @@
 /** `GET /api/v2/export…` streams a table as CSV or all data as JSON, without blocking the event loop. */
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import { type ExportTarget, SHEET_NAMES } from '#shared/contract/import-export.ts';
@@ -31,7 +32,7 @@ export function registerExports(app: ZodApp, stallTimeoutMs?: number): void {
     onResponseClosed(reply.raw, release);
     abortWhenStalled(reply.raw, stallTimeoutMs);
     await awaitConsistency(workstation, consistency);
-    if (typeof target === 'object' && !workstation.shop.orders.has(target.order))
+    if (typeof target === 'object' && !liveOrArchived(workstation.shop, 'orders', target.order))
       throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id: target.order } });
     return send(reply, exportConsistently(target, workstation.shop));
   };

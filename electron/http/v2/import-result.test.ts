@@ -29,7 +29,13 @@ function archive(...activities: readonly (readonly [string, ...Change[]])[]): Ar
     changes,
   }));
   const get = (id: string) => all.find((entry) => entry.id === id);
-  return { length: all.length, has: (id) => get(id) !== undefined, get, at: (position) => all[position] };
+  return {
+    length: all.length,
+    has: (id) => get(id) !== undefined,
+    get,
+    find: () => [],
+    at: (position) => all[position],
+  };
 }
 
 describe('row without an ID', () => {

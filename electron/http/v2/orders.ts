@@ -1,4 +1,5 @@
 /** Adds the expected finish, progress and money to the orders that are read, and estimates unsaved ones. */
+import { liveOrArchived } from '#shared/domain/state/archives.ts';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod';
 import { EstimateResponse, type OrderFigures } from '#shared/contract/orders.ts';
@@ -78,7 +79,7 @@ function present({ shop, now }: Input, planned: Forecast | null, order: Order): 
 /** Resolves with JSON, or rejects with a 404. */
 export const readOrder = (workstation: Workstation, id: string): Promise<string> =>
   withSnapshot(workstation, async (input) => {
-    const order = input.shop.orders.get(id);
+    const order = liveOrArchived(input.shop, 'orders', id);
     if (order === undefined) throw refusalToHttpError({ code: 'notFound', params: { kind: 'order', id } });
     const planned = order.state === 'open' ? await runInSlices(forecast(input)) : null;
     const shown = present(input, planned, order);

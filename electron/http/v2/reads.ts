@@ -39,7 +39,10 @@ const SUMMARIES: Readonly<Record<KindName, Readonly<{ list: string; get: string 
   },
   tasks: { list: 'List maintenance tasks, oldest first.', get: 'Get a maintenance task with its log.' },
   files: { list: 'List library files, oldest first.', get: 'Get the metadata of a library file.' },
-  orders: { list: 'List orders, oldest first.', get: 'Get an order.' },
+  orders: {
+    list: 'List orders, oldest first, and then archived ones, the latest first.',
+    get: 'Get an order.',
+  },
   products: { list: 'List products, oldest first.', get: 'Get a product.' },
   parts: {
     list: 'List parts with their plates and stock, oldest first.',

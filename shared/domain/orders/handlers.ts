@@ -21,16 +21,14 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { supplyItem, trySupplyItem } from './items.ts';
 import { asShop, liveJobs } from './jobs.ts';
-import { byExternalId, bySku } from '../state/keys.ts';
+import { bySku } from '../state/keys.ts';
+import { findByExternalId } from './lookup.ts';
 import { EditedLines, expandSku, NewLines, resolveLines, withLines } from './lines.ts';
 import { isActive, missingParts, type Order, orderFields, type OrderItem } from './schema.ts';
 
 const wrongState = ({ id, state }: Order) => refuse({ code: 'orderState', params: { order: id, state } });
 
 const jobsOf = (draft: Draft, { items }: Order) => items.flatMap(({ jobs }) => liveJobs(draft, jobs));
-
-const withExternalId = (draft: Draft, id: string | null) =>
-  id === null ? undefined : draft.find('orders', byExternalId(id))[0];
 
 /**
  * Stores an order, and finds the parts that it lacks.
@@ -61,7 +59,7 @@ export const createOrder = command(
   },
   createSchema(orderFields).extend({ lines: NewLines }),
   (draft, { id: requestedId, lines, ...fields }, meta) => {
-    const existing = withExternalId(draft, fields.externalId);
+    const existing = findByExternalId(draft, fields.externalId);
     if (existing !== undefined) return accept(existing.id);
     if (requestedId !== undefined && draft.isTaken('orders', requestedId))
       return duplicateId('orders', requestedId);
@@ -103,7 +101,7 @@ const quantitiesOf = ({ lines }: Order) => lines.map(({ id, quantity }) => [id, 
 export function updateOrder(draft: Draft, order: Order, edited: Order, meta: Meta): CommandResult {
   if (!isActive(order) && !isSameValue(quantitiesOf(order), quantitiesOf(edited))) return wrongState(order);
   const { id, customer, dueAt, priority, externalId } = edited;
-  const other = withExternalId(draft, externalId);
+  const other = findByExternalId(draft, externalId);
   if (other !== undefined && other.id !== id)
     return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
   draft.put('orders', edited);

@@ -19,7 +19,7 @@ import { isSamePlate, Name, partFields, PartPlate } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
-import { byExternalId } from '../state/keys.ts';
+import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import {
@@ -194,7 +194,7 @@ export const importOrder = command(
   (draft, { held, ...body }, meta) => {
     const { id, externalId } = body;
     if (draft.isTaken('orders', id)) return duplicateId('orders', id);
-    const [other] = externalId === null ? [] : draft.find('orders', byExternalId(externalId));
+    const other = findByExternalId(draft, externalId);
     if (other !== undefined) return refuse({ code: 'duplicateExternalId', params: { order: other.id } });
     const items = body.items
       .map((item) => withCurrentPart(draft, item))

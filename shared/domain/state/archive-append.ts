@@ -1,38 +1,52 @@
-/** Moves old finished jobs from the live tables to the archive. */
+/** Moves old finished jobs and closed orders from the live tables to the archive. */
+import { distinct } from '../../lib/arrays.ts';
+import type { FinishingTable } from '../model.ts';
+import type { Id } from '../text.ts';
 import type { Draft } from './draft.ts';
-import { isFinished } from './indexes.ts';
+import { completionOf, inCompletionOrder } from './indexes.ts';
 
-/** Number of finished jobs kept in the live tables, which every client holds. */
+/** Numbers of finished jobs and closed orders kept in the live tables, which every client holds. */
 export const RECENT_JOBS = 200;
+export const RECENT_ORDERS = 100;
 /** Bounds the work per command. A large backlog is archived gradually. */
 const MAX_ARCHIVED_PER_COMMAND = 4;
 
 /**
- * Archives the oldest finished jobs along with their prints, and yields after each.
+ * Archives the oldest finished jobs along with their prints, then the oldest closed orders, and yields after each.
  * @param commands how many the draft holds
  */
-export function* archiveFinishedJobs(draft: Draft, commands: number): Generator<undefined, void> {
-  const backlog = draft.finishedCount() - RECENT_JOBS;
+export function* archiveFinished(draft: Draft, commands: number): Generator<undefined, void> {
+  const limit = commands * MAX_ARCHIVED_PER_COMMAND;
   // A batch archives the backlog of earlier ones, or jobs would pile up. The jobs that it finishes stay, so it can be
   // undone.
-  const limit = Math.max(MAX_ARCHIVED_PER_COMMAND, Math.min(backlog, commands * MAX_ARCHIVED_PER_COMMAND));
-  let excess = backlog;
-  let reopened = 0;
-  for (const job of draft.jobs()) {
-    const before = draft.original('jobs', job.id);
-    const wasFinished = before !== undefined && isFinished(before);
-    if (isFinished(job) && !wasFinished) excess += 1;
-    if (!isFinished(job) && wasFinished) reopened += 1;
-  }
-  const count = Math.min(excess - reopened, limit);
-  if (count <= 0) return;
-  const oldest = draft.oldestFinished(count + reopened).filter((id) => {
-    const job = draft.get('jobs', id);
-    return job !== undefined && isFinished(job);
-  });
-  for (const id of oldest.slice(0, count)) {
+  const backlog = Math.max(MAX_ARCHIVED_PER_COMMAND, draft.finishedCount('jobs') - RECENT_JOBS);
+  for (const id of oldest(draft, 'jobs', RECENT_JOBS, Math.min(backlog, limit))) {
     for (const print of [...draft.printsOf(id)]) draft.archive('prints', print.id);
     draft.archive('jobs', id);
     yield;
   }
+  // An undo reaches an archived order, so those that the draft has closed may go at once.
+  const written = draft.written('orders').map(({ id }) => id);
+  for (const id of oldest(draft, 'orders', RECENT_ORDERS, limit, written)) {
+    draft.archive('orders', id);
+    yield;
+  }
+}
+
+/**
+ * Up to `limit` finished records, beyond the `kept` most recent.
+ * @param others records to consider besides those that had finished before the draft
+ */
+function oldest(draft: Draft, table: FinishingTable, kept: number, limit: number, others: Id[] = []): Id[] {
+  let excess = draft.finishedCount(table) - kept;
+  let reopened = 0;
+  for (const record of draft.written(table)) {
+    const wasFinished = draft.wasFinished(table, record.id);
+    if (completionOf(record) && !wasFinished) excess += 1;
+    if (!completionOf(record) && wasFinished) reopened += 1;
+  }
+  const count = Math.min(excess - reopened, limit);
+  if (count <= 0) return [];
+  const ids = distinct([...draft.oldestFinished(table, count + reopened), ...others]);
+  return inCompletionOrder(ids.map((id) => draft.get(table, id))).slice(0, count);
 }

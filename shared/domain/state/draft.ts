@@ -5,13 +5,19 @@ import {
   type ArchiveAppend,
   type Archived,
   type ArchiveName,
+  type ArchivedTable,
   type Change,
   type Entities,
+  type FinishingTable,
+  hasArchive,
   type Job,
   type State,
   type TableName,
   TABLES,
 } from '../model.ts';
+import { createArchives, liveOrArchived } from './archives.ts';
+import { completionOf } from './indexes.ts';
+import { isSameValue } from '../canonical.ts';
 import { KeyIndex, ProductIndex } from './key-index.ts';
 import { type KeyedTable, keysOf, productKey } from './keys.ts';
 import { reservationsOf } from '../prints/schema.ts';
@@ -48,7 +54,7 @@ export class Draft {
   readonly #appends: ArchiveAppend[] = [];
   /** Indexes the first `count` appends by archive and id. Built lazily, since most commands never need it. */
   #appendIndex: { count: number; readonly byId: Map<string, ArchiveAppend['entity']> } | null = null;
-  readonly #counts = { jobs: 0, prints: 0, activity: 0 };
+  readonly #counts = createArchives(() => 0);
   /** The previous value for each write by the current command. Reset between the commands of a batch. */
   #touched: Touched[] = [];
 
@@ -96,6 +102,7 @@ export class Draft {
     return [...first.values()];
   }
 
+  /** An order is found even if it is archived, since much can still change it. Writing it makes it live again. */
   get<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
     const changed = this.#changesFor(table)?.get(id);
     return changed === undefined
@@ -105,6 +112,7 @@ export class Draft {
 
   /** Returns the record without this draft's changes. */
   original<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
+    if (table === 'orders') return liveOrArchived(this.#state, table, id);
     return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
   }
 
@@ -131,7 +139,7 @@ export class Draft {
   /** Whether the id has ever been used. Ids are never reused. */
   isTaken(table: TableName, id: Id): boolean {
     if (this.get(table, id) !== undefined) return true;
-    return (table === 'jobs' || table === 'prints') && this.#state.archive[table].has(id);
+    return hasArchive(table) && this.#state.archive[table].has(id);
   }
 
   /** Iterates a table, including pending changes. Use only for small tables. */
@@ -151,13 +159,15 @@ export class Draft {
       if (productKey(filament) === product) yield filament;
   }
 
-  /** The records that have a key from `state/keys.ts`, sorted by id. */
+  /** The records that have a key from `state/keys.ts`, sorted by id. Archived orders count. */
   find<T extends KeyedTable>(table: T, key: string): Entities[T][] {
-    const ids = new Set([...this.#state.index.find(table, key), ...(this.#keys?.idsFor(table, key) ?? NONE)]);
+    const ids = [...this.#state.index.find(table, key), ...(this.#keys?.idsFor(table, key) ?? NONE)];
+    const archived = new Set(table === 'orders' ? this.#state.archive.orders.find(key) : NONE);
     const changed = this.#changesFor(table);
-    // This draft may have taken the key away.
-    const hasKey = (id: Id) => changed?.has(id) !== true || keysOf(table, this.get(table, id)).includes(key);
-    return [...this.#resolve(table, [...ids].filter(hasKey).sort(byId))];
+    // This draft, or a later version of an archived record, may have taken the key away.
+    const hasKey = ({ id }: Entities[KeyedTable]) =>
+      (changed?.has(id) !== true && !archived.has(id)) || keysOf(table, this.get(table, id)).includes(key);
+    return [...this.#resolve(table, [...new Set([...ids, ...archived])].sort(byId))].filter(hasKey);
   }
 
   /** The queued and running jobs, unordered. */
@@ -202,12 +212,15 @@ export class Draft {
       .filter((print) => print !== undefined);
   }
 
-  /** The number of finished, unarchived jobs. Like `oldestFinished`, it ignores this draft's changes. */
-  finishedCount(): number {
-    return this.#state.index.finishedCount();
+  /** The number of finished records in the live table. Like the next two, it ignores this draft's changes. */
+  finishedCount(table: FinishingTable): number {
+    return this.#state.index.finishedCount(table);
   }
-  oldestFinished(count: number): readonly Id[] {
-    return this.#state.index.oldestFinished(count);
+  oldestFinished(table: FinishingTable, count: number): readonly Id[] {
+    return this.#state.index.oldestFinished(table, count);
+  }
+  wasFinished(table: FinishingTable, id: Id): boolean {
+    return completionOf(this.#state[table].get(id)) !== null;
   }
 
   *#resolve<T extends TableName>(table: T, ids: Iterable<Id>): Generator<Entities[T]> {
@@ -267,10 +280,12 @@ export class Draft {
   }
 
   /** Moves a record from its table to the matching archive. */
-  archive(table: 'jobs' | 'prints', id: Id): void {
+  archive(table: ArchivedTable, id: Id): void {
     const entity = this.get(table, id);
     if (entity === undefined) return;
     this.remove(table, id);
+    // Lists would show a repeated version twice.
+    if (isSameValue(entity, this.#state.archive[table].get(id))) return;
     this.appendToArchive({ archive: table, entity } as ArchiveAppend);
   }
 
@@ -301,11 +316,10 @@ export class Draft {
     for (const pending of this.#pending) for (const change of pending.changes.values()) changes.push(change);
     return changes;
   }
-  /** The latest versions of the jobs written to this draft. */
-  jobs(): readonly Job[] {
-    const changes = this.#changesFor('jobs');
-    if (changes === undefined) return NONE;
-    return Array.from(changes.values(), ({ entity }) => entity as Job | null).filter((job) => job !== null);
+  /** The latest versions of the records written to this draft. */
+  written<T extends TableName>(table: T): readonly Entities[T][] {
+    const changes = this.#changesFor(table);
+    return changes === undefined ? NONE : [...this.#resolve(table, changes.keys())];
   }
   archiveAppends(): readonly ArchiveAppend[] {
     return this.#appends;

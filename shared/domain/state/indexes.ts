@@ -7,7 +7,18 @@ import { needsAllocation } from '../jobs/schema.ts';
 import { Groups } from './groups.ts';
 import { KeyIndex, ProductIndex } from './key-index.ts';
 import type { KeyedTable } from './keys.ts';
-import type { Change, Entities, Filament, Indexes, Job, Print, TableName } from '../model.ts';
+import type {
+  Change,
+  Entities,
+  Filament,
+  FinishingTable,
+  Indexes,
+  Job,
+  Order,
+  Print,
+  TableName,
+} from '../model.ts';
+import { isActive } from '../orders/schema.ts';
 import { reservationsOf } from '../prints/schema.ts';
 import type { Id } from '../text.ts';
 
@@ -16,13 +27,25 @@ export const isFinished = ({ status }: Pick<Job, 'status'>) => status === 'Done'
 type Completion = Readonly<{ id: Id; at: number }>;
 const compareCompletions = (entry: Completion, other: Completion) =>
   entry.at - other.at || (entry.id < other.id ? -1 : entry.id === other.id ? 0 : 1);
-/** Sorts finished jobs by completion time, oldest first. */
-export const compareByCompletion = (entry: Job, other: Job) =>
-  compareCompletions(completionOf(entry), completionOf(other));
-const completionOf = ({ id, completedAt }: Job): Completion => ({ id, at: completedAt ?? 0 });
 
-/** Finished jobs, oldest first. */
-class FinishedJobs {
+/** Null unless the job has finished, or the order is closed. */
+export function completionOf(record: Job | Order | null | undefined): Completion | null {
+  if (!record) return null;
+  const { id } = record;
+  if ('status' in record) return isFinished(record) ? { id, at: record.completedAt ?? 0 } : null;
+  const at = record.state === 'cancelled' ? record.cancelledAt : record.deliveredAt;
+  return isActive(record) ? null : { id, at: at ?? 0 };
+}
+
+/** The ids of those records that are finished, oldest first. */
+export const inCompletionOrder = (records: readonly (Job | Order | undefined)[]): Id[] =>
+  records
+    .flatMap((record) => completionOf(record) ?? [])
+    .sort(compareCompletions)
+    .map(({ id }) => id);
+
+/** The finished records of a table, oldest first. */
+class Finished {
   #sorted: Completion[] = [];
   /** Entries before this index have been removed. */
   #first = 0;
@@ -34,11 +57,13 @@ class FinishedJobs {
     return this.#sorted.slice(this.#first, this.#first + count).map(({ id }) => id);
   }
 
-  add(entry: Completion): void {
-    this.#sorted.splice(this.#lowerBound(entry), 0, entry);
+  update(previous: Completion | null, current: Completion | null): void {
+    if (previous?.at === current?.at) return;
+    if (previous) this.#remove(previous);
+    if (current) this.#sorted.splice(this.#lowerBound(current), 0, current);
   }
 
-  remove(entry: Completion): void {
+  #remove(entry: Completion): void {
     const at = this.#lowerBound(entry);
     if (this.#sorted[at]?.id !== entry.id) return;
     if (at !== this.#first) {
@@ -64,7 +89,7 @@ export class ShopIndexes implements Indexes {
   readonly #running = new Groups();
   readonly #open = new Set<Id>();
   readonly #toAllocate = new Set<Id>();
-  readonly #finished = new FinishedJobs();
+  readonly #finished = { jobs: new Finished(), orders: new Finished() };
   readonly #keys = new KeyIndex();
 
   find(table: KeyedTable, key: string): Iterable<Id> {
@@ -85,17 +110,19 @@ export class ShopIndexes implements Indexes {
   jobsToAllocate(): Iterable<Id> {
     return this.#toAllocate;
   }
-  finishedCount(): number {
-    return this.#finished.size;
+  finishedCount(table: FinishingTable): number {
+    return this.#finished[table].size;
   }
-  oldestFinished(count: number): readonly Id[] {
-    return this.#finished.oldest(count);
+  oldestFinished(table: FinishingTable, count: number): readonly Id[] {
+    return this.#finished[table].oldest(count);
   }
 
   /** @param before the record's previous value */
   update(change: Change, before: Entities[TableName] | undefined): void {
     const { table, id, entity } = change;
     this.#keys.update(change, before);
+    if (table === 'jobs' || table === 'orders')
+      this.#finished[table].update(completionOf(before as Job | Order | undefined), completionOf(entity));
     switch (table) {
       case 'filaments':
         this.#products.update(id, before as Filament | undefined, entity);
@@ -107,25 +134,20 @@ export class ShopIndexes implements Indexes {
         for (const spool of runningSpools(entity)) this.#running.move(id, undefined, spool);
         return;
       case 'jobs':
-        this.#updateJob(id, before as Job | undefined, entity);
+        this.#updateJob(id, entity);
         return;
       default:
     }
   }
 
-  #updateJob(id: Id, before: Job | undefined, after: Job | null): void {
-    const previous = before && completionIfFinished(before);
-    const current = after && completionIfFinished(after);
-    if (previous && previous.at !== current?.at) this.#finished.remove(previous);
-    if (current && previous?.at !== current.at) this.#finished.add(current);
-    if (after !== null && current === null) this.#open.add(id);
+  #updateJob(id: Id, after: Job | null): void {
+    if (after !== null && !isFinished(after)) this.#open.add(id);
     else this.#open.delete(id);
     if (after !== null && needsAllocation(after)) this.#toAllocate.add(id);
     else this.#toAllocate.delete(id);
   }
 }
 
-const completionIfFinished = (job: Job): Completion | null => (isFinished(job) ? completionOf(job) : null);
 const runningSpools = (print: Print | null | undefined) =>
   print?.outcome === 'running' ? reservationsOf(print).map(({ spool }) => spool) : [];
 /** Prints without a job are under the empty id. */

@@ -28,6 +28,12 @@ function orderKeys(order: Order): readonly string[] {
   return keys;
 }
 
+/** The one key that still finds a record once it is archived. Snapshots store it. */
+export const archiveKeyOf = ({
+  externalId = null,
+}: Pick<Order, 'id'> & Partial<Pick<Order, 'externalId'>>) =>
+  externalId === null ? null : byExternalId(externalId);
+
 export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs';
 
 const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly string[] } = {

@@ -21,7 +21,7 @@ const serialise = (shop: State) =>
 /** Collects the results of the index queries for comparison. */
 const queryIndexes = ({ index, ...shop }: State) => ({
   open: [...index.openJobs()].sort(),
-  finished: [index.finishedCount(), index.oldestFinished(index.finishedCount())],
+  finished: [index.finishedCount('jobs'), index.oldestFinished('jobs', index.finishedCount('jobs'))],
   running: [...shop.spools.keys()].sort().map((id) => [...index.runningPrintsOf(id)].sort()),
   prints: [...shop.jobs.keys()].sort().map((id) => [...index.printsOf(id)].sort()),
   toAllocate: [...index.jobsToAllocate()].sort(),
@@ -69,6 +69,6 @@ it('tracks finished jobs when one is reopened in the overlay', () => {
   const { answer, changes, appends } = apply(overlay, undo, metaOf(100));
   expect(answer.ok).toBe(true);
   overlay.commit(changes, appends);
-  expect([overlay.index.finishedCount(), overlay.index.oldestFinished(2)]).toEqual([1, ['A']]);
-  expect([base.index.finishedCount(), base.index.oldestFinished(2)]).toEqual([2, ['A', 'B']]);
+  expect([overlay.index.finishedCount('jobs'), overlay.index.oldestFinished('jobs', 2)]).toEqual([1, ['A']]);
+  expect([base.index.finishedCount('jobs'), base.index.oldestFinished('jobs', 2)]).toEqual([2, ['A', 'B']]);
 });

@@ -1,8 +1,19 @@
 /** A copy-on-write view of a shop, for dry runs. Creating one takes constant time. */
-import { ShopIndexes, isFinished, compareByCompletion } from './indexes.ts';
+import { completionOf, inCompletionOrder, ShopIndexes } from './indexes.ts';
 import { OverlayTables } from './overlay-tables.ts';
-import type { Archive, Change, ArchiveAppend, Indexes, State, TableName } from '../model.ts';
-import type { AppendableArchive, AppendableArchives } from './tables.ts';
+import type {
+  Archive,
+  ArchiveAppend,
+  Archived,
+  ArchiveName,
+  Change,
+  FinishingTable,
+  Indexes,
+  State,
+  TableName,
+} from '../model.ts';
+import { type AppendableArchive, type AppendableArchives, MemoryArchive } from './tables.ts';
+import { createArchives } from './archives.ts';
 import type { KeyedTable } from './keys.ts';
 import type { Id } from '../text.ts';
 
@@ -13,12 +24,7 @@ export class ShopOverlay extends OverlayTables implements State {
   /** @param base must not change while the overlay is in use */
   constructor(base: State) {
     super(base);
-    const { jobs, prints, activity } = base.archive;
-    this.archive = {
-      jobs: overlayArchive(jobs),
-      prints: overlayArchive(prints),
-      activity: overlayArchive(activity),
-    };
+    this.archive = createArchives((name) => overlayArchive(base.archive[name])) as AppendableArchives;
     this.#index = new OverlayIndexes(base, this);
   }
 
@@ -43,8 +49,8 @@ class OverlayIndexes implements Indexes {
   readonly #tables: OverlayTables;
   /** Indexes only the records written to the overlay. */
   readonly #own = new ShopIndexes();
-  /** Number of finished jobs in the base that the overlay overrides. */
-  #replaced = 0;
+  /** Number of finished records in the base that the overlay overrides. */
+  readonly #replaced = { jobs: 0, orders: 0 };
 
   constructor(base: State, tables: OverlayTables) {
     this.#base = base;
@@ -56,7 +62,8 @@ class OverlayIndexes implements Indexes {
     const { table, id } = change;
     const override = this.#tables[table].getOverride(id);
     this.#own.update(change, override ?? undefined);
-    if (table === 'jobs' && override === undefined && isFinishedIn(this.#base, id)) this.#replaced += 1;
+    if ((table !== 'jobs' && table !== 'orders') || override !== undefined) return;
+    if (completionOf(this.#base[table].get(id))) this.#replaced[table] += 1;
   }
 
   filamentsByProduct(product: string): Iterable<Id> {
@@ -77,16 +84,12 @@ class OverlayIndexes implements Indexes {
   runningPrintsOf(spool: Id): Iterable<Id> {
     return this.#merge('prints', (index) => index.runningPrintsOf(spool));
   }
-  finishedCount(): number {
-    return this.#base.index.finishedCount() - this.#replaced + this.#own.finishedCount();
+  finishedCount(table: FinishingTable): number {
+    return this.#base.index.finishedCount(table) - this.#replaced[table] + this.#own.finishedCount(table);
   }
-  oldestFinished(count: number): readonly Id[] {
-    const ids = this.#merge('jobs', (index) => index.oldestFinished(count + this.#replaced));
-    const jobs = [...ids].map((id) => this.#tables.jobs.get(id)).filter((job) => job !== undefined);
-    return jobs
-      .sort(compareByCompletion)
-      .slice(0, count)
-      .map(({ id }) => id);
+  oldestFinished(table: FinishingTable, count: number): readonly Id[] {
+    const ids = this.#merge(table, (index) => index.oldestFinished(table, count + this.#replaced[table]));
+    return inCompletionOrder(Array.from(ids, (id) => this.#tables[table].get(id))).slice(0, count);
   }
 
   *#merge(table: TableName, ids: (index: Indexes) => Iterable<Id>): Generator<Id> {
@@ -96,26 +99,18 @@ class OverlayIndexes implements Indexes {
   }
 }
 
-function isFinishedIn({ jobs }: State, id: Id): boolean {
-  const job = jobs.get(id);
-  return job !== undefined && isFinished(job);
-}
-
 /** Wraps an archive so that appends do not reach the base. */
-function overlayArchive<T extends Readonly<{ id: Id }>>(base: Archive<T>): AppendableArchive<T> {
-  const added: T[] = [];
-  const newest = new Map<Id, T>();
+function overlayArchive(base: Archive<Archived[ArchiveName]>): AppendableArchive<Archived[ArchiveName]> {
+  const added = new MemoryArchive<Archived[ArchiveName]>();
   const start = base.length;
   return {
     get length() {
       return start + added.length;
     },
-    has: (id) => newest.has(id) || base.has(id),
-    get: (id) => newest.get(id) ?? base.get(id),
-    at: (position) => (position < start ? base.at(position) : added[position - start]),
-    add: (record) => {
-      added.push(record);
-      newest.set(record.id, record);
-    },
+    has: (id) => added.has(id) || base.has(id),
+    get: (id) => added.get(id) ?? base.get(id),
+    find: (key) => [...added.find(key), ...base.find(key)],
+    at: (position) => (position < start ? base.at(position) : added.at(position - start)),
+    add: (record) => added.add(record),
   };
 }

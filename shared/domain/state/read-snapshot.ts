@@ -2,6 +2,7 @@
  * A point-in-time view of the shop for long-running reads. Creating one takes constant time: entities are
  * immutable, so it only keeps the old versions of those replaced later.
  */
+import { createArchives } from './archives.ts';
 import { OverlayTables } from './overlay-tables.ts';
 import type { Archive, Archives, Change, Entities, Indexes, State, TableName } from '../model.ts';
 
@@ -16,12 +17,7 @@ export class ReadSnapshot extends OverlayTables implements State {
   constructor(live: State, end: () => void) {
     super(live);
     this.end = end;
-    const { jobs, prints, activity } = live.archive;
-    this.archive = {
-      jobs: freezeLength(jobs),
-      prints: freezeLength(prints),
-      activity: freezeLength(activity),
-    };
+    this.archive = createArchives((name) => freezeLength<unknown>(live.archive[name])) as Archives;
     this.index = live.index;
   }
 
@@ -38,6 +34,7 @@ function freezeLength<T>(archive: Archive<T>): Archive<T> {
     length,
     has: (id) => archive.has(id),
     get: (id) => archive.get(id),
+    find: (key) => archive.find(key),
     at: (position) => (position < length ? archive.at(position) : undefined),
   };
 }

@@ -1,6 +1,8 @@
+import { createArchives } from './archives.ts';
+import { Groups } from './groups.ts';
+import { archiveKeyOf } from './keys.ts';
 import { ShopIndexes } from './indexes.ts';
 import type {
-  Activity,
   Archive,
   ArchiveName,
   Archived,
@@ -8,8 +10,6 @@ import type {
   Entities,
   ArchiveAppend,
   Indexes,
-  Job,
-  Print,
   Shop,
   State,
   TableName,
@@ -94,18 +94,13 @@ export function* indexed(shop: Shop): Generator<undefined, State> {
   return state;
 }
 
-function memoryArchives(): AppendableArchives {
-  return {
-    jobs: new MemoryArchive<Job>(),
-    prints: new MemoryArchive<Print>(),
-    activity: new MemoryArchive<Activity>(),
-  };
-}
+const memoryArchives = () => createArchives(() => new MemoryArchive()) as AppendableArchives;
 
 /** An array-backed archive, for tests and small data sets. */
 export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T> {
   readonly #records: T[] = [];
   readonly #newest = new Map<Id, T>();
+  readonly #keys = new Groups();
 
   get length(): number {
     return this.#records.length;
@@ -116,11 +111,15 @@ export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T>
   get(id: Id): T | undefined {
     return this.#newest.get(id);
   }
+  find(key: string): Iterable<Id> {
+    return this.#keys.membersOf(key);
+  }
   at(position: number): T | undefined {
     return this.#records[position];
   }
   add(record: T): void {
     this.#records.push(record);
     this.#newest.set(record.id, record);
+    this.#keys.move(record.id, undefined, archiveKeyOf(record) ?? undefined);
   }
 }

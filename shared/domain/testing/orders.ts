@@ -3,7 +3,8 @@ import type { CommandInput } from '../commands.ts';
 import type { Job } from '../model.ts';
 import { summariseOrder } from '../orders/summary.ts';
 import { countOf, stockKey } from '../parts/stock.ts';
-import { RECENT_JOBS } from '../state/archive-append.ts';
+import { RECENT_JOBS, RECENT_ORDERS } from '../state/archive-append.ts';
+import { liveOrArchived } from '../state/archives.ts';
 import { file, fileId, plate } from './files.ts';
 import { job, printer, ShopFixture, spool } from './shop-fixture.ts';
 
@@ -45,7 +46,7 @@ export class OrderShop extends ShopFixture {
   }
 
   order(id: string) {
-    const found = this.orders.get(id);
+    const found = liveOrArchived(this, 'orders', id);
     if (found === undefined) throw new Error(`no order ${id}`);
     return { ...found, ...summariseOrder(this, found) };
   }
@@ -82,6 +83,15 @@ export class OrderShop extends ShopFixture {
   archiveJobs(): this {
     for (let n = 0; n < RECENT_JOBS; n += 1) this.do(job(`x${n}`), { type: 'job.cancel', id: `x${n}` });
     if (this.archive.jobs.length === 0) throw new Error('no job was archived');
+    return this;
+  }
+
+  /** Has every closed order archived. */
+  archiveOrders(): this {
+    for (let n = 0; n < RECENT_ORDERS; n += 1) {
+      const id = `x${this.lastActivity()}`;
+      this.do(order(id, [{ sku: 'NONE', quantity: 1 }], { customer: 'X' }), { type: 'order.cancel', id });
+    }
     return this;
   }
 

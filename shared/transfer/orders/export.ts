@@ -1,8 +1,10 @@
 /** Exports orders as CSV, in the plain format that `plan.ts` reads. */
-import type { Order, Shop } from '../../domain/model.ts';
+import type { Order, State } from '../../domain/model.ts';
 import { type Amount, type LineSummary, summariseOrder } from '../../domain/orders/summary.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
+import { liveOrArchived } from '../../domain/state/archives.ts';
 import { byId, type Id } from '../../domain/text.ts';
+import { archivedRecords } from '../archived-records.ts';
 import { BYTE_ORDER_MARK, writeCsv } from '../csv.ts';
 import type { Column } from '../sheets/sheet.ts';
 import { FIELD_COLUMNS } from './layouts.ts';
@@ -52,20 +54,22 @@ function columnsOf(currency: string): Cells {
 
 const isIncomplete = (amount: Amount | undefined) => amount?.complete === false;
 
+function* allOrders({ orders, archive }: State): Generator<Order> {
+  for (const order of archivedRecords(archive.orders)) if (!orders.has(order.id)) yield order;
+  yield* [...orders.values()].sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id));
+}
+
 /**
- * Yields the file's lines: one per line of an order, oldest order first. An order's totals are only in its first row, so
+ * Yields the file's lines: one per line of an order. Archived orders come first, then the others, oldest first. An order's totals are only in its first row, so
  * that a column can be added up. Unknown values are empty.
  */
-export function* writeOrders(
-  shop: Shop,
-  ids: Iterable<Id> = shop.orders.keys(),
-): Generator<string, undefined> {
+export function* writeOrders(shop: State, only?: Id): Generator<string, undefined> {
   const columns = columnsOf(settingsOf(shop).currency);
   const cells = Object.values(columns);
   yield BYTE_ORDER_MARK;
   yield* writeCsv([Object.keys(columns)]);
-  const orders = [...ids].flatMap((id) => shop.orders.get(id) ?? []);
-  for (const order of orders.sort((a, b) => a.createdAt - b.createdAt || byId(a.id, b.id))) {
+  const orders = only === undefined ? allOrders(shop) : [liveOrArchived(shop, 'orders', only) ?? []].flat();
+  for (const order of orders) {
     const summary = summariseOrder(shop, order);
     const rows = summary.lines.map((part, n): Row => ({ order, part, totals: n === 0 ? summary : null }));
     yield* writeCsv(rows.map((row) => cells.map((cell) => String(cell(row) ?? ''))));

@@ -5,7 +5,8 @@
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
 import type { Order, State } from '../../domain/model.ts';
-import { byExternalId } from '../../domain/state/keys.ts';
+import { findByExternalId } from '../../domain/orders/lookup.ts';
+import { liveOrArchived } from '../../domain/state/archives.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
@@ -134,11 +135,11 @@ class OrderPlanner {
   }
 
   #find(number: string): Order | undefined {
-    const { index, orders } = this.#dryRun.shop;
-    const [id] = index.find('orders', byExternalId(this.#externalId(number)));
-    if (id !== undefined) return orders.get(id);
+    const { shop } = this.#dryRun;
+    const found = findByExternalId(shop, this.#externalId(number));
+    if (found !== undefined) return found;
     // Our export gives an order without an external id its own id as the number.
-    const own = this.#preset === undefined ? orders.get(number) : undefined;
+    const own = this.#preset === undefined ? liveOrArchived(shop, 'orders', number) : undefined;
     return own?.externalId === null ? own : undefined;
   }
 

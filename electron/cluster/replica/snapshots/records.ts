@@ -83,6 +83,7 @@ const segment = z.strictObject({
   first: nonNegativeInt,
   count: nonNegativeInt,
   ids: texts,
+  keys: z.exactOptional(z.array(z.tuple([text, text]).readonly()).readonly()),
   sha256: text.regex(/^[0-9a-f]{64}$/),
   /** Deflated, in base64. */
   bytes: text,
@@ -149,8 +150,11 @@ export function* recordLines(
 /**
  * `archive` and `first` must come first: `SnapshotVerifier` recognises a segment by the start of its line.
  */
-function segmentLine(archive: ArchiveName, { first, count, ids, sha256, bytes }: Segment): string {
-  return JSON.stringify(['segment', { archive, first, count, ids, sha256, bytes: bytes.toString('base64') }]);
+function segmentLine(archive: ArchiveName, { first, count, ids, keys, sha256, bytes }: Segment): string {
+  return JSON.stringify([
+    'segment',
+    { archive, first, count, ids, keys, sha256, bytes: bytes.toString('base64') },
+  ]);
 }
 
 export function parseLine(line: string): [string, unknown] {

@@ -40,7 +40,7 @@ export class SnapshotVerifier {
   readonly #known: KnownSegments;
   readonly #sum = new HashSum();
   /** Number of records seen per archive. */
-  readonly #archiveLengths = { jobs: 0, prints: 0, activity: 0 };
+  readonly #archiveLengths = { jobs: 0, prints: 0, orders: 0, activity: 0 };
   /** Archives for which unsealed records have been seen. */
   readonly #open = new Set<ArchiveName>();
   #header: Header | null = null;

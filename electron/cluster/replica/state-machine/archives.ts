@@ -5,6 +5,8 @@
  */
 import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '#shared/domain/model.ts';
+import { Groups } from '#shared/domain/state/groups.ts';
+import { archiveKeyOf } from '#shared/domain/state/keys.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '#shared/domain/state/tables.ts';
 import { partitionPoint } from '#shared/lib/arrays.ts';
@@ -46,9 +48,11 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   /** The newest records, not yet sealed. */
   #open: UnsealedRecord[] = [];
   #openIds: string[] = [];
+  #openKeys: [id: string, key: string][] = [];
   #openCharacters = 0;
   /** Position of the newest record with each id. */
   readonly #positions = new Map<string, number>();
+  readonly #keys = new Groups();
   readonly #cache = new Map<Segment, readonly string[]>();
   readonly #serialised = new WeakMap<Archived[A], string>();
   readonly #compressor = new SegmentCompressor();
@@ -73,6 +77,10 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   get(id: string): Archived[A] | undefined {
     const position = this.#positionOf(id);
     return position === undefined ? undefined : this.at(position);
+  }
+
+  find(key: string): Iterable<string> {
+    return this.#keys.membersOf(key);
   }
 
   get #isNumbered(): boolean {
@@ -122,12 +130,12 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record.id, this.#serialised.get(record) ?? this.#serialise(record));
+    this.#addLine(record, this.#serialised.get(record) ?? this.#serialise(record));
   }
 
   /** Restores an unsealed record from a snapshot. */
   restoreLine(line: string): void {
-    this.#addLine(this.#parseRecord(line).id, line);
+    this.#addLine(this.#parseRecord(line), line);
   }
 
   /**
@@ -141,13 +149,20 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
     if (!hasExpectedIds(this.#name, segment)) throw new StateError(`a segment of "${this.#name}" lacks ids`);
     this.#seal(segment);
     segment.ids.forEach((id, i) => this.#positions.set(id, segment.first + i));
+    for (const [id, key] of segment.keys ?? []) this.#keys.move(id, undefined, key);
   }
 
   freeze(): FrozenArchive {
     return { segments: [...this.#segments], open: linesOf(this.#open) };
   }
 
-  #addLine(id: string, line: string): void {
+  #addLine(entity: Archived[A], line: string): void {
+    const { id } = entity;
+    const key = archiveKeyOf(entity);
+    if (key !== null) {
+      this.#keys.move(id, undefined, key);
+      this.#openKeys.push([id, key]);
+    }
     const position = this.length;
     const record = new UnsealedRecord(this.#name, position, line);
     this.#items.add(record);
@@ -166,9 +181,11 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
     for (const record of this.#open) this.#items.remove(record);
     const lines = linesOf(this.#open);
     const { sha256, bytes } = this.#compressor.compress(first, lines);
-    const segment = { first, count: lines.length, ids: this.#openIds, sha256, bytes };
+    const keys = this.#openKeys.length > 0 && { keys: this.#openKeys };
+    const segment = { first, count: lines.length, ids: this.#openIds, ...keys, sha256, bytes };
     this.#open = [];
     this.#openIds = [];
+    this.#openKeys = [];
     this.#openCharacters = 0;
     this.#seal(segment);
   }

@@ -12,6 +12,8 @@ export type Segment = Readonly<{
   count: number;
   /** Empty for activities, whose ids are their sequence numbers. */
   ids: readonly string[];
+  /** The id and `archiveKeyOf` of each record that has a key. Absent if none has. */
+  keys?: readonly (readonly [id: string, key: string])[];
   /** SHA-256 of its text, in hexadecimal. */
   sha256: string;
   /** The deflated text: one line of canonical JSON per record. */
@@ -19,8 +21,8 @@ export type Segment = Readonly<{
 }>;
 
 /** Digest text of a sealed segment. */
-export const segmentItem = (name: ArchiveName, { first, count, sha256, ids }: Segment) =>
-  canonical(['segment', name, first, count, sha256, ids]);
+export const segmentItem = (name: ArchiveName, { first, count, sha256, ids, keys = [] }: Segment) =>
+  canonical(['segment', name, first, count, sha256, ids, ...keys]);
 
 export const isNumbered = (name: ArchiveName) => name === 'activity';
 

@@ -93,6 +93,7 @@ export class StateMachine {
   readonly #archives = {
     jobs: new SegmentedArchive('jobs', this.#digest),
     prints: new SegmentedArchive('prints', this.#digest),
+    orders: new SegmentedArchive('orders', this.#digest),
     activity: new SegmentedArchive('activity', this.#digest),
   };
   readonly #tables = new Tables(this.#archives);

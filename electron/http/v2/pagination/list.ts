@@ -2,6 +2,7 @@
 import { z } from 'zod';
 import type { KindName } from '#shared/contract/v2.ts';
 import type { Archive, State } from '#shared/domain/model.ts';
+import { findByExternalId } from '#shared/domain/orders/lookup.ts';
 import { Consistency } from '../../consistency.ts';
 import { initialArchiveCursor, scanArchive } from './archive-scan.ts';
 import { type Cursor, decodeCursor, Page } from './page.ts';
@@ -63,7 +64,9 @@ export async function readPage(
   if (cursor?.in !== 'archive') next = await scanTable({ stages, rows, matches }, cursor, page);
   if (next === null && archive !== null) {
     const from = cursor?.in === 'archive' ? cursor : top;
-    next = await scanArchive(archive, from, { matches, repeats: kind !== 'activity' }, page);
+    // An order that is live again has been listed from the table.
+    const isListed = (record: Row) => (kind !== 'orders' || !shop.orders.has(record.id)) && matches(record);
+    next = await scanArchive(archive, from, { matches: isListed, repeats: kind !== 'activity' }, page);
   }
   return page.serialise(kind, next, index);
 }
@@ -75,12 +78,20 @@ type ListSource = Readonly<{ archive: Archive<Row> | null }> & TableScan<Row>;
  * Captures the table up front, so that a record archived while the page is built comes only from the table.
  */
 function listSource(shop: State, kind: KindName, query: ListQuery): ListSource {
+  const filters = query as Readonly<Record<string, string | undefined>>;
   const parts = {
     stages: STAGES[kind],
     rows: kind === 'activity' ? [] : Array.from<Row>(shop[kind].values()),
     archive: kind === 'jobs' || kind === 'prints' || kind === 'activity' ? shop.archive[kind] : null,
-    matches: buildFilter(kind, query as Readonly<Record<string, string | undefined>>, shop),
+    matches: buildFilter(kind, filters, shop),
+    ...(kind === 'orders' && orderSource(shop, filters)),
   };
   // All parts have the same record type, which the compiler cannot infer across the union.
   return parts as unknown as ListSource;
+}
+
+/** Spares a client the empty pages of a scan that cannot find anything, or that the index can replace. */
+function orderSource(shop: State, { externalId, state }: Readonly<Record<string, string | undefined>>) {
+  if (externalId !== undefined) return { rows: [findByExternalId(shop, externalId) ?? []].flat() };
+  return state === 'open' || state === 'ready' ? {} : { archive: shop.archive.orders };
 }

@@ -48,7 +48,7 @@ export class JobFixture {
 
   /** Archives the oldest finished job. */
   archive(): void {
-    const [oldest = ''] = this.tables.index.oldestFinished(1);
+    const [oldest = ''] = this.tables.index.oldestFinished('jobs', 1);
     const entity = this.tables.jobs.get(oldest);
     if (entity === undefined) return;
     this.tables.commit([{ table: 'jobs', id: oldest, entity: null }], [{ archive: 'jobs', entity }]);
