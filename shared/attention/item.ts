@@ -9,6 +9,7 @@ import { Obstacle } from '../domain/ejection/schema.ts';
 import { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
+import { SlicingState } from '../domain/slicing/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 
 /**
@@ -212,6 +213,16 @@ export const ITEM_SCHEMAS = [
       personalised: z
         .boolean()
         .meta({ description: 'The buyer has asked for a text or design of their own.' }),
+      orders: z.array(Named),
+    },
+  ),
+  item(
+    'toSlice',
+    ['review', 'openPart'],
+    'Work waits for a model to be sliced, or for its slice to be approved.',
+    {
+      material: z.string().nullable(),
+      state: SlicingState,
       orders: z.array(Named),
     },
   ),

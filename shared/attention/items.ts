@@ -61,7 +61,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...queueItems(shop, plan),
     ...folderItems(shop, health),
     ...orderItems(shop, plan),
-    ...partItems(shop),
+    ...partItems(shop, health),
     ...(health ? workstationItems(health) : []),
   ]
     .filter(({ kind }) => ASKED_OF[kind] === undefined || allows(ASKED_OF[kind]))

@@ -3,6 +3,7 @@ import { formatBlocker, formatBlockers, formatMaterial } from '../contract/block
 import { formatAwaited, formatHealthWarning } from '../contract/health-messages.ts';
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
+import { formatSlicingState } from '../contract/slicing-messages.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
@@ -196,6 +197,14 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
     case 'lateOrder':
     case 'readyOrders':
       return formatOrderItem(translator, item);
+    case 'toSlice':
+      return [
+        t(item.state.code === 'review' ? 'slicing.toReview' : 'slicing.toSlice'),
+        joinFacts(
+          formatSlicingState(translator, item.state, item.material),
+          formatNames(translator, distinct(namesOf(item.orders))),
+        ),
+      ];
     case 'samePart':
       return formatSuggestion(translator, item);
     case 'quantity':

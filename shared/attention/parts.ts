@@ -1,12 +1,14 @@
-/** Questions about parts. No work waits for their answers. */
+/** Questions about parts, and the models that work waits for. */
+import type { Health } from '../contract/health.ts';
 import type { SingleInput } from '../domain/commands.ts';
 import { isOwned, waitingCopies } from '../domain/jobs/schema.ts';
 import { variantsOf } from '../domain/jobs/variants.ts';
 import type { Job, Shop } from '../domain/model.ts';
-import { neededParts } from '../domain/orders/schema.ts';
-import { findPart, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
+import { neededParts, type OrderItem, partsToSlice } from '../domain/orders/schema.ts';
+import { findPart, isInMaterial, type LibraryPlate, platesOf } from '../domain/parts/plates.ts';
 import { isSamePlate, type Part } from '../domain/parts/schema.ts';
 import { type Match, type Suggestion, suggestions } from '../domain/parts/suggestions.ts';
+import { demandsOf, slicingState } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
 import { groupBy } from '../lib/maps.ts';
 import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts';
@@ -14,8 +16,38 @@ import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts'
 const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
 
 /** Today leaves a suggestion to the library unless the answer changes what is printed. */
-export function partItems(shop: Shop): AttentionItem[] {
-  return [...suggestionItems(shop).filter(({ affectsWork }) => affectsWork), ...quantityItems(shop)];
+export function partItems(shop: Shop, health: Health | null = null): AttentionItem[] {
+  const suggested = suggestionItems(shop).filter(({ affectsWork }) => affectsWork);
+  // A sliced file that has come back for a model leaves only the question whether it is the right one.
+  const toSlice = sliceItems(shop, health).filter(
+    ({ subject }) => !suggested.some((one) => one.subject.id === subject.id),
+  );
+  return [...suggested, ...toSlice, ...quantityItems(shop)];
+}
+
+/** The workstations that can be reached, as `slicingState` takes them. */
+export const onlineIn = (health: Health | null) => (id: string) =>
+  health?.members.some((member) => member.id === id && (member.self || member.reachable)) ?? true;
+
+/** Returns an item for each model and material that orders, jobs or minimum stocks wait for. */
+function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
+  const wanted = demandsOf(shop).filter(({ isRequest }) => !isRequest);
+  return [...groupBy(wanted, ({ part, material }) => `${part.id}/${material}`)].flatMap(([key, demands]) => {
+    const [first] = demands;
+    const state = first && slicingState(shop, first, onlineIn(health));
+    if (!first || !state) return [];
+    return {
+      ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
+      id: `toSlice/${key}`,
+      action: state.code === 'review' ? 'review' : 'openPart',
+      material: first.material,
+      state,
+      orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
+        id,
+        name: customer,
+      })),
+    };
+  });
 }
 
 /** Returns an item for each part with a guessed quantity that matters: to an open order, a product or a job's choice of plates. */
@@ -46,7 +78,9 @@ function quantityItems(shop: Shop): AttentionItem[] {
 type JobsOf = (part: Part) => readonly Job[];
 
 /** Returns an item for each of `suggestions`, with the commands for either answer. */
-export function suggestionItems(shop: Pick<Shop, 'parts' | 'files' | 'jobs'>): ItemOf<'samePart'>[] {
+export function suggestionItems(
+  shop: Pick<Shop, 'parts' | 'files' | 'jobs' | 'orders'>,
+): ItemOf<'samePart'>[] {
   const found = suggestions(shop);
   const jobs = groupBy(found.length > 0 ? shop.jobs.values() : [], ({ part }) => part);
   return found.flatMap((matches) => suggestionItem(shop, matches, ({ id }) => jobs.get(id) ?? []));
@@ -55,7 +89,7 @@ export function suggestionItems(shop: Pick<Shop, 'parts' | 'files' | 'jobs'>): I
 const isWaiting = (job: Job) => job.completedAt === null && waitingCopies(job) > 0;
 
 function suggestionItem(
-  shop: Pick<Shop, 'parts' | 'files'>,
+  shop: Pick<Shop, 'parts' | 'files' | 'orders'>,
   matches: Suggestion,
   jobsOf: JobsOf,
 ): ItemOf<'samePart'> | [] {
@@ -70,8 +104,9 @@ function suggestionItem(
     work.flatMap(({ waiting }) => waiting),
     waitingCopies,
   );
+  const isAwaited = matches.some((match) => suppliesOrder(shop, match));
   return {
-    ...about('samePart', copies > 0 ? 'task' : 'notice', subjectOf(first.part)),
+    ...about('samePart', copies > 0 || isAwaited ? 'task' : 'notice', subjectOf(first.part)),
     action: 'merge',
     parts: parts.map(({ id }) => id),
     files: distinct(added.map(({ file }) => file)).map(({ id, name }) => ({ id, name })),
@@ -81,10 +116,24 @@ function suggestionItem(
     kept: platesOf(shop, first.part).filter(
       (plate) => !first.revisions.flat().some((one) => isSamePlate(one, plate)),
     ).length,
-    affectsWork: copies > 0 || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
+    affectsWork:
+      copies > 0 || isAwaited || (added.length > replacing.length && parts.flatMap(jobsOf).some(isWaiting)),
     yes: [...work.flatMap(withdrawals), ...matches.flatMap(mergeCommands)],
     no: others.map(({ id }) => ({ type: 'part.edit', id, distinct: true })),
   };
+}
+
+/** Whether an order waits for the part's model to be sliced, in the material of one of the new plates. */
+function suppliesOrder(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, { part, others }: Match): boolean {
+  const added = others.flatMap((other) => platesOf(shop, other));
+  const isSupplied = (item: OrderItem) =>
+    item.part === part.id && added.some((plate) => isInMaterial(plate, item.material));
+  return (
+    part.model !== null &&
+    [...shop.orders.values()].some((order) =>
+      order.items.some((item) => isSupplied(item) && partsToSlice(order, item) > 0),
+    )
+  );
 }
 
 function mergeCommands({ part: { id }, others, revisions }: Match): SingleInput[] {
@@ -108,14 +157,12 @@ const cameWithFile = (job: Job) =>
   job.parts === null &&
   job.customer === '';
 
-function workOf(
-  shop: Pick<Shop, 'parts' | 'files'>,
-  { part, others, revisions }: Match,
-  jobsOf: JobsOf,
-): Work {
+function workOf(shop: Pick<Shop, 'parts' | 'files' | 'orders'>, match: Match, jobsOf: JobsOf): Work {
+  const { part, others, revisions } = match;
   const jobs = [part, ...others].flatMap(jobsOf);
   const waiting = new Set<Job>();
-  const extra = new Set<Job>();
+  // The order gets a job of its own.
+  const extra = new Set(suppliesOrder(shop, match) ? others.flatMap(jobsOf).filter(cameWithFile) : []);
   for (const versions of revisions) {
     const outdated: Job[] = [];
     for (const plate of versions) {

@@ -20,7 +20,7 @@ const outlook = {
     .nullable()
     .meta({
       description:
-        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `noPrintTime`, or a job's obstacle in `/forecast`.",
+        "Why an open order has no `expectedAt`: `unknownSku`, `missing` parts, `toSlice`, `noPrintTime`, or a job's obstacle in `/forecast`.",
     }),
 };
 
@@ -47,6 +47,7 @@ export const OrderFigures = z.object({
   cost: Cost.meta({ description: 'Ended prints, including failed ones, and parts from stock.' }),
   expectedCost: Cost.meta({ description: "`cost`, and the remaining plates at today's prices." }),
   price: Cost,
+  suggestedPrice: Cost.meta({ description: "`expectedCost` with the shop's markup." }),
   margin: Cost.meta({ description: '`price` less `expectedCost`. If not `complete`, an upper bound.' }),
 });
 export type OrderFigures = z.output<typeof OrderFigures>;

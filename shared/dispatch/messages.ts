@@ -70,6 +70,8 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
       return t('estimate.obstacles.unknownSku', { skus: andList(obstacle.skus) });
     case 'missing':
       return t('estimate.obstacles.missing', { count: obstacle.count });
+    case 'toSlice':
+      return t('estimate.obstacles.toSlice', { names: andList(obstacle.names) });
     case 'noPrintTime':
       return t('estimate.obstacles.noPrintTime');
     default:

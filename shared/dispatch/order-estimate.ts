@@ -61,6 +61,9 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   const shop = new ShopOverlay(input.shop);
   const answer = run(shop, change, input);
   if (!answer.ok) return answer;
+  // A quote is for the slices that wait for a person's approval.
+  for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
+    if (toSlice) run(shop, { type: 'part.approve', id: part }, { now: input.now });
   const order = shop.orders.get(answer.id);
   if (order === undefined) throw new TypeError('an accepted order is missing');
 

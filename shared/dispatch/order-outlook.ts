@@ -1,6 +1,12 @@
 /** When an order will be ready, whether that is too late, and what is in the way. */
 import type { Job, Shop } from '../domain/model.ts';
-import { hasUnknownSku, missingParts, neededParts, type Order } from '../domain/orders/schema.ts';
+import {
+  hasUnknownSku,
+  missingParts,
+  neededParts,
+  type Order,
+  partsToSlice,
+} from '../domain/orders/schema.ts';
 import { type Id } from '../domain/text.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
 import type { Forecast } from './forecast.ts';
@@ -10,6 +16,7 @@ import { AT_RISK_MS, type Obstacle, type Outlook } from './outlook.ts';
 export type OrderObstacle = Readonly<
   | { code: 'unknownSku'; skus: readonly string[] }
   | { code: 'missing'; count: number }
+  | { code: 'toSlice'; names: readonly string[] }
   | ((Obstacle | { code: 'noPrintTime' }) & { job: Id })
 >;
 
@@ -76,6 +83,8 @@ function obstacleOf(order: Order, planned: readonly Planned[]): OrderObstacle | 
   if (skus.length > 0) return { code: 'unknownSku', skus };
   const count = sumBy(order.items, (item) => missingParts(order, item));
   if (count > 0) return { code: 'missing', count };
+  const names = order.items.filter((item) => partsToSlice(order, item) > 0).map(({ name }) => name);
+  if (names.length > 0) return { code: 'toSlice', names: distinct(names) };
   const obstacles = planned.flatMap(({ job, outlook: { finishAt, obstacle } }): OrderObstacle[] =>
     finishAt === null ? [{ ...(obstacle ?? { code: 'noPrintTime' }), job: job.id }] : [],
   );

@@ -43,7 +43,7 @@ import {
   retireSpool,
   weighSpool,
 } from './spools/handlers.ts';
-import { addFile, addHolder, editFile, evictFile, removeHolder } from './files/handlers.ts';
+import { addFile, addHolder, evictFile, removeHolder } from './files/handlers.ts';
 import * as folder from './folder/handlers.ts';
 import { deleteField, replaceFields, saveField } from './spoolman/extra-fields.ts';
 import { addFilament, deleteFilament, updateFilament } from './spoolman/filaments.ts';
@@ -53,8 +53,9 @@ import { addVendor, deleteVendor, updateVendor } from './spoolman/vendors.ts';
 import * as spoolman from './spoolman/handlers.ts';
 import { useExactly } from './spoolman/use.ts';
 import { countPart } from './orders/stock.ts';
-import { deleteFile } from './parts/files.ts';
+import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, setPlate } from './parts/handlers.ts';
+import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
@@ -154,6 +155,9 @@ export const COMMANDS = {
   'part.edit': editPart,
   'part.setPlate': setPlate,
   'part.merge': mergeParts,
+  'part.slice': slicing.slicePart,
+  'part.approve': slicing.approveSlice,
+  'part.cancelSlicing': slicing.cancelSlicing,
   'part.count': countPart,
   'part.import': importPart,
   'dispatch.pause': pauseDispatch,
@@ -248,6 +252,10 @@ const INTERNAL_COMMANDS = {
   'file.addHolder': addHolder,
   'file.removeHolder': removeHolder,
   'file.evict': evictFile,
+  'slicer.report': slicing.reportSlicer,
+  'slice.claim': slicing.claimSlice,
+  'slice.fail': slicing.failSlice,
+  'slice.finish': slicing.finishSlice,
   'folder.watch': folder.watchFolder,
   'folder.skip': folder.skipFiles,
   'folder.report': folder.reportFolder,

@@ -15,6 +15,7 @@ import { printerFields } from './printers/schema.ts';
 import { firstPriceFields, printFields } from './prints/schema.ts';
 import { Count } from './quantities.ts';
 import { taskFields } from './maintenance/schema.ts';
+import { slicerFields, slicingFields } from './slicing/schema.ts';
 import { spoolFields } from './spools/schema.ts';
 import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
@@ -67,6 +68,8 @@ const ALL_TABLES = {
   extraFields: { fields: extraFieldFields },
   spoolmanSettings: { fields: spoolmanSettingFields },
   watchedFolders: { fields: watchedFolderFields },
+  slicers: { fields: slicerFields },
+  slicings: { fields: slicingFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   ...PRIVATE,

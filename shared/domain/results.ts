@@ -133,6 +133,11 @@ export type Refusal =
   /** `name` is that of the product or part that exists. */
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
   | RefusalOf<'miscounted', { name: string }>
+  | RefusalOf<'notSlicedYet', { name: string }>
+  | RefusalOf<'noModel', { name: string }>
+  | RefusalOf<'twoModels', { name: string }>
+  | RefusalOf<'notProfile', { name: string }>
+  | RefusalOf<'fileIsProfile', { name: string }>
   | RefusalOf<'partFileDeleted', { name: string }>
   /** An order or a minimum stock decides how many parts the job prints. */
   | RefusalOf<'ownedJob', { job: Id }>

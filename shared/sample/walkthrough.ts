@@ -254,6 +254,14 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     'Add a product that takes two of one part.',
   ),
   step('part.edit', PART, { name: 'Cable clip' }, 'Rename the part.'),
+  step(
+    'part.slice',
+    PART,
+    { settings: { supports: true } },
+    'Rejected: only a part with a model can be sliced.',
+  ),
+  step('part.cancelSlicing', PART, {}, 'Rejected: for the same reason, nothing is being sliced.'),
+  step('part.approve', PART, {}, 'Rejected: no slice waits for approval either.'),
   step('part.count', PART, { stock: 6, material: 'PETG' }, 'Count six in stock.'),
   create(
     'order.create',

@@ -31,6 +31,7 @@ const id = 'missing';
 const holdings = { holder: 'node-1', ids: [fileId(id)] };
 const traits = { formats: ['gcode'], uniqueIdentity: false } as const;
 const aboutPrinter = { printer: id, generation: 1 };
+const aboutSlice = { part: id, profile: null, source: id, holder: 'node-1' };
 const aboutPrint = { print: id, generation: 1 };
 
 const CASES: Cases = {
@@ -43,6 +44,15 @@ const CASES: Cases = {
   'part.create': ['submitter', { name: id, plates: [{ fileId: id }] }],
   'part.edit': ['submitter', { id }],
   'part.setPlate': ['submitter', { id, fileId: id }],
+  'order.cancel': ['submitter', { id }],
+  'part.slice': ['submitter', { id }],
+  'slicer.report': ['nobody', { id, version: null }],
+  'slice.claim': ['nobody', { ...aboutSlice, percent: 0, replaces: null }],
+  'slice.fail': ['nobody', { ...aboutSlice, problem: { code: 'failed', detail: '' } }],
+  'slice.finish': [
+    'nobody',
+    { ...aboutSlice, file: file('a.gcode'), quantity: 1, isFull: false, warnings: [] },
+  ],
   'part.merge': ['submitter', { id, parts: [id] }],
   'file.add': ['submitter', file('a.gcode')],
   'file.scan': ['nobody', { id: fileId(id), plates: [] }],

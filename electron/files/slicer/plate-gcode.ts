@@ -2,16 +2,17 @@
 import { open } from 'node:fs/promises';
 import { PassThrough, Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { Archive } from './archive.ts';
 import { decodeBgcode, readerOf } from './bgcode.ts';
 import { SlicedFileError } from './errors.ts';
 import { plateEntry } from './three-mf.ts';
 import { UFP_GCODE } from './ufp.ts';
 
-/** Streams one plate. The caller must consume or destroy the stream, which fails if the checksum is wrong. */
+/** Streams one plate of a 3MF or a UFP. The caller must consume or destroy the stream, which fails if the checksum is wrong. */
 export function openPlateGcode(
   path: string,
-  format: '3mf' | 'ufp',
+  format: FileMetadata['format'],
   plateIndex: number,
 ): Promise<Readonly<{ sizeBytes: number; stream: Readable }>> {
   const name = format === 'ufp' ? UFP_GCODE : plateEntry(plateIndex);

@@ -54,7 +54,7 @@ const toOutlook = (translator: Translator, { finishAt, lateMs, obstacle, ...rest
 });
 
 function toFigures(translator: Translator, outlook: OrderOutlook, summary: OrderSummary): OrderFigures {
-  const { unknownSkus, cost, expectedCost, price, margin } = summary;
+  const { unknownSkus, cost, expectedCost, price, suggestedPrice, margin } = summary;
   return {
     ...toOutlook(translator, outlook),
     wantedParts: summary.wanted,
@@ -65,6 +65,7 @@ function toFigures(translator: Translator, outlook: OrderOutlook, summary: Order
     cost,
     expectedCost,
     price,
+    suggestedPrice,
     margin,
   };
 }

@@ -22,7 +22,8 @@ export function Suggestions({ about }: Readonly<{ about?: readonly string[] }>) 
   const translator = useTranslator();
   const library = useLibrary();
   const jobs = useTable('jobs');
-  const items = useMemo(() => suggestionItems({ ...library, jobs }), [library, jobs]);
+  const orders = useTable('orders');
+  const items = useMemo(() => suggestionItems({ ...library, jobs, orders }), [library, jobs, orders]);
   // Waits for the rest of a drop, so that one answer covers all its files.
   const isUploading = useStore(useClients().uploader.store, ({ uploads }) => uploads.some(isActive));
   if (!useAllows()('jobs.manage') || isUploading) return null;

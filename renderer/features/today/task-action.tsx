@@ -187,6 +187,8 @@ function Action({ item, roomy = false }: Props): ReactNode {
       );
     case 'unknownSku':
       return <UnknownSkuMenu item={item} />;
+    case 'toSlice':
+      return <Open href={routeHref('files', id)} />;
     case 'samePart':
       return <SuggestionButtons item={item} />;
     case 'quantity':

@@ -1,7 +1,7 @@
 /** Command handlers for library files, and for the record of which workstations hold them. */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
-import { editSchema, newRecord } from '../fields.ts';
+import { newRecord } from '../fields.ts';
 import { accept, command, edit, notFound, refuse } from '../handler.ts';
 import type { PlateRef } from '../parts/schema.ts';
 import { Count } from '../quantities.ts';
@@ -34,21 +34,11 @@ export function addThumbnail(draft: Draft, id: Id, thumbnail: Thumbnail): void {
   });
 }
 
-export const editFile = command(
-  {
-    permission: 'files.manage',
-    summary:
-      'Rename a library file, change its folder or tags, or mark it as complete or as ejecting its part.',
-  },
-  editSchema(fileFields),
-  (draft, { id, ...fields }) => edit(draft, 'files', id, fields),
-);
-
 /** A workstation's id. */
-const Holder = z.string().min(1).max(64);
+export const Holder = z.string().min(1).max(64);
 const Holdings = z.object({ holder: Holder, ids: z.array(Sha256).min(1).max(MAX_HOLDER_FILES) });
 
-const NewFile = z.object({
+export const NewFile = z.object({
   id: Sha256,
   name: FileName,
   tags: Tags.default([]),

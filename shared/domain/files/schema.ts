@@ -5,6 +5,8 @@ import { line, requiredLine, Tags } from '../text.ts';
 import { Hex, MaterialName } from '../filaments/schema.ts';
 
 export const FILE_FORMATS = ['gcode', 'bgcode', '3mf', 'ufp'] as const;
+/** A 3MF is a model too, if it has no sliced plate. */
+export const MODEL_FORMATS = ['stl', 'obj', 'step'] as const;
 export const MAX_PLATES = 64;
 export const MAX_TOOLS = 32;
 
@@ -87,16 +89,28 @@ export const Plate = z.strictObject({
 });
 export type Plate = z.output<typeof Plate>;
 
-/** What a sliced file says about itself. Null means that the file does not say. */
+/** A model's triangles, taken to be in millimetres unless the file names its unit. */
+export const Mesh = z.strictObject({
+  /** Its extent along X, Y and Z. */
+  sizeMm: z.array(z.number().nonnegative()).length(3),
+  triangles: Count,
+  /** The surface has holes, which a slicer closes by guessing. */
+  isOpen: z.boolean(),
+});
+export type Mesh = z.output<typeof Mesh>;
+
+/** What a file says about itself. Null means that the file does not say. */
 export const FileMetadata = z.strictObject({
-  format: z.enum(FILE_FORMATS),
+  format: z.enum([...FILE_FORMATS, ...MODEL_FORMATS]),
   slicer: requiredLine(80).nullable(),
   slicerVersion: requiredLine(80).nullable(),
   /** The printer model as the slicer names it, such as `MK4IS` or `Bambu Lab P1S`. */
   printerModel: requiredLine(80).nullable(),
   nozzleUm: Nozzle.nullable(),
-  /** The sliced plates. Empty for a project that has not been sliced. */
+  /** The sliced plates. Empty for a model. */
   plates: z.array(Plate).max(MAX_PLATES),
+  /** Present for a model, except in STEP, which only a slicer can read. */
+  mesh: Mesh.optional(),
 });
 export type FileMetadata = z.output<typeof FileMetadata>;
 
@@ -106,7 +120,7 @@ export const FileName = requiredLine(255).refine((name) => !/[/\\]|^\.+$/.test(n
   params: { reason: 'path' },
 });
 
-/** A plate's picture. It is stored by its hash, like a file's contents. */
+/** A plate's picture, or a model's as plate 1. It is stored by its hash, like a file's contents. */
 export const Thumbnail = z.strictObject({
   plateIndex: Count.min(1),
   hash: Sha256,
@@ -136,6 +150,11 @@ export const fileFields = {
     description:
       'A person says that the file is complete, so plates with `mayBeCut` print without a warning.',
   }),
+  profile: input(z.enum(['review', 'automatic']).nullable().default(null), {
+    since: 1,
+    description:
+      "Models are sliced with this file's settings. With `review`, a person looks at each model's first slice.",
+  }),
 
   sizeBytes: parsed(Count),
   format: parsed(format),
@@ -144,6 +163,7 @@ export const fileFields = {
   printerModel: parsed(printerModel),
   nozzleUm: parsed(nozzleUm),
   plates: parsed(plates),
+  mesh: managed(Mesh.nullable().default(null), { derived: true, since: 1 }),
   thumbnails: parsed(Thumbnails.default([])),
 
   holders: managed(z.array(z.string()).default([]), {
@@ -157,8 +177,17 @@ export const fileFields = {
   createdAt: managed(z.number(), { unit: 'epochMs' }),
 };
 
-/** A sliced file in the library. Its contents are kept outside the log, by `electron/files/library/`. */
+/** A sliced file or a model in the library. Its contents are kept outside the log, by `electron/files/library/`. */
 export type LibraryFile = RecordOf<typeof fileFields>;
+
+export const isModel = ({ plates }: Pick<LibraryFile, 'plates'>): boolean => plates.length === 0;
+
+/** Whether PrusaSlicer can load the file's settings, and they are for one known material. */
+export const canBeProfile = ({ slicer, format, plates: [plate] }: LibraryFile): boolean =>
+  slicer === 'PrusaSlicer' &&
+  (format === 'gcode' || format === 'bgcode') &&
+  plate?.filaments.length === 1 &&
+  Boolean(plate.filaments[0]?.material);
 
 export const mayBeCut = ({ plates }: Pick<LibraryFile, 'plates'>): boolean =>
   plates.some((plate) => plate.mayBeCut);

@@ -116,7 +116,8 @@ export function resolveFiles(draft: Draft, body: Body, job?: Job): Body | Refusa
   if (own !== undefined && own.id !== part.id) return { code: 'otherPart', params: { name: own.name } };
   const material = body.material ?? mainMaterial(body.materials ?? []) ?? materialOn(draft, body.spool);
   const plate = defaultPlate(libraryOf(draft), { ...entry, part: part.id, material });
-  if (plate === undefined) return { code: 'partFileDeleted', params: { name: part.name } };
+  if (plate === undefined)
+    return { code: part.model ? 'notSlicedYet' : 'partFileDeleted', params: { name: part.name } };
   const refusal = checkQuantity(draft, part, plate, body.partsPerPlate);
   if (refusal !== null) return refusal;
   const ref = refOf(plate);

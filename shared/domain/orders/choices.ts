@@ -10,6 +10,7 @@ import type { JobMaterial } from '../jobs/schema.ts';
 import { isComplete, materialsOf } from '../jobs/variants.ts';
 import { putPlate } from '../parts/handlers.ts';
 import {
+  awaitsSlicing,
   canBeSame,
   defaultPlate,
   entryOf,
@@ -21,6 +22,7 @@ import {
   mainFilament,
   mainMaterial,
   partOf,
+  partOfModel,
 } from '../parts/plates.ts';
 import { choiceOf, type PartChoice, refOf } from '../parts/schema.ts';
 import { inMainMaterial, madeOf, sameAs, type Wanted } from '../parts/stock.ts';
@@ -33,7 +35,9 @@ import { Colour, type OrderItem, type OrderLine, type Product } from './schema.t
 
 export const ChoiceInput = z.object({
   part: Id.nullish(),
-  fileId: Id.nullish().meta({ description: "Instead of `part`: a library file, meaning its plate's part." }),
+  fileId: Id.nullish().meta({
+    description: 'Instead of `part`: a sliced file or a model, meaning its part.',
+  }),
   plateIndex: PlateIndex.nullish().meta({ description: 'Counted from 1. By default, the first sliced one.' }),
   material: MaterialName.nullish().meta({ description: "By default, the plate's." }),
   colour: Colour.nullish().meta({ description: "A name or #rrggbb. By default, the plate's." }),
@@ -77,9 +81,10 @@ export function resolveChoice(
 ): Readonly<{ choice: PartChoice; name: string }> | Refusal {
   const found = lookUpPart(draft, given);
   if ('code' in found) return found;
-  const { fileId = null, plateIndex = null } = found.entry ?? {};
+  const { fileId = found.part.model?.fileId ?? null, plateIndex = null } = found.entry ?? {};
   const { material = null, colour = null } = given;
   const choice = { part: found.part.id, fileId, plateIndex, material, colour };
+  if (awaitsSlicing(libraryOf(draft), choice)) return { choice, name: found.part.name };
   fillInWeight(draft, choice, given.weightMg);
   const job = resolveFiles(draft, jobInputsOf(draft, choice));
   const materials = 'code' in job ? job : resolveMaterials(job);
@@ -132,9 +137,10 @@ export function libraryBefore(draft: Draft): Library {
   };
 }
 
-/** A choice follows the plate that it names, or else its part. */
+/** A choice follows the plate or the model that it names, or else its part. */
 export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
-  const part = partOf(draft, choice) ?? getPart(draft, choice.part);
+  const part =
+    partOf(draft, choice) ?? partOfModel(draft, choice.fileId ?? '') ?? getPart(draft, choice.part);
   return { ...choice, part: part?.id ?? choice.part };
 }
 
@@ -145,7 +151,7 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, 
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice);
   const plate = defaultPlate(before, choice);
-  if (plate === undefined) return next;
+  if (plate === undefined || partOfModel(draft, choice.fileId ?? '')) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
   return isMerged || !hasMaterialOf(libraryOf(draft), draft.get('parts', next.part), plate)
     ? withCurrentPart(draft, { ...choice, ...refOf(plate) })

@@ -1,6 +1,7 @@
 /** Command handlers for orders. They decide what is wanted; `settle.ts` then releases what is not, and sets the state. */
 import { z } from 'zod';
 import { actorCan, needsApproval } from '../access/actor.ts';
+import { type AccessTables, can, OWNER, type Principal, principalId } from '../access/permissions.ts';
 import { createSchema, editSchema, newRecord, omitUndefined } from '../fields.ts';
 import {
   accept,
@@ -14,7 +15,7 @@ import {
   refuse,
 } from '../handler.ts';
 import { cancelJob } from '../prints/handlers.ts';
-import { holdFields } from '../jobs/schema.ts';
+import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
@@ -131,10 +132,23 @@ function activeOrder(draft: Draft, id: Id): Order | CommandResult {
   return isActive(order) ? order : wrongState(order);
 }
 
+/** @param jobs the order's open ones */
+export function canCancelOrder(
+  shop: AccessTables,
+  principal: Principal,
+  order: Order,
+  jobs: readonly Job[],
+): boolean {
+  const isStarted = order.items.some(({ printed }) => printed > 0) || jobs.some(({ running }) => running > 0);
+  const isOwn = order.submittedBy === principalId(principal);
+  return can(shop, principal, isOwn && !isStarted ? 'jobs.submit' : 'jobs.manage');
+}
+
 export const cancelOrder = command(
   {
-    permission: 'jobs.manage',
-    summary: 'Cancel an order and its waiting plates. Its good parts go to stock.',
+    permission: 'jobs.submit',
+    summary:
+      'Cancel an order and its waiting plates. Its good parts go to stock. A submitter can cancel their own until it is printed.',
     sets: ['orders.state'],
   },
   ById.extend({
@@ -143,6 +157,8 @@ export const cancelOrder = command(
   (draft, { id, stopPrints }, meta) => {
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
+    if (!canCancelOrder(draft.access, meta.actor.principal ?? OWNER, order, jobsOf(draft, order)))
+      return forbidden('jobs.manage');
     edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
       const result = cancelJob.handle(draft, { id: job.id, used: [] }, meta);

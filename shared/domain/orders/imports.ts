@@ -14,8 +14,8 @@ import type { Draft } from '../state/draft.ts';
 import { Id } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
 import { mergeInto } from '../parts/handlers.ts';
-import { entryOf, partOf } from '../parts/plates.ts';
-import { isSamePlate, Name, partFields, PartPlate } from '../parts/schema.ts';
+import { entryOf, partOf, partOfModel } from '../parts/plates.ts';
+import { isSamePlate, Name, partFields, PartModel, PartPlate, Slice } from '../parts/schema.ts';
 import { countOf, withEntries } from '../parts/stock.ts';
 import { withCurrentPart } from './choices.ts';
 import { resolveSkusOf } from './handlers.ts';
@@ -70,6 +70,7 @@ const Plates = z
       quantityFrom: PartPlate.unwrap().shape.quantityFrom,
       weightMg: PositiveMg.nullable(),
       replacedBy: Plate.nullable(),
+      slice: Slice.optional(),
     }),
   )
   .max(MAX_ITEMS)
@@ -83,7 +84,14 @@ function reconcile(draft: Draft, imported: PartPlate): PartPlate {
   if (owner === undefined || own === undefined) return imported;
   const { quantity, quantityFrom } = [own, imported].find((one) => one.quantityFrom === 'person') ?? own;
   const { replacedBy } = owner.plates.length > 1 ? own : imported;
-  return { ...own, quantity, quantityFrom, weightMg: own.weightMg ?? imported.weightMg, replacedBy };
+  return {
+    ...imported,
+    ...own,
+    quantity,
+    quantityFrom,
+    weightMg: own.weightMg ?? imported.weightMg,
+    replacedBy,
+  };
 }
 
 export const importPart = command(
@@ -93,6 +101,7 @@ export const importPart = command(
   createSchema(partFields).extend({
     ...origin,
     plates: Plates,
+    model: PartModel.nullable().default(null),
     stock: z.array(Entry).max(MAX_ITEMS),
     printed: Amount,
     printCost: Cost,
@@ -100,7 +109,10 @@ export const importPart = command(
   (draft, part) => {
     const { id } = part;
     if (draft.isTaken('parts', id)) return duplicateId('parts', id);
-    const owners = part.plates.flatMap((plate) => partOf(draft, plate) ?? []);
+    const owners = [
+      ...part.plates.flatMap((plate) => partOf(draft, plate) ?? []),
+      ...[partOfModel(draft, part.model?.fileId ?? '') ?? []].flat(),
+    ];
     const plates = [
       ...part.plates.map((one) => reconcile(draft, one)),
       ...owners.flatMap((one) => one.plates),
@@ -150,6 +162,7 @@ const Item = Choice.extend({
   fromStock: Amount,
   printed: Amount,
   spare: Amount,
+  toSlice: z.literal(true).optional(),
   printCost: Cost,
   stockCost: Cost,
   jobs: z.array(Id).max(MAX_JOBS).meta({ description: 'Imported jobs that print the rest.' }),

@@ -2,7 +2,7 @@
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { needsApproval } from '../access/actor.ts';
 import { isResult } from '../handler.ts';
-import { getPart } from '../parts/plates.ts';
+import { awaitsSlicing, getPart, libraryOf } from '../parts/plates.ts';
 import { countOf, type Filter, take, withEntries } from '../parts/stock.ts';
 import { matchColours } from '../jobs/colours.ts';
 import { awaitsApproval } from '../jobs/schema.ts';
@@ -12,8 +12,8 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { addCost } from '../prints/usage-schema.ts';
 import { findOwnedJob, shareOf, stockCostOf } from './cost.ts';
-import { comingParts, growJobs, type JobRequest, liveJobs, shrinkJobs } from './jobs.ts';
-import { neededParts, type Order, type OrderItem } from './schema.ts';
+import { asShop, comingParts, growJobs, type JobRequest, liveJobs, shrinkJobs } from './jobs.ts';
+import { isActive, neededParts, type Order, type OrderItem } from './schema.ts';
 import { addStock, takeStock, usableIn } from './stock.ts';
 
 function takeFromStock(draft: Draft, item: OrderItem, count: number, meta: Meta): OrderItem {
@@ -58,11 +58,12 @@ export function balanceItem(draft: Draft, order: Order, given: OrderItem, meta: 
   const released = releaseSurplus(draft, order, given);
   withdrawUploads(draft, liveJobs(draft, given.jobs), neededParts(order, released));
   const jobs = liveJobs(draft, given.jobs);
+  const printable = given.toSlice ? sumBy(jobs, 'runningParts') : Infinity;
   const approved = jobs.filter((job) => !awaitsApproval(job));
   const waiting =
     Math.min(neededParts(order, released), comingParts(draft, approved)) - sumBy(approved, 'runningParts');
   const item = takeFromStock(draft, released, waiting, meta);
-  shrinkJobs(draft, jobs, neededParts(order, item));
+  shrinkJobs(draft, jobs, Math.min(printable, neededParts(order, item)));
   return { ...item, coming: comingParts(draft, liveJobs(draft, item.jobs)) };
 }
 
@@ -73,7 +74,7 @@ type SupplyOptions = Readonly<{
   isPending?: boolean;
 }>;
 
-/** Finds the parts that the item lacks: in stock, and then by printing them. */
+/** Finds the parts that the item lacks: in stock, and then by printing them, once they are sliced. */
 export function supplyItem(
   draft: Draft,
   order: Order,
@@ -86,6 +87,7 @@ export function supplyItem(
   // Until they are approved, parts are only asked for. `balanceItem` then takes them from stock.
   const allowed = isPending || needsApproval(draft, meta) ? 0 : needed(given) - comingParts(draft, jobs);
   const item = takeFromStock(draft, given, allowed, meta);
+  if (awaitsSlicing(libraryOf(draft), item)) return { ...item, toSlice: true };
   const result = growJobs(draft, jobs, needed(item), requestFor(order, item, isPending), meta);
   if (result === null) return item;
   if (!result.ok) return result;
@@ -101,6 +103,13 @@ export function trySupplyItem(...args: Parameters<typeof supplyItem>): OrderItem
   const item = takeFromStock(draft, given, options?.isPending ? 0 : uncovered - (options?.except ?? 0), meta);
   const supplied = supplyItem(draft, order, item, meta, options);
   return isResult(supplied) ? item : supplied;
+}
+
+/** Queues an item's parts once its model has a plate, and makes it wait again if that plate is withdrawn. */
+export function followSlicing(draft: Draft, order: Order, given: OrderItem, meta: Meta): OrderItem {
+  const { toSlice, ...item } = given;
+  if (!isActive(order) || !(toSlice ?? awaitsSlicing(libraryOf(draft), item))) return given;
+  return trySupplyItem(draft, order, item, asShop(meta), { isPending: order.needsApproval });
 }
 
 function requestFor(order: Order, item: OrderItem, isPending: boolean): JobRequest {

@@ -47,6 +47,10 @@ const OrderItem = PartChoice.extend({
     .readonly()
     .meta({ description: 'What the `fromStock` and `printed` parts are made of.' }),
   coming: Count.meta({ description: 'Parts on the plates that are waiting or printing, including spares.' }),
+  toSlice: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'Its part has a model, but no plate to print yet.' }),
   jobs: z.array(z.string()).readonly().meta({ description: 'Oldest first, including archived ones.' }),
   printCost: BookedCost.meta({ description: 'Of all its prints, including failed ones.' }),
   stockCost: BookedCost.meta({ description: 'Of the parts from stock, at their average when taken.' }),
@@ -139,6 +143,13 @@ export const goodPartsOf = ({ fromStock, printed }: OrderItem) => fromStock + pr
 export const neededParts = ({ state }: Pick<Order, 'state'>, item: OrderItem) =>
   (state === 'cancelled' ? 0 : item.wanted) - goodPartsOf(item);
 
-/** The parts that the order lacks, and that no job is going to print. */
-export const missingParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
+/** The parts that the order lacks, and that no job is going to print as things stand. */
+export const unqueuedParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
   Math.max(0, neededParts(order, item) - item.coming);
+
+/** The unqueued parts that need a person to queue them. Those to slice are queued once they have a plate. */
+export const missingParts = (order: Pick<Order, 'state'>, item: OrderItem) =>
+  item.toSlice ? 0 : unqueuedParts(order, item);
+
+export const partsToSlice = (order: Pick<Order, 'state'>, item: OrderItem) =>
+  item.toSlice ? unqueuedParts(order, item) : 0;

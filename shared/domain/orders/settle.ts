@@ -7,7 +7,7 @@ import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
 import { goodPartsOn } from '../jobs/parts.ts';
 import type { Job, Print } from '../model.ts';
-import { getPart } from '../parts/plates.ts';
+import { getPart, hasOtherPlates } from '../parts/plates.ts';
 import type { StockEntry } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { otherPartOf } from '../prints/substitutes.ts';
@@ -16,7 +16,7 @@ import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { libraryBefore, withCurrentPart } from './choices.ts';
 import { bookCost, findOwnedJob } from './cost.ts';
-import { balanceItem, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
+import { balanceItem, followSlicing, releaseSurplus, trySupplyItem, withoutParts } from './items.ts';
 import { asShop } from './jobs.ts';
 import { byAwaitedPart, byPart } from '../state/keys.ts';
 import {
@@ -35,7 +35,7 @@ import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.
  */
 export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUndo: boolean): void {
   for (const part of changed)
-    if (libraryBefore(draft).parts.get(part)?.plates !== draft.get('parts', part)?.plates)
+    if (hasOtherPlates(libraryBefore(draft).parts.get(part), draft.get('parts', part)))
       restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
@@ -54,6 +54,7 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
     // A job that is new has printed nothing, or has been restored with its order.
     if (before !== undefined) countJob(draft, before as Job, job, counted.get(id) ?? 0, meta);
   }
+  for (const id of ordersOfModels(draft, changed)) orders.add(id);
   for (const id of touchedIds(draft, 'orders', orders)) balanceOrder(draft, id, meta, isUndo);
   for (const id of touchedIds(draft, 'parts', parts)) {
     offerStock(draft, id, meta);
@@ -70,6 +71,14 @@ function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
     );
   return table === 'orders' || table === 'products' || table === 'parts' || table === 'firstPrices';
 }
+
+/** The orders of those parts that have a model or had one, the most urgent first. */
+const ordersOfModels = (draft: Draft, parts: ReadonlySet<Id>): Id[] =>
+  [...parts]
+    .filter((id) => draft.get('parts', id)?.model ?? draft.original('parts', id)?.model)
+    .flatMap((id) => draft.find('orders', byPart(id)))
+    .sort(byUrgency)
+    .map(({ id }) => id);
 
 function touchedIds(draft: Draft, table: 'orders' | 'parts', ids: Set<Id>): Set<Id> {
   for (const one of draft.touched()) if (one.table === table) ids.add(one.id);
@@ -244,7 +253,9 @@ function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
   const order = draft.get('orders', id);
   if (order === undefined) return;
   // Its parts may have been merged while it was closed.
-  const items = order.items.map((item) => balanceItem(draft, order, withCurrentPart(draft, item), meta));
+  const items = order.items
+    .map((item) => followSlicing(draft, order, withCurrentPart(draft, item), meta))
+    .map((item) => balanceItem(draft, order, item, meta));
   const lines = order.lines.map((line) => withCurrentPart(draft, line));
   edit(draft, 'orders', id, { items, lines, ...progressOf({ ...order, items }, meta.at, isUndo) });
 }

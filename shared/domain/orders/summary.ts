@@ -3,6 +3,7 @@ import { distinct, sumBy } from '../../lib/arrays.ts';
 import { estimateCost } from '../prints/job-cost.ts';
 import type { Job, Shop } from '../model.ts';
 import { addCost, type BookedCost } from '../prints/usage-schema.ts';
+import { settingsOf } from '../settings/schema.ts';
 import { MILLICENTS_PER_CENT, shareOf } from './cost.ts';
 import {
   goodPartsOf,
@@ -12,6 +13,7 @@ import {
   type Order,
   type OrderItem,
   type OrderLine,
+  unqueuedParts,
 } from './schema.ts';
 
 type Records = Pick<Shop, 'jobs' | 'spools' | 'filaments' | 'printers' | 'settings'>;
@@ -38,6 +40,8 @@ export type LineSummary = PartCounts &
     items: readonly OrderItem[];
     /** The price of the whole quantity. Null if it is not known. */
     totalCents: number | null;
+    /** For one unit: its expected cost with the shop's markup, rounded up. Null if none of the cost is known. */
+    suggestedCents: number | null;
   }>;
 
 export type OrderSummary = PartCounts &
@@ -54,6 +58,8 @@ export type OrderSummary = PartCounts &
     /** `cost`, and the remaining plates at today's prices. */
     expectedCost: Amount;
     price: Amount;
+    /** The lines' suggested prices. If not `complete`, it is a lower bound. */
+    suggestedPrice: Amount;
     /** `price` less `expectedCost`. Null unless the whole price and some of the cost are known. If not `complete`, it is an upper bound. */
     margin: Amount;
   }>;
@@ -98,22 +104,29 @@ function expectedCostOf(shop: Records, order: Order, item: OrderItem): Amount[] 
   return [
     ...(share === 0 ? [] : prints.map(({ cents, complete }) => ({ cents: (cents ?? 0) * share, complete }))),
     toAmount(stockCost),
-    ...(missingParts(order, item) > 0 ? [UNKNOWN] : []),
+    ...(unqueuedParts(order, item) > 0 ? [UNKNOWN] : []),
   ];
 }
 
 /** Takes time in proportion to the order's open jobs times the shop's spools. */
 export function summariseOrder(shop: Records, order: Order): OrderSummary {
+  const costs = new Map(order.items.map((item) => [item, expectedCostOf(shop, order, item)]));
   const lines = order.lines.map((line): LineSummary => {
     const items = order.items.filter((item) => item.line === line.id);
     const totalCents = line.priceCents === null ? null : line.priceCents * line.quantity;
-    return { line, items, totalCents, ...countsOf(order, items) };
+    const { cents } = addAmounts(items.flatMap((item) => costs.get(item) ?? []));
+    const percent = 100 + settingsOf(shop).markupPercent;
+    const suggestedCents = cents ? Math.ceil((cents * percent) / (100 * line.quantity)) : null;
+    return { line, items, totalCents, suggestedCents, ...countsOf(order, items) };
   });
   const waiting = order.state === 'cancelled' ? [] : order.lines.filter(hasUnknownSku);
-  const expectedCost = addAmounts([
-    ...order.items.flatMap((item) => expectedCostOf(shop, order, item)),
-    ...waiting.map(() => UNKNOWN),
-  ]);
+  const expectedCost = addAmounts([...[...costs.values()].flat(), ...waiting.map(() => UNKNOWN)]);
+  const suggestedPrice = addAmounts(
+    lines.map(({ line, suggestedCents }) => ({
+      cents: suggestedCents && suggestedCents * line.quantity,
+      complete: suggestedCents !== null && expectedCost.complete,
+    })),
+  );
   const price = addAmounts(
     lines.map(({ totalCents }) => ({ cents: totalCents, complete: totalCents !== null })),
   );
@@ -126,6 +139,7 @@ export function summariseOrder(shop: Records, order: Order): OrderSummary {
     cost: addAmounts(order.items.map(costSoFar)),
     expectedCost,
     price,
+    suggestedPrice,
     margin: hasMargin
       ? { cents: (price.cents ?? 0) - expectedCost.cents, complete: expectedCost.complete }
       : UNKNOWN,

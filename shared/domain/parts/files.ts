@@ -1,6 +1,13 @@
-/** Keeps parts in step with the library: every sliced plate belongs to one, from its upload until its file is deleted. */
-import { newRecord } from '../fields.ts';
-import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
+/** Keeps parts in step with the library: every sliced plate and model belongs to one, from its upload until its file is deleted. */
+import { editSchema, newRecord } from '../fields.ts';
+import {
+  canBeProfile,
+  fileFields,
+  isModel,
+  type LibraryFile,
+  type Plate,
+  type PlateFilament,
+} from '../files/schema.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
 import type { Entities } from '../model.ts';
@@ -9,12 +16,14 @@ import { hasLiveAttempt } from '../prints/schema.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile, byPart } from '../state/keys.ts';
-import type { Id } from '../text.ts';
-import { putPlate } from './handlers.ts';
+import { type Id, inIdOrder } from '../text.ts';
+import { putPlate, withoutSlice } from './handlers.ts';
 import { partName } from './name.ts';
 import {
+  awaitsSlicing,
   defaultPlate,
   entryOf,
+  findPart,
   latestRevision,
   type Library,
   libraryOf,
@@ -22,8 +31,9 @@ import {
   partOf,
   platesFor,
 } from './plates.ts';
-import { type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
+import { AS_DRAWN, isPrintable, type Part, type PartChoice, partFields, type PartPlate } from './schema.ts';
 import { inMainMaterial } from './stock.ts';
+import { isSameSetup, type Setup } from './suggestions.ts';
 
 /** A plate without labels is taken to make one each time that its program runs. */
 const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' | 'quantityFrom'> =>
@@ -31,29 +41,62 @@ const statedQuantity = ({ partCount, scan }: Plate): Pick<PartPlate, 'quantity' 
     ? { quantity: scan?.repeats ?? 1, quantityFrom: 'guess' }
     : { quantity: partCount, quantityFrom: 'file' };
 
-function addPart(draft: Draft, file: LibraryFile, plate: Plate): void {
+function addPart(draft: Draft, fields: Pick<Part, 'name' | 'plates' | 'model'>): void {
+  draft.put('parts', newRecord(partFields, { ...fields, id: draft.newId('parts'), createdAt: draft.at }));
+}
+
+function adoptPlate(draft: Draft, file: LibraryFile, plate: Plate): void {
   const name =
     partName(file.name, { ...file, plates: [plate] }) + (file.plates.length > 1 ? ` #${plate.index}` : '');
   const entry = { fileId: file.id, plateIndex: plate.index, weightMg: null, replacedBy: null };
-  const plates = [{ ...entry, ...statedQuantity(plate) }];
-  draft.put('parts', newRecord(partFields, { id: draft.newId('parts'), name, plates, createdAt: draft.at }));
+  addPart(draft, { name, plates: [{ ...entry, ...statedQuantity(plate) }], model: null });
 }
 
-/** Call after each command. It gives each new plate a part, and each scanned one the quantity that the scan found. */
+function adoptModel(draft: Draft, { id, name, mesh }: LibraryFile): void {
+  const model = { fileId: id, meshId: mesh && id, settings: AS_DRAWN, reviewed: false };
+  addPart(draft, { name: partName(name), plates: [], model });
+}
+
+/** Call after each command. It gives each new plate or model a part, and each scanned plate the quantity that the scan found. */
 export function adoptPlates(draft: Draft): void {
   for (const { table, id, before } of [...draft.touched()]) {
     const file = table === 'files' ? draft.get(table, id) : undefined;
     if (table !== 'files' || file === undefined || file.plates === before?.plates) continue;
+    if (isModel(file) && draft.find('parts', byFile(id)).length === 0) adoptModel(draft, file);
     for (const plate of file.plates) {
       const ref = { fileId: id, plateIndex: plate.index };
       const part = partOf(draft, ref);
       const entry = entryOf(part, ref);
-      if (part === undefined || entry === undefined) addPart(draft, file, plate);
-      else if (entry.quantityFrom !== 'person')
+      if (part === undefined || entry === undefined) adoptPlate(draft, file, plate);
+      // The copies on a plate that PrintRaft sliced were counted before it was added.
+      else if (entry.quantityFrom !== 'person' && entry.slice === undefined)
         putPlate(draft, part.id, { ...entry, ...statedQuantity(plate) });
     }
   }
 }
+
+/** A file as the source of a profile: its printer model, nozzle and material. */
+export const setupOf = (file: LibraryFile): Setup => ({ file, filaments: file.plates[0]?.filaments ?? [] });
+
+export const editFile = command(
+  {
+    permission: 'files.manage',
+    summary:
+      'Rename a library file, change its folder or tags, or mark it as complete, as ejecting its part or as a profile.',
+  },
+  editSchema(fileFields),
+  (draft, { id, ...fields }) => {
+    const file = draft.get('files', id);
+    if (file === undefined || !fields.profile) return edit(draft, 'files', id, fields);
+    if (!canBeProfile(file)) return refuse({ code: 'notProfile', params: { name: file.name } });
+    const result = edit(draft, 'files', id, fields);
+    // Each printer model, nozzle and material has one profile.
+    for (const other of [...draft.all('files')].filter(({ profile }) => profile !== null).sort(inIdOrder))
+      if (other.id !== id && isSameSetup(setupOf(other), setupOf(file)))
+        edit(draft, 'files', other.id, { profile: null });
+    return result;
+  },
+);
 
 /** Removes the record, after which each workstation deletes its copy. Finished jobs and prints keep the id. */
 export const deleteFile = command(
@@ -77,18 +120,32 @@ export const deleteFile = command(
     });
     if (refusal !== null) return refuse(refusal);
     draft.remove('files', id);
-    for (const part of parts) removePlates(draft, part, id);
+    for (const part of parts) removePlates(draft, withoutModel(draft, part, id), id);
     return accept(id);
   },
 );
 
-function removePlates(draft: Draft, part: Part, fileId: Id): void {
+/** If the file is the part's model, the plates that were sliced from it stay as they are, and its conversion goes. */
+function withoutModel(draft: Draft, part: Part, fileId: Id): Part {
+  const { model } = part;
+  if (model?.fileId !== fileId)
+    return model?.meshId === fileId ? { ...part, model: { ...model, meshId: null } } : part;
+  const mesh = draft.get('files', model.meshId ?? '');
+  if (mesh && draft.find('parts', byFile(mesh.id)).length === 1) draft.remove('files', mesh.id);
+  if (draft.get('slicings', part.id)) draft.remove('slicings', part.id);
+  const plates = part.plates.map((entry) => (isPrintable(part, entry) ? withoutSlice(entry) : entry));
+  return { ...part, plates, model: null };
+}
+
+export function removePlates(draft: Draft, part: Part, fileId: Id): void {
   const plates = part.plates
     .filter((entry) => entry.fileId !== fileId)
     .map((entry) => ({ ...entry, replacedBy: entry.replacedBy && latestRevision(part, entry.replacedBy) }));
   const last = plates.at(-1);
   const isSold = [...draft.all('products')].some(({ parts }) => parts.some((one) => one.part === part.id));
-  if (last || part.stock.length > 0 || part.printed > 0 || isSold) edit(draft, 'parts', part.id, { plates });
+  const { model, stock, printed } = part;
+  if (last || model || stock.length > 0 || printed > 0 || isSold)
+    edit(draft, 'parts', part.id, { plates, model });
   else draft.remove('parts', part.id);
   // Otherwise the part would have files, but none that can be printed.
   if (last && plates.every(({ replacedBy }) => replacedBy))
@@ -111,12 +168,14 @@ type Work = {
  */
 export function checkDeletable(
   library: Library,
-  { id, name }: LibraryFile,
+  { id, name, profile }: LibraryFile,
   { jobs, prints, orders, products, printers }: Work,
   others: readonly Id[] = [],
 ): Refusal | null {
+  if (profile !== null) return { code: 'fileIsProfile', params: { name } };
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const needsFile = (choice: Partial<PartChoice>, printer: Id | null = null) => {
+    if (awaitsSlicing(library, choice)) return findPart(library, choice.part)?.model?.fileId === id;
     const wantedCount = colourCount(defaultPlate(library, choice)?.filaments);
     const plates = platesFor(library, choice).filter(
       ({ filaments }) => colourCount(filaments) === wantedCount,

@@ -42,7 +42,7 @@ const DescribedPlate = PlateInput.extend({
   weightMg: PositiveMg.nullish().meta({ description: 'For one print, if the file does not state it.' }),
 });
 
-const requirePart = (draft: Draft, id: Id): Part | CommandResult =>
+export const requirePart = (draft: Draft, id: Id): Part | CommandResult =>
   getPart(draft, id) ?? notFound('parts', id);
 
 /** Adds what a part has printed, and what that cost, to the totals of another, or takes it away again. */
@@ -53,17 +53,18 @@ function addTotals(draft: Draft, { printed, printCost }: Part, target: Part, sig
   });
 }
 
-/** Gives `target` all plates and the stock of `source`, whose id then means `target`. */
+/** Gives `target` the plates, model and stock of `source`, whose id then means `target`. */
 export function mergeInto(draft: Draft, sourceId: Id, targetId: Id): void {
   const source = getPart(draft, sourceId);
   const target = getPart(draft, targetId);
   if (source === undefined || target === undefined || source === target) return;
   edit(draft, 'parts', target.id, {
     plates: [...target.plates, ...source.plates],
+    model: target.model ?? source.model,
     stock: withEntries(target.stock, source.stock),
   });
   addTotals(draft, source, target, 1);
-  edit(draft, 'parts', source.id, { plates: [], stock: [], mergedInto: target.id });
+  edit(draft, 'parts', source.id, { plates: [], model: null, stock: [], mergedInto: target.id });
 }
 
 /** Makes a merged part one of its own again. The caller returns its plates and stock. */
@@ -76,7 +77,7 @@ export function unmerge(draft: Draft, id: Id): void {
 
 /**
  * Puts a plate into a part, or replaces it there. A plate from another part brings its earlier revisions along, and a
- * part that is left without plates is merged.
+ * part that is left without plates or a model is merged.
  */
 export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   const source = partOf(draft, plate);
@@ -91,8 +92,12 @@ export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
   if (source === undefined || source.id === id) return;
   const left = source.plates.filter((entry) => !moved.includes(entry));
   edit(draft, 'parts', source.id, { plates: left });
-  if (left.every(({ replacedBy }) => replacedBy !== null)) mergeInto(draft, source.id, id);
+  if (source.model === null && left.every(({ replacedBy }) => replacedBy !== null))
+    mergeInto(draft, source.id, id);
 }
+
+/** Makes a plate that PrintRaft sliced an ordinary one, which no longer depends on a model. */
+export const withoutSlice = ({ slice: _, ...entry }: PartPlate): PartPlate => entry;
 
 /** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
 function takePlate(
@@ -105,7 +110,7 @@ function takePlate(
   if (found.entry === undefined) return notFound('files', fileId);
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
   const entry: PartPlate = {
-    ...found.entry,
+    ...(found.part.id === id ? found.entry : withoutSlice(found.entry)),
     ...omitUndefined({ weightMg }),
     ...(quantity !== undefined && { quantity, quantityFrom: 'person' }),
     replacedBy: isCorrection ? found.entry.replacedBy : null,
@@ -226,6 +231,8 @@ export const mergeParts = command(
     for (const other of parts) {
       const source = requirePart(draft, other);
       if (isResult(source)) return source;
+      if (source.id !== target.id && source.model && draft.get('parts', target.id)?.model)
+        return refuse({ code: 'twoModels', params: { name: source.name } });
       mergeInto(draft, source.id, target.id);
     }
     return edit(draft, 'parts', target.id, { name });

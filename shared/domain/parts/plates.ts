@@ -1,13 +1,14 @@
 /** Looks up a part's plates, and a plate's part. */
 import { distinct } from '../../lib/arrays.ts';
 import { materialFamily } from '../filaments/matching.ts';
-import type { LibraryFile, Plate, PlateFilament } from '../files/schema.ts';
+import { isModel, type LibraryFile, type Plate, type PlateFilament } from '../files/schema.ts';
 import { weightOf } from '../files/weight.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
 import type { Id } from '../text.ts';
 import {
+  isPrintable,
   isSamePlate,
   type Part,
   type PartChoice,
@@ -72,10 +73,17 @@ export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | un
 export const partOf = (draft: Draft, plate: PlateRef): Part | undefined =>
   draft.find('parts', byFile(plate.fileId ?? '')).find((part) => entryOf(part, plate));
 
-/** The plates that can be printed: those in the library that no revision has replaced. A revision takes its plate's place. */
+/** The part that a model belongs to. */
+export const partOfModel = (draft: Draft, fileId: Id): Part | undefined =>
+  draft.find('parts', byFile(fileId)).find(({ model }) => model?.fileId === fileId);
+
+/** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
-  const latest = part?.plates.map((one) => (one.replacedBy ? entryOf(part, latestRevision(part, one)) : one));
-  return distinct(latest ?? []).flatMap((entry) => (entry && withFile(library, entry)) ?? []);
+  if (part === undefined) return [];
+  const latest = part.plates.map((one) => (one.replacedBy ? entryOf(part, latestRevision(part, one)) : one));
+  return distinct(latest).flatMap((entry) =>
+    entry && isPrintable(part, entry) ? (withFile(library, entry) ?? []) : [],
+  );
 }
 
 /** The plate itself, unless a revision has replaced it. */
@@ -105,12 +113,18 @@ export function materialOf({ files }: Library, { fileId, plateIndex }: PlateRef)
 export const canBeSame = (a: string | null, b: string | null) =>
   a === null || b === null || materialFamily(a) === materialFamily(b);
 
-export const isInMaterial = ({ filaments }: LibraryPlate, material: string | null) =>
+export const isInMaterial = ({ filaments }: Pick<LibraryPlate, 'filaments'>, material: string | null) =>
   canBeSame(mainMaterial(filaments), material);
 
 /** Whether the part has a plate in the material of this one. */
 export const hasMaterialOf = (library: Library, part: Part | undefined, plate: PlateRef) =>
   platesOf(library, part).some((one) => isInMaterial(one, materialOf(library, plate)));
+
+/** Whether a part has a model, but no plate in this material that can be printed. */
+export function awaitsSlicing(library: Library, { part: id, material = null }: Partial<PartChoice>): boolean {
+  const part = findPart(library, id);
+  return Boolean(part?.model) && !platesOf(library, part).some((plate) => isInMaterial(plate, material));
+}
 
 /**
  * The plate that stands for a choice until a printer is known: the named one or else the first that states enough,
@@ -141,7 +155,7 @@ export function platesFor(library: Library, choice: Partial<PartChoice>): Librar
   );
 }
 
-/** Finds the part that a command names by its id, by one of its plates, or by both. */
+/** Finds the part that a command names by its id, by one of its plates or its model, or by both. */
 export function lookUpPart(
   draft: Draft,
   given: Readonly<{ part?: Id | null; fileId?: Id | null; plateIndex?: number | null }>,
@@ -154,7 +168,7 @@ export function lookUpPart(
   const file = draft.get('files', given.fileId);
   if (file === undefined) return { code: 'notFound', params: { kind: 'file', id: given.fileId } };
   const plate = { fileId: file.id, plateIndex: findPlate(file, given.plateIndex)?.index ?? null };
-  const part = partOf(draft, plate);
+  const part = isModel(file) ? partOfModel(draft, file.id) : partOf(draft, plate);
   if (part === undefined)
     return {
       code: 'noSuchPlate',
@@ -164,8 +178,12 @@ export function lookUpPart(
   return { part, entry: entryOf(part, plate) };
 }
 
+/** Whether the part may have other plates to print than it had. */
+export const hasOtherPlates = (before: Part | undefined, part: Part | undefined): boolean =>
+  part?.plates !== before?.plates || part?.model !== before?.model;
+
 export const isChanged = (before: Part | undefined, part: Part | undefined): boolean =>
-  part?.name !== before?.name || part?.plates !== before?.plates;
+  part?.name !== before?.name || hasOtherPlates(before, part);
 
 /** The parts whose name or plates the current command has changed, or whose files it has added. */
 export function changedParts(draft: Draft): Set<Id> {

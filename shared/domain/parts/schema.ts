@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
 import { input, managed, type RecordOf } from '../fields.ts';
+import { Sha256 } from '../files/schema.ts';
 import { BookedCost, NO_COST } from '../prints/usage-schema.ts';
 import { Count } from '../quantities.ts';
 import { requiredLine } from '../text.ts';
@@ -20,11 +22,59 @@ export const isSamePlate = (a: PlateRef, b: PlateRef) =>
 
 export const refOf = ({ fileId, plateIndex }: FilePlate): FilePlate => ({ fileId, plateIndex });
 
+/** The sides of a model, as it was drawn. `front` faces -Y and `left` faces -X. */
+export const SIDES = ['bottom', 'top', 'front', 'back', 'left', 'right'] as const;
+
+export const SliceSettings = z.strictObject({
+  supports: z.boolean().nullable().meta({ description: "Null for the profile's." }),
+  infillPercent: z.int().min(0).max(100).nullable().meta({ description: "Null for the profile's." }),
+  scalePercent: z.number().min(0.1).max(100_000).meta({ description: '2540 for a model drawn in inches.' }),
+  down: z.enum(SIDES).meta({ description: 'The side that lies on the bed.' }),
+});
+export type SliceSettings = Readonly<z.output<typeof SliceSettings>>;
+
+export const AS_DRAWN: SliceSettings = {
+  supports: null,
+  infillPercent: null,
+  scalePercent: 100,
+  down: 'bottom',
+};
+
+export const PartModel = z.strictObject({
+  fileId: Sha256,
+  meshId: Sha256.nullable().meta({
+    description:
+      'The file with its triangles: the same one, or the conversion of a STEP file once there is one.',
+  }),
+  settings: SliceSettings,
+  reviewed: z.boolean().meta({ description: 'A person has approved a slice with these settings.' }),
+});
+export type PartModel = Readonly<z.output<typeof PartModel>>;
+
+/** Identifies what is sliced, and how. */
+export const sourceOf = ({ fileId, settings: { supports, infillPercent, scalePercent, down } }: PartModel) =>
+  [fileId, supports, infillPercent, scalePercent, down].join('/');
+
+export const MAX_SLICER_WARNINGS = 5;
+
+/** How PrintRaft sliced a plate from its part's model. */
+export const Slice = z.strictObject({
+  profile: Sha256,
+  source: requiredLine(200).meta({ description: 'The model and its settings at the time.' }),
+  isFull: z.boolean().meta({ description: 'No further copy fits.' }),
+  needsReview: z.boolean(),
+  warnings: z
+    .array(requiredLine(500))
+    .max(MAX_SLICER_WARNINGS)
+    .meta({ description: "In the slicer's words." }),
+});
+
 export const PartPlate = FilePlate.extend({
   quantity: Count.meta({ description: 'How many of the part one print makes.' }),
   quantityFrom: z.enum(['guess', 'file', 'person']),
   weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
   replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
+  slice: Slice.optional(),
 }).readonly();
 export type PartPlate = z.output<typeof PartPlate>;
 
@@ -50,6 +100,7 @@ export const partFields = {
   plates: managed(z.array(PartPlate), {
     description: 'Every sliced plate in the library belongs to one part.',
   }),
+  model: managed(PartModel.nullable().default(null), { since: 1 }),
   stock: managed(z.array(StockEntry).default([]), {
     description: 'Good parts that no order has taken, by material and colour.',
   }),
@@ -75,15 +126,30 @@ export const partFields = {
 /** A thing that the shop makes, with the sliced plates that make it. */
 export type Part = RecordOf<typeof partFields>;
 
-/** A part with neither plates nor stock, such as a merged one, is left out of lists. */
-export const isListed = ({ plates, stock }: Part) => plates.length + stock.length > 0;
+/** A part with neither files nor stock, such as a merged one, is left out of lists. */
+export const isListed = ({ plates, stock, model }: Part) =>
+  plates.length + stock.length > 0 || model !== null;
+
+/** The library files of a part: its model's, and then its plates'. */
+export const fileIdsIn = ({ model, plates }: Part): string[] =>
+  distinct([model?.fileId ?? [], model?.meshId ?? [], ...plates.map(({ fileId }) => fileId)].flat());
+
+/** Whether a plate was sliced from the part's model with settings that have been changed since. */
+export const isOutdated = ({ model }: Part, { slice }: PartPlate): boolean =>
+  slice !== undefined && slice.source !== (model && sourceOf(model));
+
+export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
+  entry.slice?.needsReview === true && !part.model?.reviewed && !isOutdated(part, entry);
+
+export const isPrintable = (part: Part, entry: PartPlate): boolean =>
+  entry.replacedBy === null && !isOutdated(part, entry) && !awaitsReview(part, entry);
 
 /** A part in a material and colour, as an order or a product asks for it. */
 export const PartChoice = z.strictObject({
   part: z.string(),
   fileId: z.string().nullable().meta({
     description:
-      'The plate by which the part was named, if any. If the plate moves to another part, this follows.',
+      'The plate or model by which the part was named, if any. If that moves to another part, this follows.',
   }),
   plateIndex: Count.nullable(),
   material: z.string().nullable().meta({ description: "Null for the plate's." }),

@@ -25,24 +25,26 @@ const fileKey = weakMemo((file: LibraryFile) => nameKey(partName(file.name, file
 
 /** The plates of one project have the same name but are different things, so a key includes the plate's number. */
 function keysOf({ files }: Library, part: Part): string[] {
-  const ofFiles = part.plates.flatMap(({ fileId, plateIndex }) => {
+  const refs = part.model ? [{ ...part.model, plateIndex: 1 }, ...part.plates] : part.plates;
+  const ofFiles = refs.flatMap(({ fileId, plateIndex }) => {
     const file = files.get(fileId);
     return file ? `${fileKey(file)}#${plateIndex}` : [];
   });
-  const own = `${partKey(part)}#${part.plates[0]?.plateIndex}`;
+  const own = `${partKey(part)}#${refs[0]?.plateIndex}`;
   return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles];
 }
 
 /** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */
 export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   const oldestFirst = [...shop.parts.values()]
-    .filter(({ plates }) => plates.length > 0)
+    .filter(({ plates, model }) => plates.length > 0 || model !== null)
     .sort((a, b) => a.createdAt - b.createdAt || compareNatural(a.id, b.id));
   const known = new Map<string, Part>();
   const newer = new Map<Part, Part[]>();
   for (const part of oldestFirst) {
     const keys = keysOf(shop, part);
-    const older = part.distinct ? undefined : known.get(keys[0] ?? '');
+    // Customers send different models under one name, such as `part.stl`.
+    const older = part.distinct || part.model ? undefined : known.get(keys[0] ?? '');
     if (older) newer.set(older, [...(newer.get(older) ?? []), part]);
     else for (const key of keys) known.set(key, part);
   }
@@ -56,8 +58,10 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
   return [...groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
 }
 
+export type Setup = Pick<LibraryPlate, 'file' | 'filaments'>;
+
 /** Whether two plates are for the same printer model, nozzle and material, so that one can be the other's revision. */
-export function isSameSetup(a: LibraryPlate, b: LibraryPlate): boolean {
+export function isSameSetup(a: Setup, b: Setup): boolean {
   const { printerModel, nozzleUm } = a.file;
   const other = b.file.printerModel;
   const isModel = printerModel && other ? isSameModel(printerModel, other) : printerModel === other;

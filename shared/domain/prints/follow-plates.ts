@@ -5,7 +5,7 @@ import { withCurrentPlate } from '../jobs/files.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
-import { entryOf, partOf } from '../parts/plates.ts';
+import { entryOf, libraryOf, partOf, platesOf } from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -55,7 +55,8 @@ function followOpenJob(draft: Draft, job: Job, next: Job): void {
   changePlate(draft, job, next);
   const part = draft.get('parts', next.part ?? '');
   for (const print of runningPrints(draft, job))
-    if (isUploading(print) && entryOf(part, print)?.replacedBy !== null) withdrawUpload(draft, print);
+    if (isUploading(print) && !platesOf(libraryOf(draft), part).some((plate) => isSamePlate(plate, print)))
+      withdrawUpload(draft, print);
 }
 
 /** Stores an open job whose plate has other figures now, and recounts its copies and reservations. */

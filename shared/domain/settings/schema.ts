@@ -60,6 +60,10 @@ export const settingsFields = {
   electricityCentsPerMwh: input(Price.nullable().default(null), {
     description: 'Electricity price: 28500 is 0.285 per kWh. Null if unknown.',
   }),
+  markupPercent: input(z.int().min(0).max(100_000).default(100), {
+    since: 1,
+    description: 'What a suggested price adds to the cost. 100 doubles it.',
+  }),
   v1Enabled: input(z.boolean().default(true), {
     description: 'Whether /api/v1 and the welcome endpoints answer on loopback, without a credential.',
   }),

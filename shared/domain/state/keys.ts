@@ -3,6 +3,7 @@ import type { Entities, TableName } from '../entities.ts';
 import { lowerCase } from '../letter-case.ts';
 import type { Id } from '../text.ts';
 import { hasUnknownSku, isActive, type Order } from '../orders/schema.ts';
+import { fileIdsIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
@@ -10,9 +11,9 @@ export const byExternalId = (id: string) => `external/${id}`;
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
 export const byPart = (part: Id) => `part/${part}`;
-/** Finds the open orders whose jobs print a part. */
+/** Finds the open orders whose jobs print a part, or will once it is sliced. */
 export const byAwaitedPart = (part: Id) => `awaited/${part}`;
-/** Finds the parts that have a plate in a file. */
+/** Finds the parts that have a plate in a file, or have it as their model. */
 export const byFile = (file: Id) => `file/${file}`;
 
 const NONE: readonly string[] = [];
@@ -21,9 +22,9 @@ function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
-  for (const { part, coming } of order.items.filter(({ wanted }) => wanted > 0)) {
+  for (const { part, coming, toSlice } of order.items.filter(({ wanted }) => wanted > 0)) {
     keys.push(byPart(part));
-    if (coming > 0) keys.push(byAwaitedPart(part));
+    if (coming > 0 || toSlice) keys.push(byAwaitedPart(part));
   }
   return keys;
 }
@@ -40,7 +41,7 @@ const KEYS: { readonly [T in KeyedTable]: (record: Entities[T]) => readonly stri
   orders: orderKeys,
   products: ({ retired, sku, aliases, parts }) =>
     retired ? NONE : [...[sku, ...aliases].map(bySku), ...parts.map(({ part }) => byPart(part))],
-  parts: ({ plates }) => plates.map(({ fileId }) => byFile(fileId)),
+  parts: (part) => fileIdsIn(part).map(byFile),
   jobs: ({ part }) => (part === null ? NONE : [byPart(part)]),
 };
 

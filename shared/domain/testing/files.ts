@@ -44,6 +44,18 @@ export const file = (name: string, metadata: Partial<FileMetadata> = {}) =>
     holder: 'node-1',
   }) satisfies InternalCommand;
 
+/** The command that adds an STL of this size. Its id is `fileId(name)`. */
+export const model = (name: string, sizeMm = [40, 20, 10]) =>
+  file(name, { ...NO_SLICER, format: 'stl', mesh: { sizeMm, triangles: 12, isOpen: false } });
+
+export const NO_SLICER = {
+  slicer: null,
+  slicerVersion: null,
+  printerModel: null,
+  nozzleUm: null,
+  plates: [],
+};
+
 /** The record that `file(name)` creates. */
 export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): LibraryFile => ({
   id: fileId(name),
@@ -51,9 +63,11 @@ export const fileRecord = (name: string, overrides: Partial<LibraryFile> = {}): 
   folder: '',
   ejects: false,
   acceptedAsWhole: false,
+  profile: null,
   tags: [],
   sizeBytes: 1_000,
   ...METADATA,
+  mesh: null,
   thumbnails: [],
   holders: ['node-1'],
   unqueuedPlates: [],

@@ -10,7 +10,7 @@ import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { ENTITIES } from '../entities.ts';
 import { editFilament, restoreFilament, retireFilament } from '../filaments/handlers.ts';
-import { editFile } from '../files/handlers.ts';
+import { editFile } from '../parts/files.ts';
 import { revertJobEdit, setApproval } from '../jobs/handlers.ts';
 import { setMaterials } from '../prints/weighing.ts';
 import { restoreTask, retireTask } from '../maintenance/handlers.ts';

@@ -23,6 +23,7 @@ export const estimate: Translation<typeof english> = {
     unknownSku: 'Unbekannte SKU {{skus}}',
     missing_one: '1 Teil ist nicht eingeplant',
     missing_other: '{{count}} Teile sind nicht eingeplant',
+    toSlice: 'Zu slicen: {{names}}',
     noPrintTime: 'Keine Druckdauer',
   },
 };

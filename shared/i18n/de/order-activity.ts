@@ -27,6 +27,8 @@ export const orderActivity: Translation<typeof english> = {
     'part.create': 'das Teil „{{name}}“ angelegt',
     'part.setPlate': 'die Platten von „{{name}}“ geändert',
     'part.edit': 'das Teil „{{name}}“ bearbeitet',
+    'part.slice': 'geändert, wie „{{name}}“ geslict wird',
+    'part.approve': 'das Slicing von „{{name}}“ freigegeben',
     'part.count': 'das Teil „{{name}}“ gezählt',
     'part.import': 'das Teil „{{name}}“ importiert',
   },

@@ -20,6 +20,7 @@ export const estimate = {
     unknownSku: 'Unknown SKU {{skus}}',
     missing_one: '1 part is not queued',
     missing_other: '{{count}} parts are not queued',
+    toSlice: 'To slice: {{names}}',
     noPrintTime: 'No print time',
   },
 } as const;

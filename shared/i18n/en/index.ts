@@ -50,6 +50,7 @@ import { settings } from './settings.ts';
 import { shell } from './shell.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
+import { slicing } from './slicing.ts';
 import { submitter } from './submitter.ts';
 import { tasks } from './tasks.ts';
 import { today } from './today.ts';
@@ -109,6 +110,7 @@ export const en = {
   shell,
   shop,
   errors,
+  slicing,
   submitter,
   tasks,
   today,

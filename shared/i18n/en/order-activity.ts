@@ -25,6 +25,8 @@ export const orderActivity = {
     'part.create': 'added part “{{name}}”',
     'part.setPlate': 'changed the plates of “{{name}}”',
     'part.edit': 'edited part “{{name}}”',
+    'part.slice': 'changed how “{{name}}” is sliced',
+    'part.approve': 'approved the slice of “{{name}}”',
     'part.count': 'counted part “{{name}}”',
     'part.import': 'imported part “{{name}}”',
   },

@@ -243,6 +243,6 @@ export const LIBRARY: PrintableFiles = {
     const { name, metadata, plates } = found;
     const { plate = null, profile = null } = plates[plates.length === 1 ? 0 : (plateIndex ?? 0) - 1] ?? {};
     const id = FILES.has(fileId(name)) ? fileId(name) : null;
-    return { fileId: id, metadata: { ...fileRecord(name), ...metadata }, plate, profile, thumbnail: null };
+    return { fileId: id, metadata: file(name, metadata).metadata, plate, profile, thumbnail: null };
   },
 };

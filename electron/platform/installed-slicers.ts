@@ -1,0 +1,77 @@
+/** Finds slicers on the PATH, and where each system's installers put them. */
+import { constants } from 'node:fs';
+import { access, stat } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { posix, win32 } from 'node:path';
+import type { OperatingSystem } from '#shared/contract/network.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { listDirectory } from './files.ts';
+import { operatingSystem } from './operating-system.ts';
+
+/** `folder` is below Program Files. On macOS, each of `bundles` has a program that is called like the slicer. */
+const SLICERS = {
+  PrusaSlicer: {
+    command: 'prusa-slicer',
+    folder: 'Prusa3D/PrusaSlicer',
+    bundles: ['PrusaSlicer', 'Original Prusa Drivers/PrusaSlicer'],
+    flatpak: 'com.prusa3d.PrusaSlicer',
+  },
+  OrcaSlicer: {
+    command: 'orca-slicer',
+    folder: 'OrcaSlicer',
+    bundles: ['OrcaSlicer'],
+    flatpak: 'com.orcaslicer.OrcaSlicer',
+  },
+  BambuStudio: {
+    command: 'bambu-studio',
+    folder: 'Bambu Studio',
+    bundles: ['BambuStudio'],
+    flatpak: 'com.bambulab.BambuStudio',
+  },
+} as const;
+export type SlicerName = keyof typeof SLICERS;
+
+type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home: string }>;
+
+/** The paths at which a slicer may be, those on the PATH first. */
+export function usualPaths(name: SlicerName, { system, env, home }: Computer): string[] {
+  const { command, folder, bundles, flatpak } = SLICERS[name];
+  const { join, delimiter, isAbsolute } = system === 'windows' ? win32 : posix;
+  const program = system === 'windows' ? `${command}.exe` : command;
+  const installed = {
+    windows: [env['ProgramFiles'] ?? 'C:\\Program Files', join(env['LOCALAPPDATA'] ?? '', 'Programs')].map(
+      (root) => join(root, folder, program),
+    ),
+    macos: ['/', home].flatMap((root) =>
+      bundles.map((bundle) => join(root, 'Applications', `${bundle}.app/Contents/MacOS`, name)),
+    ),
+    linux: ['/var/lib', join(home, '.local/share')].map((root) => join(root, 'flatpak/exports/bin', flatpak)),
+  };
+  const onPath = (env['PATH'] ?? '').split(delimiter).map((directory) => join(directory, program));
+  // A relative entry would run whatever lies in the working directory.
+  return distinct([...onPath, ...installed[system]]).filter((path) => isAbsolute(path));
+}
+
+/** An AppImage is not installed, but most people keep it in one of these folders. */
+async function appImages(name: SlicerName, home: string): Promise<string[]> {
+  const isMatch = (file: string) => file.endsWith('.AppImage') && file.replace('_', '').startsWith(name);
+  const lists = ['Applications', '.local/bin'].map(async (folder) => {
+    const files = await listDirectory(posix.join(home, folder)).catch(() => []);
+    return files.filter(isMatch).map((file) => posix.join(home, folder, file));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+export const isProgram = (path: string): Promise<boolean> =>
+  access(path, constants.X_OK).then(
+    async () => (await stat(path)).isFile(),
+    () => false,
+  );
+
+/** Returns the absolute paths of a slicer's installed copies. */
+export async function findSlicer(name: SlicerName): Promise<string[]> {
+  const computer = { system: operatingSystem(), env: process.env, home: homedir() };
+  const paths = [...usualPaths(name, computer), ...(await appImages(name, computer.home))];
+  const exists = await Promise.all(paths.map(isProgram));
+  return paths.filter((_, position) => exists[position]);
+}

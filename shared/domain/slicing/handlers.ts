@@ -1,0 +1,222 @@
+/** The commands with which people steer slicing, and those with which workstations claim it and hand in its results. */
+import { z } from 'zod';
+import { actorCan } from '../access/actor.ts';
+import { isSameValue } from '../canonical.ts';
+import { newRecord, omitUndefined } from '../fields.ts';
+import { MaterialName } from '../filaments/schema.ts';
+import { addFile, Holder, NewFile } from '../files/handlers.ts';
+import { Sha256 } from '../files/schema.ts';
+import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
+import { removePlates } from '../parts/files.ts';
+import { requirePart } from '../parts/handlers.ts';
+import { libraryOf } from '../parts/plates.ts';
+import { type PartPlate, Slice, SliceSettings, sourceOf } from '../parts/schema.ts';
+import { hasLiveAttempt } from '../prints/schema.ts';
+import { Count, Parts } from '../quantities.ts';
+import type { CommandResult } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id, inIdOrder, requiredLine } from '../text.ts';
+import { likelyUnit, meshOf } from './models.ts';
+import { type Attempt, SliceProblem, type Slicing, slicingFields } from './schema.ts';
+import { hasModel, type ModelPart, slicesToReview } from './tasks.ts';
+
+/** One for each material of an order's lines is plenty. */
+const MAX_REQUESTS = 5;
+
+function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
+  const part = requirePart(draft, id);
+  return isResult(part) || hasModel(part) ? part : refuse({ code: 'noModel', params: { name: part.name } });
+}
+
+const slicingOf = (draft: Draft, id: Id): Slicing =>
+  draft.get('slicings', id) ?? newRecord(slicingFields, { id });
+
+function saveSlicing(draft: Draft, id: Id, fields: Partial<Slicing>): CommandResult {
+  const slicing = { ...slicingOf(draft, id), ...fields };
+  if (slicing.requests.length + slicing.attempts.length > 0) draft.put('slicings', slicing);
+  else if (draft.get('slicings', id)) draft.remove('slicings', id);
+  return accept(id);
+}
+
+export const slicePart = command(
+  {
+    permission: 'jobs.submit',
+    summary: "Change how a part's model is sliced, slice it without an order, or try again after a failure.",
+    sets: ['parts.model'],
+  },
+  ById.extend({
+    settings: SliceSettings.partial().optional().meta({
+      description: 'Needs an operator. Plates that were sliced with other settings are no longer printed.',
+    }),
+    quantity: Parts.optional().meta({ description: 'Slices for this many, as for a quote.' }),
+    material: MaterialName.nullish().meta({ description: 'For `quantity`.' }),
+  }),
+  (draft, { id, settings: given = {}, quantity, material = null }, meta) => {
+    const part = requireModel(draft, id);
+    if (isResult(part)) return part;
+    const settings = { ...part.model.settings, ...omitUndefined(given) };
+    if (!isSameValue(settings, part.model.settings)) {
+      if (!actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+      dropUnreviewed(draft, part);
+      edit(draft, 'parts', part.id, { model: { ...part.model, settings, reviewed: false } });
+    }
+    const { requests, attempts } = slicingOf(draft, part.id);
+    const others = requests.filter((one) => one.material !== material);
+    return saveSlicing(draft, part.id, {
+      requests:
+        quantity === undefined ? requests : [{ material, quantity }, ...others].slice(0, MAX_REQUESTS),
+      attempts: attempts.filter(({ problem }) => problem === null),
+    });
+  },
+);
+
+/** Deletes the slices that a person has looked at and did not want. */
+function dropUnreviewed(draft: Draft, { id }: ModelPart): void {
+  const current = () => draft.get('parts', id) as ModelPart;
+  const printing = [...draft.all('prints')].filter(hasLiveAttempt).map(({ fileId }) => fileId);
+  for (const { fileId } of slicesToReview(libraryOf(draft), current())) {
+    if (printing.includes(fileId)) continue;
+    draft.remove('files', fileId);
+    removePlates(draft, current(), fileId);
+  }
+}
+
+export const approveSlice = command(
+  {
+    permission: 'jobs.approve',
+    summary:
+      "Approve the first slice of a part's model. Later slices with the same settings need no approval.",
+  },
+  ById.extend({
+    settings: SliceSettings.optional().meta({
+      description: 'As the approver saw them. The approval is refused if they have changed.',
+    }),
+  }),
+  (draft, { id, settings }) => {
+    const part = requireModel(draft, id);
+    if (isResult(part)) return part;
+    if (settings !== undefined && !isSameValue(settings, part.model.settings))
+      return refuse({ code: 'changedSince', params: { kind: 'part', id: part.name } });
+    if (slicesToReview(libraryOf(draft), part).length === 0)
+      return refuse({ code: 'alreadyDone', params: NO_PARAMS });
+    return edit(draft, 'parts', part.id, { model: { ...part.model, reviewed: true } });
+  },
+);
+
+export const cancelSlicing = command(
+  {
+    permission: 'jobs.manage',
+    summary: "Stop slicing a part's model, until `slice` is sent.",
+    batchable: false,
+  },
+  ById,
+  (draft, { id }, { index }) => {
+    const part = requireModel(draft, id);
+    if (isResult(part)) return part;
+    const profiles = [...draft.all('files')].filter(({ profile }) => profile !== null).sort(inIdOrder);
+    const attempts = [null, ...profiles].map((profile): Attempt => ({
+      profile: profile?.id ?? null,
+      source: sourceOf(part.model),
+      holder: '',
+      renewedAt: index,
+      percent: 0,
+      problem: { code: 'cancelled', detail: '' },
+    }));
+    return saveSlicing(draft, part.id, { requests: [], attempts });
+  },
+);
+
+/** Records which PrusaSlicer a workstation has. Where it is installed never enters the log. */
+export const reportSlicer = command(
+  { permission: null },
+  z.object({ id: Holder, version: requiredLine(40).nullable() }),
+  (draft, { id, version }) => {
+    if (version !== null) draft.put('slicers', { id, version });
+    else if (draft.get('slicers', id)) draft.remove('slicers', id);
+    return accept(id);
+  },
+);
+
+const OfTask = z.object({ part: Id, profile: Sha256.nullable(), source: Slice.shape.source, holder: Holder });
+type OfTask = z.output<typeof OfTask>;
+
+const STALE = refuse({ code: 'staleReport', params: NO_PARAMS });
+
+/** Returns the part with the task's attempt and its other current ones, unless the task is for a model or settings of the past. */
+function findTask(draft: Draft, { part: id, profile, source }: OfTask) {
+  const part = draft.get('parts', id);
+  if (!hasModel(part) || sourceOf(part.model) !== source) return undefined;
+  const current = slicingOf(draft, id).attempts.filter((one) => one.source === source);
+  const attempt = current.find((one) => one.profile === profile);
+  return { part, attempt, others: current.filter((one) => one !== attempt) };
+}
+
+function findClaim(draft: Draft, task: OfTask) {
+  const found = findTask(draft, task);
+  const attempt = found?.attempt;
+  return found && attempt?.holder === task.holder && attempt.problem === null
+    ? { ...found, attempt }
+    : undefined;
+}
+
+/** Claims a task, renews the claim, or takes it over from a workstation that has not renewed it since `replaces`. */
+export const claimSlice = command(
+  { permission: null },
+  OfTask.extend({ percent: Count.max(100), replaces: Count.nullable() }),
+  (draft, { replaces, percent, ...task }, { index }) => {
+    const found = findTask(draft, task);
+    if (found === undefined || found.attempt?.problem) return STALE;
+    const { attempt, others } = found;
+    if (attempt && attempt.holder !== task.holder && attempt.renewedAt !== replaces) return STALE;
+    const { part, ...claim } = task;
+    return saveSlicing(draft, part, {
+      attempts: [...others, { ...claim, renewedAt: index, percent, problem: null }],
+    });
+  },
+);
+
+export const failSlice = command(
+  { permission: null },
+  OfTask.extend({ problem: SliceProblem }),
+  (draft, body) => {
+    const found = findClaim(draft, body);
+    if (found === undefined) return STALE;
+    return saveSlicing(draft, body.part, {
+      attempts: [...found.others, { ...found.attempt, problem: body.problem }],
+    });
+  },
+);
+
+/** Adds the result to the library and to its part in one step. Only the claim's holder can, so the part gets it once. */
+export const finishSlice = command(
+  { permission: null },
+  OfTask.extend({ file: NewFile, quantity: Parts, ...Slice.pick({ isFull: true, warnings: true }).shape }),
+  (draft, { file, quantity, isFull, warnings, ...task }, meta) => {
+    const found = findClaim(draft, task);
+    if (found === undefined) return STALE;
+    const { part, others } = found;
+    const profile = draft.get('files', task.profile ?? '');
+    // Another part may have the same geometry, and so get the very same plate.
+    if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
+    draft.event = 'unlogged';
+    addFile.handle(draft, file, meta);
+    saveSlicing(draft, part.id, { attempts: others });
+    if (profile === undefined)
+      return edit(draft, 'parts', part.id, { model: { ...part.model, meshId: file.id } });
+    // The profile's end code comes with its settings.
+    edit(draft, 'files', file.id, { ejects: profile.ejects });
+    const mesh = meshOf(libraryOf(draft), part);
+    const needsReview =
+      profile.profile === 'review' || Boolean(mesh && likelyUnit(mesh, part.model.settings));
+    const plate: PartPlate = {
+      fileId: file.id,
+      plateIndex: 1,
+      quantity,
+      quantityFrom: 'file',
+      weightMg: null,
+      replacedBy: null,
+      slice: { profile: profile.id, source: task.source, isFull, needsReview, warnings },
+    };
+    return edit(draft, 'parts', part.id, { plates: [...part.plates, plate] });
+  },
+);

@@ -1,0 +1,63 @@
+/** A model's size as it would be printed, and what looks wrong with it. */
+import type { Mesh } from '../files/schema.ts';
+import type { Printer } from '../printers/schema.ts';
+import type { Library } from '../parts/plates.ts';
+import type { Part, SliceSettings } from '../parts/schema.ts';
+
+/** Null without a model, and for a STEP file until a slicer has converted it. */
+export const meshOf = ({ files }: Pick<Library, 'files'>, { model }: Part): Mesh | null =>
+  files.get(model?.meshId ?? '')?.mesh ?? null;
+
+/** For each side that lies down, the model's axes that become the width, the depth and the height. */
+const AXES = {
+  bottom: [0, 1, 2],
+  top: [0, 1, 2],
+  front: [0, 2, 1],
+  back: [0, 2, 1],
+  left: [2, 1, 0],
+  right: [2, 1, 0],
+} as const;
+
+/** The width, depth and height on the bed, in mm. */
+export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSettings): number[] =>
+  AXES[down].map((axis) => ((sizeMm[axis] ?? 0) * scalePercent) / 100);
+
+export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
+
+/** STL and OBJ name no unit. Returns the likely one of a model that is too small to be in millimetres, unless it is scaled. */
+export function likelyUnit(
+  { sizeMm }: Mesh,
+  { scalePercent }: SliceSettings,
+): keyof typeof UNIT_SCALES | null {
+  const largest = Math.max(...sizeMm);
+  const volume = sizeMm.reduce((product, side) => product * side);
+  if (scalePercent !== 100 || largest >= 12 || volume >= 50) return null;
+  return largest < 0.3 ? 'metres' : 'inches';
+}
+
+/** A part may be turned on the bed by a right angle. A printer of unknown size fits. */
+function fits(
+  [width = 0, depth = 0, height = 0]: readonly number[],
+  { widthMm, depthMm, heightMm }: Printer,
+): boolean {
+  const within = (x: number, y: number) => x <= (widthMm ?? x) && y <= (depthMm ?? y);
+  return height <= (heightMm ?? height) && (within(width, depth) || within(depth, width));
+}
+
+export type ModelWarning = keyof typeof UNIT_SCALES | 'fitsNoPrinter' | 'open';
+
+export function modelWarnings(
+  mesh: Mesh,
+  settings: SliceSettings,
+  printers: Iterable<Printer>,
+): ModelWarning[] {
+  const active = [...printers].filter(({ retired }) => !retired);
+  const size = printedSize(mesh, settings);
+  const isTooLarge = active.length > 0 && !active.some((printer) => fits(size, printer));
+  const warnings = [
+    likelyUnit(mesh, settings),
+    isTooLarge && 'fitsNoPrinter',
+    mesh.isOpen && 'open',
+  ] as const;
+  return warnings.flatMap((warning) => warning || []);
+}

@@ -1,0 +1,51 @@
+/** Slicing on the shop's own workstations. See docs/development/slicing.md. */
+import { z } from 'zod';
+import { managed, type RecordOf } from '../fields.ts';
+import { Count } from '../quantities.ts';
+import { line } from '../text.ts';
+
+export const slicerFields = {
+  id: managed(z.string(), { description: 'The ID of a workstation that has PrusaSlicer.' }),
+  version: managed(z.string(), { description: 'Such as 2.9.2.' }),
+};
+
+/** Why a model gave no plate. `detail` is in the slicer's words, or empty. */
+export const SliceProblem = z.strictObject({
+  code: z.enum(['tooLarge', 'failed', 'badOutput', 'timeout', 'outOfMemory', 'cancelled']),
+  detail: line(500),
+});
+export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;
+
+/** A workstation's work on a model with one profile. It is a claim until it has a problem, and is removed if it succeeds. */
+const Attempt = z.strictObject({
+  profile: z.string().nullable().meta({ description: 'Null for the conversion of a STEP file.' }),
+  source: z.string(),
+  holder: z.string(),
+  renewedAt: Count.meta({ description: 'A log index. A claim that is not renewed is taken over.' }),
+  percent: Count,
+  problem: SliceProblem.nullable(),
+});
+export type Attempt = Readonly<z.output<typeof Attempt>>;
+
+export const slicingFields = {
+  id: managed(z.string(), { description: 'The ID of a part that has a model.' }),
+  requests: managed(
+    z.array(z.strictObject({ material: z.string().nullable(), quantity: Count })).default([]),
+    {
+      description: 'What a person wants to see sliced without an order, as for a quote.',
+    },
+  ),
+  attempts: managed(z.array(Attempt).default([])),
+};
+export type Slicing = RecordOf<typeof slicingFields>;
+
+/** What stands between a model and a plate that can be printed. */
+export const SlicingState = z.discriminatedUnion('code', [
+  z.object({ code: z.literal('slicing'), percent: Count }),
+  z.object({ code: z.literal('review') }),
+  z.object({ code: z.literal('failed'), problem: SliceProblem }),
+  z.object({ code: z.literal('noProfile') }),
+  /** `version` is the one that is needed, if a workstation has an older one. */
+  z.object({ code: z.literal('noSlicer'), version: z.string().nullable() }),
+]);
+export type SlicingState = Readonly<z.output<typeof SlicingState>>;

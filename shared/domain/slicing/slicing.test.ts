@@ -1,0 +1,314 @@
+import { describe, expect, it } from 'vitest';
+import { file, fileId, model, NO_SLICER } from '../testing/files.ts';
+import { order, product } from '../testing/orders.ts';
+import { plateFile } from '../testing/parts.ts';
+import { PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { printer } from '../testing/shop-fixture.ts';
+import { CLIP, CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
+import { AS_DRAWN } from '../parts/schema.ts';
+import { likelyUnit, modelWarnings, printedSize } from './models.ts';
+import { profilesOf, type Task, tasksOf } from './tasks.ts';
+
+const clips = (quantity: number, id = 'O', material: string | null = 'PLA') =>
+  order(id, [{ fileId: CLIP, quantity, material }]);
+const approve = { type: 'part.approve', id: CLIP_PART } as const;
+const jobsIn = (shop: ModelShop) => shop.openJobs().map(({ parts, partsPerPlate }) => [parts, partsPerPlate]);
+
+function onlyTask(shop: ModelShop): Task {
+  const [task, ...others] = tasksOf(shop);
+  if (task === undefined || others.length > 0) throw new Error('expected one task');
+  return task;
+}
+
+describe('a model', () => {
+  it('becomes a part that can be ordered, and waits without a job', () => {
+    const shop = new ModelShop().do(clips(5));
+    expect(shop.clip()).toMatchObject({ name: 'clip', plates: [], model: { fileId: CLIP, meshId: CLIP } });
+    expect(shop.order('O')).toMatchObject({ state: 'open', missing: 0, items: [{ toSlice: true }] });
+    expect(shop.order('O').expectedCost).toEqual({ cents: null, complete: false });
+    expect(shop.stateOf()).toEqual({ code: 'noProfile' });
+    expect(shop.openJobs()).toEqual([]);
+  });
+
+  it('cannot be queued without a plate, nor be deleted while an order waits for it', () => {
+    const shop = new ModelShop().do(clips(5));
+    expect(shop.refusal({ type: 'job.create', fileId: CLIP })).toMatchObject({ code: 'notSlicedYet' });
+    expect(shop.refusal({ type: 'file.delete', id: CLIP })).toMatchObject({ code: 'fileNeeded' });
+    shop.do({ type: 'order.cancel', id: 'O' }, { type: 'file.delete', id: CLIP });
+    expect(shop.parts.has(CLIP_PART)).toBe(false);
+  });
+
+  it('is queued once a file that was sliced by hand joins its part', () => {
+    const shop = new ModelShop().do(clips(5), plateFile('clip-petg', { material: 'PETG' }));
+    shop.do({ type: 'part.setPlate', id: CLIP_PART, fileId: fileId('clip-petg') });
+    expect(shop.openJobs()).toEqual([]);
+    shop.do(plateFile('clip-pla', { quantity: 2 }), {
+      type: 'part.merge',
+      id: CLIP_PART,
+      parts: ['PT-0005'],
+    });
+    expect(jobsIn(shop)).toEqual([[5, 2]]);
+    shop.undo();
+    expect(shop.order('O')).toMatchObject({ missing: 0, openJobs: [], items: [{ toSlice: true }] });
+  });
+
+  it('takes its orders along when it joins another part, and back again', () => {
+    const shop = new ModelShop().do(clips(5), { type: 'part.merge', id: 'PT-0001', parts: [CLIP_PART] });
+    expect(jobsIn(shop)).toEqual([[5, 4]]);
+    expect(shop.undo().order('O')).toMatchObject({
+      openJobs: [],
+      items: [{ part: CLIP_PART, toSlice: true }],
+    });
+  });
+
+  it('is taken from stock, and needs no slicing then', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(5));
+    shop.do({ type: 'part.count', id: CLIP_PART, stock: 5, material: 'PLA' });
+    expect(shop.order('O').state).toBe('ready');
+    expect(tasksOf(shop)).toEqual([]);
+  });
+
+  it('stays the only model of its part', () => {
+    const shop = new ModelShop().do(model('other.stl'));
+    expect(shop.refusal({ type: 'part.merge', id: CLIP_PART, parts: ['PT-0004'] })).toMatchObject({
+      code: 'twoModels',
+    });
+  });
+
+  it('leaves its approved plates behind when it is deleted', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(5));
+    shop.sliceAll();
+    shop.do({ type: 'file.delete', id: CLIP });
+    expect(shop.openJobs()).toMatchObject([{ parts: 5, fileId: fileId('slice-1') }]);
+  });
+
+  it.each([
+    [[40, 20, 10], null],
+    [[5, 5, 5], null],
+    [[2, 1, 0.5], 'inches'],
+    [[8, 3, 0.2], 'inches'],
+    [[0.04, 0.02, 0.01], 'metres'],
+  ])('of %j seems to be in %s', (sizeMm, unit) => {
+    const mesh = { sizeMm, triangles: 12, isOpen: false };
+    expect(likelyUnit(mesh, AS_DRAWN)).toBe(unit);
+    expect(likelyUnit(mesh, { ...AS_DRAWN, scalePercent: 2_540 })).toBeNull();
+  });
+
+  it('fits a printer in the position and size that it is printed in', () => {
+    const shop = new ModelShop().do({
+      type: 'printer.edit',
+      id: 'P1',
+      widthMm: 250,
+      depthMm: 210,
+      heightMm: 220,
+    });
+    const mesh = { sizeMm: [20, 30, 240], triangles: 12, isOpen: true };
+    expect(modelWarnings(mesh, AS_DRAWN, shop.printers.values())).toEqual(['fitsNoPrinter', 'open']);
+    expect(printedSize(mesh, { ...AS_DRAWN, down: 'front', scalePercent: 50 })).toEqual([10, 120, 15]);
+    expect(modelWarnings(mesh, { ...AS_DRAWN, down: 'front' }, shop.printers.values())).toEqual(['open']);
+  });
+});
+
+describe('a profile', () => {
+  it('needs a file from PrusaSlicer, replaces the one for the same setup, and keeps its file', () => {
+    const shop = new ModelShop().addProfile('review').addProfile('review', 'MK4S', 'PETG');
+    shop.do(file('orca', { slicer: 'OrcaSlicer' }), {
+      type: 'file.edit',
+      id: fileId('box'),
+      profile: 'automatic',
+    });
+    expect(profilesOf(shop).map(({ name }) => name)).toEqual(['box', 'MK4S-PETG']);
+    for (const id of [fileId('orca'), CLIP])
+      expect(shop.refusal({ type: 'file.edit', id, profile: 'review' })).toMatchObject({
+        code: 'notProfile',
+      });
+    expect(shop.refusal({ type: 'file.delete', id: fileId('box') })).toMatchObject({ code: 'fileIsProfile' });
+    expect(profilesOf(shop.undo()).map(({ name }) => name)).toEqual(['MK4S-PLA', 'MK4S-PETG']);
+  });
+});
+
+describe('automatic slicing', () => {
+  it('makes a plate for each of the shop’s printer models that has a profile in the material', () => {
+    const shop = new ModelShop().do(printer('P2', { model: 'MINI' }));
+    shop.addProfile('automatic').addProfile('automatic', 'MINI').addProfile('automatic', 'XL');
+    shop.addProfile('automatic', 'MK4S', 'PETG');
+    expect(tasksOf(shop)).toEqual([]);
+    expect(shop.do(clips(5)).sliceAll()).toEqual(['MK4S 5', 'MINI 5']);
+    expect(jobsIn(shop)).toEqual([[5, 5]]);
+    expect(shop.stateOf()).toBeNull();
+    expect([...shop.parts.values()].filter(({ name }) => name.startsWith('slice'))).toEqual([]);
+  });
+
+  it('fills the plate, and slices the rest of the order so that nothing is left over', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(20));
+    expect(shop.sliceAll()).toEqual(['MK4S 20']);
+    const [{ id = '' } = {}] = shop.openJobs();
+    expect(shop.printPlates(id, 2).sliceAll()).toEqual(['MK4S 2']);
+    shop.printPlates(id);
+    expect([shop.order('O').state, shop.stock(CLIP_PART)]).toEqual(['ready', 0]);
+  });
+
+  it('slices again for a larger order, but not for the same one', () => {
+    const shop = new ModelShop().addProfile('automatic').do(clips(1));
+    expect(shop.sliceAll()).toEqual(['MK4S 1']);
+    expect(shop.do(clips(1, 'same')).sliceAll()).toEqual([]);
+    expect(shop.do(clips(5_000, 'larger')).sliceAll()).toEqual(['MK4S 100']);
+  });
+
+  it('leaves a printer model to the plate that a person sliced', () => {
+    const shop = new ModelShop().addProfile('automatic').do(plateFile('mine', { quantity: 3 }));
+    shop.do({ type: 'part.setPlate', id: CLIP_PART, fileId: fileId('mine') }, clips(5));
+    expect(tasksOf(shop)).toEqual([]);
+  });
+
+  it('serves a product, its minimum stock and an order without a material', () => {
+    const shop = new ModelShop().addProfile('automatic');
+    shop.do(product({ parts: [{ fileId: CLIP, quantity: 2 }], minimumStock: 3 }));
+    expect(shop.sliceAll()).toEqual(['MK4S 6']);
+    expect(shop.do(clips(2, 'O', null)).sliceAll()).toEqual(['MK4S 2']);
+    expect(shop.openJobs()).toHaveLength(2);
+  });
+
+  it('waits for the approval of the first slice only', () => {
+    const shop = new ModelShop().addProfile('review').do(clips(5));
+    expect(shop.refusal(approve)).toMatchObject({ code: 'alreadyDone' });
+    shop.sliceAll();
+    expect([shop.stateOf(), shop.openJobs()]).toEqual([{ code: 'review' }, []]);
+    expect(shop.refusal({ type: 'job.create', fileId: fileId('slice-1') })).toMatchObject({
+      code: 'notSlicedYet',
+    });
+    expect(shop.refusal({ ...approve, settings: { ...AS_DRAWN, down: 'top' } })).toMatchObject({
+      code: 'changedSince',
+    });
+    shop.do(approve, clips(2, 'next')).sliceAll();
+    expect([shop.stateOf(), shop.openJobs().length]).toEqual([null, 2]);
+  });
+
+  it('asks about a model that seems to be in inches, whatever the profile says', () => {
+    const shop = new ModelShop([2, 1, 0.5]).addProfile('automatic').do(clips(1));
+    shop.sliceAll();
+    expect(shop.stateOf()).toEqual({ code: 'review' });
+    shop.do({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 2_540 } }).sliceAll();
+    expect(shop.openJobs()).toMatchObject([{ fileId: fileId('slice-2') }]);
+    expect(shop.files.has(fileId('slice-1'))).toBe(false);
+  });
+
+  it('prints no more of a plate once the settings change, but counts the running print', () => {
+    const shop = new ModelShop().addProfile('review').do(clips(20));
+    shop.sliceAll();
+    const [{ id = '' } = {}] = shop.do(approve).openJobs();
+    shop.start(id).do({ type: 'part.slice', id: CLIP_PART, settings: { supports: true } });
+    expect(shop.job(id)).toMatchObject({ copies: 1, running: 1 });
+    expect(shop.do({ type: 'job.finish', id }).order('O')).toMatchObject({
+      good: 9,
+      missing: 0,
+      openJobs: [],
+    });
+    expect(shop.sliceAll()).toEqual(['MK4S 11']);
+    expect(shop.do(approve).openJobs()).toMatchObject([{ parts: 11, fileId: fileId('slice-2') }]);
+  });
+
+  it('slices for a quote, and uses that plate for the order', () => {
+    const shop = new ModelShop().addProfile('automatic');
+    shop.do({ type: 'part.slice', id: CLIP_PART, quantity: 4, material: 'PLA' });
+    expect(shop.sliceAll()).toEqual(['MK4S 4']);
+    expect(shop.do({ type: 'settings.edit', markupPercent: 150 }, clips(4)).sliceAll()).toEqual([]);
+    expect(shop.order('O')).toMatchObject({
+      expectedCost: { cents: 80 },
+      lines: [{ suggestedCents: 50 }],
+      suggestedPrice: { cents: 200 },
+    });
+  });
+
+  it('converts a STEP file first', () => {
+    const step = file('bracket.step', { ...NO_SLICER, format: 'step' });
+    const shop = new ModelShop()
+      .addProfile('automatic')
+      .do(step, order('O', [{ fileId: step.id, quantity: 1 }]));
+    const task = ofTask(onlyTask(shop));
+    const result = { file: model('bracket.stl'), quantity: 1, isFull: false, warnings: [] };
+    shop.do(
+      { type: 'slice.claim', ...task, percent: 0, replaces: null },
+      { type: 'slice.finish', ...task, ...result },
+    );
+    expect([...shop.parts.values()].filter(({ name }) => name === 'bracket')).toHaveLength(1);
+    expect(shop.sliceAll()).toEqual(['MK4S 1']);
+    shop.do({ type: 'file.delete', id: step.id });
+    expect(shop.files.has(result.file.id)).toBe(false);
+  });
+
+  it('holds a submitter’s parts for approval, and lets them withdraw the request', () => {
+    const shop = new ModelShop().addProfile('automatic');
+    shop.do(...PEOPLE, {
+      type: 'settings.edit',
+      approvalRequired: true,
+    });
+    shop
+      .do(clips(1, 'theirs', 'PETG'))
+      .as(SUBMITTER)
+      .do(clips(1));
+    for (const command of [
+      approve,
+      { type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 500 } },
+      { type: 'order.cancel', id: 'theirs' },
+    ] as const)
+      expect(shop.refusal(command)).toMatchObject({ code: 'forbidden' });
+    shop.as().sliceAll();
+    expect(shop.openJobs()).toMatchObject([{ approval: 'pending', submittedBy: SUBMITTER.id }]);
+    expect(shop.as(SUBMITTER).do({ type: 'order.cancel', id: 'O' }).openJobs()).toEqual([]);
+  });
+});
+
+describe('a claim', () => {
+  function claimed() {
+    const shop = new ModelShop().addProfile('automatic').do(clips(5));
+    const task = onlyTask(shop);
+    const claim = (holder: string, replaces: number | null = null) =>
+      shop.refusal({ type: 'slice.claim', ...ofTask(task, holder), percent: 40, replaces });
+    const renewedAt = () => shop.slicings.get(CLIP_PART)?.attempts[0]?.renewedAt ?? null;
+    claim('node-1');
+    return { shop, task, claim, renewedAt };
+  }
+  const STALE = { code: 'staleReport' };
+
+  it('is taken over only if it has not been renewed, and then the part gets one plate', () => {
+    const { shop, task, claim, renewedAt } = claimed();
+    expect(shop.stateOf()).toEqual({ code: 'slicing', percent: 40 });
+    const seen = renewedAt();
+    expect([claim('node-2'), claim('node-1'), claim('node-2', seen)]).toMatchObject([
+      STALE,
+      'accepted',
+      STALE,
+    ]);
+    expect(claim('node-2', renewedAt())).toBe('accepted');
+    const results = ['node-1', 'node-2', 'node-2'].map((holder) =>
+      shop.refusal(shop.result(task, 9, holder)),
+    );
+    expect(results).toMatchObject([STALE, 'accepted', STALE]);
+    expect([shop.clip().plates.length, shop.slicings.size]).toEqual([1, 0]);
+  });
+
+  it.each([
+    ['is cancelled', { type: 'part.cancelSlicing', id: CLIP_PART }],
+    ['gets other settings', { type: 'part.slice', id: CLIP_PART, settings: { infillPercent: 50 } }],
+    ['loses its profile', { type: 'file.edit', id: fileId('MK4S-PLA'), profile: null }],
+  ] as const)('gives no plate if the task %s', (_, command) => {
+    const { shop, task } = claimed();
+    expect(shop.do(command).refusal(shop.result(task))).toMatchObject(STALE);
+  });
+
+  it('is not repeated after a failure until a person asks', () => {
+    const { shop, task } = claimed();
+    const problem = { code: 'tooLarge', detail: '' } as const;
+    shop.do({ type: 'slice.fail', ...ofTask(task), problem }, clips(7, 'another'));
+    expect([shop.stateOf(), tasksOf(shop)]).toEqual([{ code: 'failed', problem }, []]);
+    expect(tasksOf(shop.do({ type: 'part.slice', id: CLIP_PART }))).toHaveLength(1);
+  });
+
+  it('needs a workstation that is on, with a slicer as new as the profile', () => {
+    const { shop } = claimed();
+    expect(shop.stateOf('PLA', false)).toEqual({ code: 'noSlicer', version: null });
+    shop.do({ type: 'slicer.report', id: 'node-1', version: '2.5.0' });
+    expect(shop.stateOf()).toEqual({ code: 'noSlicer', version: '2.9' });
+  });
+});

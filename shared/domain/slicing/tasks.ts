@@ -1,0 +1,166 @@
+/** What has to be sliced follows from what is wanted, so nothing is queued and nothing can be left behind in a queue. */
+import { distinctBy } from '../../lib/arrays.ts';
+import { compareNatural } from '../../lib/strings.ts';
+import type { LibraryFile } from '../files/schema.ts';
+import { waitingParts } from '../jobs/schema.ts';
+import { fitsFile } from '../machines/sliced-for.ts';
+import type { Order, Part, Shop } from '../model.ts';
+import { partsToSlice } from '../orders/schema.ts';
+import { minimumsOf } from '../orders/stock.ts';
+import { setupOf } from '../parts/files.ts';
+import {
+  awaitsSlicing,
+  defaultPlate,
+  findPart,
+  isInMaterial,
+  type Library,
+  type LibraryPlate,
+  mainMaterial,
+  withFile,
+} from '../parts/plates.ts';
+import { awaitsReview, isOutdated, MAX_PART_PLATES, type PartModel, sourceOf } from '../parts/schema.ts';
+import { isSameSetup } from '../parts/suggestions.ts';
+import { type Id, inIdOrder } from '../text.ts';
+import type { Attempt, SlicingState } from './schema.ts';
+
+/** PrusaSlicer takes minutes to arrange many more. */
+const MAX_PLATE_COPIES = 100;
+
+export type ModelPart = Part & Readonly<{ model: PartModel }>;
+export const hasModel = (part: Part | undefined): part is ModelPart => Boolean(part?.model);
+
+/** Parts that are wanted of a model. `material` is null if any will do. A request is only to see the result. */
+export type Demand = Readonly<{
+  part: ModelPart;
+  material: string | null;
+  quantity: number;
+  order?: Order;
+  isRequest?: true;
+}>;
+
+/** Someone is waiting at the screen for a request, so those come first. */
+export function demandsOf(shop: Shop): Demand[] {
+  const parts = [...shop.parts.values()].filter(hasModel);
+  if (parts.length === 0) return [];
+  const demands: Demand[] = [];
+  const add = (id: Id | null, demand: Omit<Demand, 'part'>) => {
+    const part = findPart(shop, id);
+    if (hasModel(part) && demand.quantity > 0) demands.push({ ...demand, part });
+  };
+  for (const { id, requests } of shop.slicings.values())
+    for (const request of requests) add(id, { ...request, isRequest: true });
+  const orders = [...shop.orders.values()].filter(({ state }) => state === 'open');
+  for (const order of orders.sort((a, b) => b.priority - a.priority || a.createdAt - b.createdAt))
+    for (const item of order.items)
+      add(item.part, { material: item.material, quantity: partsToSlice(order, item), order });
+  for (const job of shop.jobs.values())
+    // A job that counts the copies of a plate keeps that plate.
+    if (job.completedAt === null && (job.parts !== null || job.fileId === null))
+      add(job.part, {
+        material: mainMaterial(job.materials),
+        quantity: waitingParts(job),
+        order: shop.orders.get(job.order ?? ''),
+      });
+  const products = [...shop.products.values()].filter(({ minimumStock }) => minimumStock > 0);
+  for (const { id } of parts)
+    for (const { choice, quantity } of minimumsOf(shop, id, products).values())
+      if (awaitsSlicing(shop, choice)) add(id, { material: choice.material, quantity });
+  return demands;
+}
+
+/** Every profile, the oldest file first. */
+export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
+  [...files.values()]
+    .filter(({ profile }) => profile !== null)
+    .sort((a, b) => a.createdAt - b.createdAt || inIdOrder(a, b));
+
+type Wanted = Pick<Demand, 'part' | 'material'>;
+
+/** The profiles for a demand: those for the shop's printers, if any. Without a material, the part's plates decide, or the first profile. */
+function profilesFor(shop: Shop, { part, material }: Wanted): LibraryFile[] {
+  const all = profilesOf(shop);
+  const [first] = all;
+  const usual =
+    defaultPlate(shop, { part: part.id }) ?? slicesToReview(shop, part)[0] ?? (first && setupOf(first));
+  const chosen = material ?? mainMaterial(usual?.filaments ?? []);
+  const profiles = all.filter((file) => isInMaterial(setupOf(file), chosen));
+  const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
+  const fitting = profiles.filter((file) => printers.some((printer) => fitsFile(file, printer)));
+  return fitting.length > 0 ? fitting : profiles;
+}
+
+export const slicesToReview = (library: Library, part: Part): LibraryPlate[] =>
+  part.plates.flatMap((entry) => (awaitsReview(part, entry) ? (withFile(library, entry) ?? []) : []));
+
+/** A plate of up to `copies` with a profile, or without one the conversion of a STEP file. */
+export type Task = Readonly<{ part: ModelPart; profile: LibraryFile | null; copies: number }>;
+
+/**
+ * The copies for a new plate with this profile, or null if none is needed. A plate that a person sliced is left to do the
+ * work. Otherwise there is one for as many as are wanted and fit, so the rest of an order gets a smaller one.
+ */
+function copiesFor(shop: Shop, { part, quantity }: Demand, profile: LibraryFile): number | null {
+  const plates = part.plates
+    .flatMap((entry) => (entry.replacedBy || isOutdated(part, entry) ? [] : (withFile(shop, entry) ?? [])))
+    .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
+  const capacities = plates.flatMap((plate) => (plate.slice?.isFull ? plate.quantity : []));
+  const copies = Math.min(quantity, MAX_PLATE_COPIES, ...capacities);
+  const hasRoom = part.plates.length < MAX_PART_PLATES / 2;
+  return plates.some((plate) => !plate.slice || plate.quantity === copies || !hasRoom) ? null : copies;
+}
+
+/** The claim or the failure of a task, if it has one. */
+export const attemptAt = (
+  shop: Pick<Shop, 'slicings'>,
+  { part, profile }: Omit<Task, 'copies'>,
+): Attempt | undefined =>
+  shop.slicings
+    .get(part.id)
+    ?.attempts.find((one) => one.profile === (profile?.id ?? null) && one.source === sourceOf(part.model));
+
+/** What can be sliced now, the most urgent first. Tasks that have failed are left out until a person tries again. */
+export function tasksOf(shop: Shop): Task[] {
+  const conversions = [...shop.parts.values()]
+    .filter(hasModel)
+    .flatMap((part) => (part.model.meshId === null ? { part, profile: null, copies: 1 } : []));
+  const plates = demandsOf(shop).flatMap((demand) =>
+    (demand.part.model.meshId === null ? [] : profilesFor(shop, demand)).flatMap((profile) => {
+      const copies = copiesFor(shop, demand, profile);
+      return copies === null ? [] : { part: demand.part, profile, copies };
+    }),
+  );
+  const tasks = distinctBy<Task>(
+    [...conversions, ...plates],
+    ({ part, profile }) => `${part.id}/${profile?.id}`,
+  );
+  return tasks.filter((task) => !attemptAt(shop, task)?.problem);
+}
+
+/** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */
+const releaseOf = (version?: string | null) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? '0';
+
+export const canUse = (version: string, profile: LibraryFile | null): boolean =>
+  compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
+
+/**
+ * Says what a model waits for. Null once it has a plate in the material, and no slice waits for approval.
+ * @param isOnline whether the workstation with this id can be reached
+ */
+export function slicingState(shop: Shop, wanted: Wanted, isOnline: (id: Id) => boolean): SlicingState | null {
+  const { part, material } = wanted;
+  if (slicesToReview(shop, part).some((plate) => isInMaterial(plate, material))) return { code: 'review' };
+  if (!awaitsSlicing(shop, { part: part.id, material })) return null;
+  const profiles = profilesFor(shop, wanted);
+  if (profiles.length === 0) return { code: 'noProfile' };
+  const steps = (part.model.meshId === null ? [null] : profiles).map((profile) => ({
+    ...attemptAt(shop, { part, profile }),
+    file: profile,
+  }));
+  const versions = [...shop.slicers.values()].filter(({ id }) => isOnline(id)).map(({ version }) => version);
+  const open = steps.filter(({ problem }) => !problem);
+  if (open.some(({ file }) => versions.some((version) => canUse(version, file))))
+    return { code: 'slicing', percent: Math.max(...open.map(({ percent = 0 }) => percent)) };
+  const problem = open.length === 0 && steps[0]?.problem;
+  if (problem) return { code: 'failed', problem };
+  return { code: 'noSlicer', version: versions.length > 0 ? releaseOf(open[0]?.file?.slicerVersion) : null };
+}
