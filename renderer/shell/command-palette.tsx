@@ -10,6 +10,7 @@ import { FileName } from '../components/file-name.tsx';
 import { setFilter } from '../features/filters-store.ts';
 import { NO_FILTER, setListFilter } from '../features/filament/spool-list-store.ts';
 import { useHistorySearch } from '../features/jobs/use-history-search.ts';
+import { useOlderOrders } from '../features/orders/older-orders.ts';
 import { openDialog } from '../store/ui-store.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../store/replica/replica-store.ts';
@@ -97,6 +98,7 @@ export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps)
                   onRecord={open}
                 />
               ))}
+              {!weigh && text.trim().length > 1 && <OlderOrders text={text} onRecord={open} />}
               {!weigh && text.trim().length > 1 && <OlderJobs text={text} onRecord={open} />}
             </Command.List>
           </Command>
@@ -112,19 +114,21 @@ export function CommandPalette({ weigh, actions, onClose }: CommandPaletteProps)
 
 type ResultGroupProps = Readonly<{
   section: PaletteSection;
-  onAction: (id: PageActionId) => void;
+  /** Replaces the usual heading of records. */
+  heading?: string;
+  onAction?: (id: PageActionId) => void;
   onRecord: (found: RecordMatch) => void;
 }>;
 
-function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
+function ResultGroup({ section, heading, onAction, onRecord }: ResultGroupProps) {
   const { t } = useTranslator();
   const jobs = useTable('jobs');
   if (section.kind === 'actions') {
-    const heading = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
+    const title = section.group === null ? t('actions.palette') : t(`actions.groups.${section.group}`);
     return (
-      <Command.Group heading={heading}>
+      <Command.Group heading={title}>
         {section.actions.map((action) => (
-          <Command.Item key={action.id} value={`action:${action.id}`} onSelect={() => onAction(action.id)}>
+          <Command.Item key={action.id} value={`action:${action.id}`} onSelect={() => onAction?.(action.id)}>
             <span className="wrap">{t(`actions.names.${action.id}`)}</span>
             <KeyCaps action={action} />
           </Command.Item>
@@ -134,7 +138,7 @@ function ResultGroup({ section, onAction, onRecord }: ResultGroupProps) {
   }
   const Icon = ICONS[section.of];
   return (
-    <Command.Group heading={t(`actions.search.found.${section.of}`)}>
+    <Command.Group heading={heading ?? t(`actions.search.found.${section.of}`)}>
       {section.records.map((found) => (
         <Command.Item key={found.id} value={`${found.kind}:${found.id}`} onSelect={() => onRecord(found)}>
           {found.kind === 'part' || found.kind === 'job' ? (
@@ -172,16 +176,33 @@ function JobResult({ job }: Readonly<{ job: Job | undefined }>) {
   );
 }
 
-const MAX_OLDER_JOBS = 5;
+const MAX_OLDER = 5;
+
+type OlderProps = Pick<ResultGroupProps, 'onRecord'> & Readonly<{ text: string }>;
+
+function OlderOrders({ text, onRecord }: OlderProps) {
+  const { t } = useTranslator();
+  const live = useTable('orders');
+  const records = useOlderOrders({ search: text, state: 'all' })
+    .found.filter(({ id }) => !live.has(id))
+    .slice(0, MAX_OLDER)
+    .map(({ id, customer }) => ({ kind: 'order', id, name: id, description: customer }) as const);
+  const section = { kind: 'records', of: 'order', records } as const;
+  return (
+    records.length > 0 && (
+      <ResultGroup section={section} heading={t('orderScreens.older')} onRecord={onRecord} />
+    )
+  );
+}
 
 /** The matches among archived jobs, which the workstation has to search. */
-function OlderJobs({ text, onRecord }: Pick<ResultGroupProps, 'onRecord'> & Readonly<{ text: string }>) {
+function OlderJobs({ text, onRecord }: OlderProps) {
   const { t } = useTranslator();
   const { found } = useHistorySearch({ text: text.slice(0, MAX_SEARCH), status: null, ...ANY_TIME });
   if (found.length === 0) return null;
   return (
     <Command.Group heading={t('jobs.olderJobs')}>
-      {found.slice(0, MAX_OLDER_JOBS).map((job) => (
+      {found.slice(0, MAX_OLDER).map((job) => (
         <Command.Item
           key={job.id}
           value={`older:${job.id}`}

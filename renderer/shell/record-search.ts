@@ -4,7 +4,8 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { platesOf } from '#shared/domain/parts/plates.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { isListed } from '#shared/domain/parts/schema.ts';
-import { keywordsOf, sortedOrders } from '../features/orders/selectors.ts';
+import { keywordsOf } from '#shared/domain/orders/search.ts';
+import { sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
 
 export type RecordKind = 'printer' | 'order' | 'job' | 'spool' | 'filament' | 'part';

@@ -20,6 +20,7 @@ import {
   PUBLIC_TABLES,
 } from '../domain/model.ts';
 import { FolderPath } from '../domain/folder/schema.ts';
+import { ORDER_STATES } from '../domain/orders/schema.ts';
 import { Id, line } from '../domain/text.ts';
 import type { CommandResult } from '../domain/results.ts';
 import {
@@ -60,6 +61,12 @@ export type PageOf<R> = Readonly<{
 }>;
 export type Page<A extends ArchiveName = ArchiveName> = PageOf<Archived[A]>;
 
+const SearchParams = z.object({
+  text: z.string().max(MAX_SEARCH),
+  before: z.int().nonnegative().nullable(),
+  limit: z.int().min(1).max(MAX_PAGE),
+});
+
 /** The operator's name, if one is selected. */
 export const OperatorParams = z.object({ operator: line(80).optional() });
 
@@ -99,7 +106,7 @@ export const CONNECTION_REQUESTS = {
   }),
   /**
    * Reads one record. A `linearizable` read reflects every write acknowledged before it; a `local` read may
-   * be stale. The result's `index` is the applied index at the time of the read. A job or print may be archived.
+   * be stale. The result's `index` is the applied index at the time of the read. It may be archived.
    */
   read: connectionRequest({
     params: z.object({
@@ -130,18 +137,22 @@ export const CONNECTION_REQUESTS = {
    * Stops after `limit` matches or a short time budget; `next` is the position to resume from.
    */
   search: connectionRequest({
-    params: z.object({
-      text: z.string().max(MAX_SEARCH),
+    params: SearchParams.extend({
       status: z.enum(['Done', 'Cancelled']).nullable(),
       /** Restricts the search to the jobs of one part, including those of parts that were merged into it. */
       part: Id.optional(),
       /** Completion time range: `from` inclusive, `to` exclusive. */
       from: z.number().nullable(),
       to: z.number().nullable(),
-      before: z.int().nonnegative().nullable(),
-      limit: z.int().min(1).max(MAX_PAGE),
     }),
     result: returns<Page<'jobs'>>(),
+    permission: 'shop.view',
+    isLarge: true,
+  }),
+  /** Like `search`, for archived orders. The order whose external id is `text` comes first, and may come again. */
+  searchOrders: connectionRequest({
+    params: SearchParams.extend({ state: z.enum(ORDER_STATES).nullable() }),
+    result: returns<Page<'orders'>>(),
     permission: 'shop.view',
     isLarge: true,
   }),

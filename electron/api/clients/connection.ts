@@ -33,7 +33,7 @@ import { fileToSave, previewImport, recordingToSave, type Saver } from './files.
 import { chooseWatchedFolder } from './folder.ts';
 import { readPage } from './pages.ts';
 import { readReport } from './reports.ts';
-import { searchJobs } from './search.ts';
+import { searchJobs, searchOrders } from './search.ts';
 import { createSubscription, WAIT_AT_BYTES, type StreamPort } from './subscription.ts';
 import { type PathChooser, runBackupAction } from './backups.ts';
 
@@ -166,6 +166,7 @@ export function createClientConnection(
     read: (params) => (workstation) => readRecord(workstation, params),
     page: (params) => (workstation) => readPage(workstation, params),
     search: (params) => (workstation) => searchJobs(workstation, params),
+    searchOrders: (params) => (workstation) => searchOrders(workstation, params),
     ledger: (params) => (workstation) => Promise.resolve(workstation.ledger(params.id)),
     journal: (params) => (workstation) => Promise.resolve(workstation.journal(params.id, params.limit)),
     report: (query) => (workstation) => readReport(workstation, query, closing.signal),

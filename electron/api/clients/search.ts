@@ -1,16 +1,19 @@
 /**
- * Searches archived jobs. Prefilters the raw text and parses only records that may match. Runs in slices and
+ * Searches archived jobs and orders. Prefilters the raw text and parses only records that may match. Runs in slices and
  * for a limited time, then returns a cursor from which the client can continue.
  */
-import type { Page, ValidParams } from '#shared/contract/protocol.ts';
+import type { Page, PageOf, ValidParams } from '#shared/contract/protocol.ts';
 import {
+  customerKey,
   filamentText,
   isCompletedWithin,
   matchesTerms,
   normaliseQuery,
   splitTerms,
 } from '#shared/domain/jobs/search.ts';
-import type { Archive, Job, RawBlock } from '#shared/domain/model.ts';
+import type { Archive, Job, Order, RawBlock } from '#shared/domain/model.ts';
+import { findByExternalId } from '#shared/domain/orders/lookup.ts';
+import { orderMatches } from '#shared/domain/orders/search.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { Workstation } from '../workstation-interface.ts';
 import { runInSlices } from './time-slices.ts';
@@ -32,11 +35,8 @@ type SearchParams = ValidParams<'search'>;
 export async function searchJobs(
   workstation: Pick<Workstation, 'shop'>,
   params: SearchParams,
-  clock: () => number = () => performance.now(),
+  clock?: () => number,
 ): Promise<Page<'jobs'>> {
-  // Look it up each time, because a snapshot may have replaced the state.
-  const archive = () => workstation.shop.archive;
-  const { length } = archive().jobs;
   const words = distinct(splitTerms(normaliseQuery(params.text)));
   const mayMatch = await runInSlices(buildPrefilter(workstation.shop, words, params));
   // Consult the prints archive only if a search word matches a printer.
@@ -47,7 +47,7 @@ export async function searchJobs(
       spools,
       filaments,
       printerName: printerNames(printers),
-      prints: needsPrints ? archive().prints : NO_PRINTS,
+      prints: needsPrints ? workstation.shop.archive.prints : NO_PRINTS,
     };
   };
   const matches = (job: Job) =>
@@ -55,7 +55,49 @@ export async function searchJobs(
     (params.part === undefined || isSamePart(workstation.shop, job.part, params.part)) &&
     isCompletedWithin(job, params) &&
     matchesTerms(job, words, context());
-  const found: Job[] = [];
+  const mayMatchLine = (line: string) => isCompletedWithin({ completedAt: parseCompletedAt(line) }, params);
+  return search(
+    { archive: () => workstation.shop.archive.jobs, mayMatch, mayMatchLine, matches },
+    params,
+    clock,
+  );
+}
+
+export async function searchOrders(
+  workstation: Pick<Workstation, 'shop'>,
+  params: ValidParams<'searchOrders'>,
+): Promise<Page<'orders'>> {
+  const words = distinct(splitTerms(normaliseQuery(params.text)));
+  const mentions = words.map((word) => customerKey(JSON.stringify(word).slice(1, -1)));
+  const mayMatch = (text: string) => {
+    const plain = customerKey(text);
+    return mentions.every((mention) => plain.includes(mention));
+  };
+  const matches = (order: Order) =>
+    order.state === (params.state ?? order.state) && orderMatches(order, words);
+  const page = await search({ archive: () => workstation.shop.archive.orders, mayMatch, matches }, params);
+  const exact = params.before === null && findByExternalId(workstation.shop, params.text.trim());
+  return exact && matches(exact) ? { ...page, records: [exact, ...page.records] } : page;
+}
+
+type Row = Readonly<{ id: string }>;
+
+type Search<R> = Readonly<{
+  /** Called each time, because a snapshot may have replaced the state. */
+  archive: () => Archive<R>;
+  /** Rules out the raw JSON of one record or of many. */
+  mayMatch: (text: string) => boolean;
+  mayMatchLine?: (line: string) => boolean;
+  matches: (record: R) => boolean;
+}>;
+
+async function search<R extends Row>(
+  { archive, mayMatch, mayMatchLine = () => true, matches }: Search<R>,
+  params: Pick<SearchParams, 'before' | 'limit'>,
+  clock = () => performance.now(),
+): Promise<PageOf<R>> {
+  const { length } = archive();
+  const found: R[] = [];
   // Many searches may start in the same event loop turn.
   await exclusiveTurn();
   const startedAt = clock();
@@ -70,16 +112,14 @@ export async function searchJobs(
   };
   let end = Math.min(params.before ?? length, length);
   while (end > 0 && !isDone()) {
-    const { first, text } = readChunk(archive().jobs, end);
+    const { first, text } = readChunk(archive(), end);
     const lines = mayMatch(text) ? text.split('\n') : [];
     if (lines.length === 0) end = first;
     while (end > first && !isDone()) {
       end -= 1;
       const line = lines[end - first] ?? '';
-      const isCandidate =
-        mayMatch(line) && isCompletedWithin({ completedAt: parseCompletedAt(line) }, params);
-      const job = isCandidate ? archive().jobs.at(end) : undefined;
-      if (job !== undefined && matches(job) && isNewest(archive().jobs, job)) found.push(job);
+      const record = mayMatch(line) && mayMatchLine(line) ? archive().at(end) : undefined;
+      if (record !== undefined && matches(record) && isNewest(archive(), record)) found.push(record);
       await pause();
     }
     await pause();
@@ -142,15 +182,15 @@ function parseCompletedAt(line: string): number | null {
   return digits === undefined ? null : Number(digits);
 }
 
-/** Whether this is the latest archived version of the job. */
-function isNewest(jobs: Archive<Job>, job: Job): boolean {
-  const last = jobs.get(job.id);
-  return last === job || JSON.stringify(last) === JSON.stringify(job);
+/** Whether this is the latest archived version of the record. */
+function isNewest(archive: Archive<Row>, record: Row): boolean {
+  const last = archive.get(record.id);
+  return last === record || JSON.stringify(last) === JSON.stringify(record);
 }
 
-function readChunk(jobs: Archive<Job>, end: number): RawBlock {
-  if (jobs.rawBlockBefore !== undefined) return jobs.rawBlockBefore(end);
+function readChunk(archive: Archive<Row>, end: number): RawBlock {
+  if (archive.rawBlockBefore !== undefined) return archive.rawBlockBefore(end);
   const first = Math.max(0, end - CHUNK_RECORDS);
-  const lines = Array.from({ length: end - first }, (_, n) => JSON.stringify(jobs.at(first + n)));
+  const lines = Array.from({ length: end - first }, (_, n) => JSON.stringify(archive.at(first + n)));
   return { first, text: lines.join('\n') };
 }

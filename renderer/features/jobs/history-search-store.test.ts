@@ -5,6 +5,7 @@ import { ShopTables } from '#shared/domain/state/tables.ts';
 import type { Job } from '#shared/domain/model.ts';
 import { aJob } from '../../test/support/records.ts';
 import { createHistorySearch } from './history-search-store.ts';
+import { jobMatches } from './use-history-search.ts';
 import type { HistoryQuery } from '../../store/archive/archive-reader.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
 
@@ -26,8 +27,9 @@ function setup() {
     connection: 'connected',
     health: null,
   }));
-  const history = createHistorySearch(
+  const history = createHistorySearch<HistoryQuery, Job>(
     {
+      matches: jobMatches,
       search: ({ text }, before, limit) =>
         new Promise((respond, reject) =>
           requests.push({ text, before, limit, respond, fail: () => reject(new Error('gone')) }),

@@ -1,48 +1,55 @@
 /**
- * Incremental search of archived jobs, newest first, with progress. One request is in flight at a time, so a
+ * Incremental search of archived records, newest first, with progress. One request is in flight at a time, so a
  * new query waits for at most one response. Stale results are never shown.
  */
 import { createStore, type StoreApi } from 'zustand';
-import { matchesTerms, normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
-import type { Job } from '#shared/domain/model.ts';
+import type { PageOf } from '#shared/contract/protocol.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
-import type { HistoryQuery, ArchiveSearcher } from '../../store/archive/archive-reader.ts';
 import type { Replica } from '../../store/replica/replica-store.ts';
-import { printerNames } from '#shared/domain/printers/names.ts';
 
-export type HistorySearchState = Readonly<{
-  found: readonly Job[];
+type Row = Readonly<{ id: string }>;
+
+export type HistorySource<Q, R> = Readonly<{
+  /** Rejects with `RequestFailure`. */
+  search: (query: Q, before: number | null, limit: number) => Promise<PageOf<R>>;
+  /** Decides which of the earlier results are shown until those for a new query arrive. */
+  matches: (record: R, query: Q) => boolean;
+}>;
+
+export type HistorySearchState<R = Row> = Readonly<{
+  found: readonly R[];
   searching: boolean;
   /** Whether the last request failed. */
   failed: boolean;
-  /** Jobs scanned so far and in total; null until the first response. */
+  /** Records scanned so far and in total; null until the first response. */
   progress: Readonly<{ scanned: number; total: number }> | null;
 }>;
 
-export type HistorySearch = Readonly<{
-  store: StoreApi<HistorySearchState>;
+export type HistorySearch<Q, R> = Readonly<{
+  store: StoreApi<HistorySearchState<R>>;
   /** Starts a new search; null clears it. */
-  setQuery: (query: HistoryQuery | null) => void;
+  setQuery: (query: Q | null) => void;
   /** Loads more results, or retries after a failure. */
   loadMore: () => void;
-  /** Adds newly archived jobs and retries after a reconnect, until the returned function is called. */
+  /** Adds newly archived records and retries after a reconnect, until the returned function is called. */
   watch: () => () => void;
 }>;
 
 const PAGE_SIZE = 50;
-/** Minimum interval between checks for newly archived jobs. */
+/** Minimum interval between checks for newly archived records. */
 const REFRESH_INTERVAL_MS = 2_000;
 
-const EMPTY: HistorySearchState = { found: [], searching: false, failed: false, progress: null };
+const EMPTY: HistorySearchState<never> = { found: [], searching: false, failed: false, progress: null };
 
-export function createHistorySearch(
-  { search }: Pick<ArchiveSearcher, 'search'>,
-  replica: Pick<StoreApi<Replica>, 'getState' | 'subscribe'>,
+export function createHistorySearch<Q, R extends Row>(
+  { search, matches }: HistorySource<Q, R>,
+  replica: Pick<StoreApi<Replica>, 'subscribe'>,
   pauseMs = REFRESH_INTERVAL_MS,
-): HistorySearch {
-  const store = createStore<HistorySearchState>(() => EMPTY);
-  let query: HistoryQuery | null = null;
-  /** The cursor; null starts at the newest job. */
+): HistorySearch<Q, R> {
+  const store = createStore<HistorySearchState<R>>(() => EMPTY);
+  let query: Q | null = null;
+  /** The cursor; null starts at the newest record. */
   let next: number | null = null;
   let targetCount = PAGE_SIZE;
   let fetching = false;
@@ -57,7 +64,7 @@ export function createHistorySearch(
       try {
         const response = await search(sentQuery, next, limit);
         if (query !== sentQuery) continue;
-        // A refresh may already have added some of these jobs.
+        // A refresh may already have added some of these records.
         const found = newestVersions([...(isFirst ? [] : store.getState().found), ...response.records]);
         next = response.next;
         const progress = { scanned: response.length - (next ?? 0), total: response.length };
@@ -85,22 +92,14 @@ export function createHistorySearch(
   return {
     store,
     setQuery(newQuery) {
-      if (isSame(query, newQuery)) return;
+      if (isSameValue(query, newQuery)) return;
       query = newQuery;
       next = null;
       targetCount = PAGE_SIZE;
       if (newQuery === null) store.setState(EMPTY);
       else {
-        // Keep the results that still match until the response arrives.
-        const terms = splitTerms(normaliseQuery(newQuery.text));
-        const { tables } = replica.getState();
-        store.setState(({ found }) => ({
-          ...EMPTY,
-          searching: true,
-          found: found.filter((job) =>
-            matchesTerms(job, terms, { ...tables, printerName: printerNames(tables.printers) }),
-          ),
-        }));
+        const found = store.getState().found.filter((record) => matches(record, newQuery));
+        store.setState({ ...EMPTY, searching: true, found });
       }
       void fetchResults();
     },
@@ -132,9 +131,5 @@ export function createHistorySearch(
   };
 }
 
-function isSame(a: HistoryQuery | null, b: HistoryQuery | null): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
-}
-
-/** Expects the newer version of a job to come first. */
-const newestVersions = (jobs: readonly Job[]) => distinctBy(jobs, (job) => job.id);
+/** Expects the newer version of a record to come first. */
+const newestVersions = <R extends Row>(records: readonly R[]) => distinctBy(records, ({ id }) => id);

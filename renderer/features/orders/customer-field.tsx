@@ -1,10 +1,10 @@
 import { useFormContext, useWatch } from 'react-hook-form';
-import { useShallow } from 'zustand/react/shallow';
 import { SuggestField } from '../../components/forms/fields.tsx';
 import type { Values } from '../../components/forms/resolver.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { useReplica } from '../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { knownSpelling, suggestCustomers } from './customers.ts';
+import { useFieldMatches, useFieldSearch, withOlder } from './older-orders.ts';
 
 const MAX_SUGGESTIONS = 50;
 
@@ -13,10 +13,16 @@ export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 4 | 6 }>) {
   const { t } = useTranslator();
   const current = useFormContext<Values>().formState.defaultValues?.customer;
   const typed = (useWatch<Partial<Values>>({ name: 'customer' }) ?? '').trim();
-  const suggestions = useReplica(
-    useShallow(({ tables }) => suggestCustomers(tables, typed, MAX_SUGGESTIONS)),
-  );
-  const name = useReplica(({ tables }) => knownSpelling(tables, typed, current));
+  useFieldSearch('customer');
+  const known = {
+    orders: withOlder(
+      useTable('orders'),
+      useFieldMatches(({ customer }) => customer),
+    ),
+    jobs: useTable('jobs'),
+  };
+  const suggestions = suggestCustomers(known, typed, MAX_SUGGESTIONS);
+  const name = knownSpelling(known, typed, current);
   return (
     <SuggestField
       name="customer"
@@ -29,10 +35,8 @@ export function CustomerField({ width = 6 }: Readonly<{ width?: 3 | 4 | 6 }>) {
 }
 
 /** See `knownSpelling`. */
-export const withKnownCustomer = <B extends Readonly<{ customer: string }>>(
-  body: B,
-  current?: string,
-): B => ({
-  ...body,
-  customer: knownSpelling(useReplica.getState().tables, body.customer, current),
-});
+export function withKnownCustomer<B extends Readonly<{ customer: string }>>(body: B, current?: string): B {
+  const { orders, jobs } = useReplica.getState().tables;
+  const known = { orders: withOlder(orders, useFieldMatches.getState().customer), jobs };
+  return { ...body, customer: knownSpelling(known, body.customer, current) };
+}

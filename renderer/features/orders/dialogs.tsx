@@ -1,11 +1,25 @@
-import { BY_IDS, dialog, recordDialog } from '../../components/define-dialog.tsx';
+import type { FunctionComponent } from 'react';
+import type { Order } from '#shared/domain/orders/schema.ts';
+import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
+import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { CancelOrder } from './cancel-order.tsx';
 import { OrderForm } from './form/order-form.tsx';
 import { PrintPackingSlip } from './packing-slip.tsx';
 
+/** Like `recordDialog`, for what can still be done with an archived order. */
+function orderDialog(Form: FunctionComponent<{ order: Order }>) {
+  function OrderDialog({ id }: Readonly<{ id: string }>) {
+    const order = useLiveOrArchived('orders', id);
+    if (order === null) return <NotFoundDialog kind="order" id={id} />;
+    // The window says when it has lost its connection, and the order is read again once that is back.
+    return typeof order === 'object' && <Form order={order} />;
+  }
+  return dialog(OrderDialog, BY_ID);
+}
+
 export const ORDER_DIALOGS = {
   'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional() }),
-  'order.edit': recordDialog('order', OrderForm),
+  'order.edit': orderDialog(OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
-  'order.slip': recordDialog('order', PrintPackingSlip),
+  'order.slip': orderDialog(PrintPackingSlip),
 };

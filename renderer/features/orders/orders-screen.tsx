@@ -2,6 +2,7 @@ import { Package, SearchX } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
 import { EmptyState } from '../../components/empty-state.tsx';
+import { LoadMore } from '../../components/load-more.tsx';
 import { SearchBox } from '../../components/search-box.tsx';
 import { useRoute } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -9,6 +10,7 @@ import { useTable } from '../../store/replica/replica-store.ts';
 import { setFilter, useFilters } from '../filters-store.ts';
 import { ImportExportMenu } from '../imports/import-export-menu.tsx';
 import { NewOrderButton } from './new-order-button.tsx';
+import { useOlderOrders, withOlder } from './older-orders.ts';
 import { OrderTable } from './order-table.tsx';
 import { OrdersHeader } from './orders-header.tsx';
 import { OrderPage } from './page/order-page.tsx';
@@ -43,7 +45,8 @@ function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
   const { t, number } = useTranslator();
   const filter = useFilters((filters) => filters.orders);
   const applied = useDeferredValue(filter);
-  const shown = useMemo(() => findOrders(orders, applied), [orders, applied]);
+  const { found, searching, failed, progress, loadMore } = useOlderOrders(applied);
+  const shown = useMemo(() => findOrders(withOlder(orders, found), applied), [orders, found, applied]);
   return (
     <>
       <div className="orders-bar">
@@ -68,13 +71,18 @@ function Orders({ orders }: Readonly<{ orders: Shop['orders'] }>) {
           onChange={(search) => setFilter('orders', { search })}
         />
       </div>
-      {shown.length > 0 ? (
-        <OrderTable orders={shown} />
-      ) : (
+      {shown.length > 0 && <OrderTable orders={shown} />}
+      {shown.length === 0 && !searching && !failed && (
         <EmptyState icon={<SearchX size={32} />} title={t('orderScreens.empty.found')}>
           {t('orderScreens.empty.filtered')}
         </EmptyState>
       )}
+      <LoadMore
+        hasMore={failed || progress?.scanned !== progress?.total}
+        loading={searching}
+        failed={failed}
+        onLoad={loadMore}
+      />
     </>
   );
 }

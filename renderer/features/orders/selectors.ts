@@ -1,9 +1,10 @@
 /** Counts, sorts and searches orders. */
 import { ORDER_PRESETS } from '#shared/contract/import-export.ts';
 import { type JobOutlooks, orderOutlook } from '#shared/dispatch/order-outlook.ts';
-import { normaliseQuery } from '#shared/domain/jobs/search.ts';
+import { normaliseQuery, splitTerms } from '#shared/domain/jobs/search.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders/schema.ts';
+import { orderMatches } from '#shared/domain/orders/search.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { groupBy } from '#shared/lib/maps.ts';
@@ -37,25 +38,12 @@ export const sortedOrders = weakMemo((orders: Shop['orders']): readonly Order[] 
   ),
 );
 
-/** What finds an order besides its id and customer. */
-export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[] => [
-  externalId ?? '',
-  note,
-  ...lines.flatMap(({ name, sku }) => [name, sku ?? '']),
-];
-
-const textOf = weakMemo((order: Order) =>
-  [order.id, order.customer, ...keywordsOf(order)].join('\n').toLowerCase(),
-);
+export const matchesFilter = (order: Order, { state, search }: OrderFilter) =>
+  (state === 'all' || order.state === state) && orderMatches(order, splitTerms(normaliseQuery(search)));
 
 /** The orders that contain every word, sorted. */
-export function findOrders(orders: Shop['orders'], { state, search }: OrderFilter): readonly Order[] {
-  const words = normaliseQuery(search).split(/\s+/).filter(Boolean);
-  return sortedOrders(orders).filter(
-    (order) =>
-      (state === 'all' || order.state === state) && words.every((word) => textOf(order).includes(word)),
-  );
-}
+export const findOrders = (orders: Shop['orders'], filter: OrderFilter): readonly Order[] =>
+  sortedOrders(orders).filter((order) => matchesFilter(order, filter));
 
 /**
  * Sorts by a column. Orders without a value come last in either direction.

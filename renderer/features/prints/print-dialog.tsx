@@ -1,6 +1,6 @@
 /** Shows one print, and lets a person correct it, accept its estimate or give it to a job. */
 import { CircleHelp, TriangleAlert } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useWatch } from 'react-hook-form';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { holdsStock } from '#shared/domain/jobs/schema.ts';
@@ -14,7 +14,7 @@ import type { Values } from '../../components/forms/resolver.ts';
 import { useSchemas } from '../../components/forms/schemas/use-schemas.ts';
 import { CloseButton, Modal } from '../../components/modal.tsx';
 import { useAllows } from '../../store/access/auth-store.ts';
-import { useClients } from '../../store/clients.ts';
+import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
@@ -31,7 +31,7 @@ type PrintProps = Readonly<{ print: Print }>;
 export function PrintDialog({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
   const allows = useAllows();
-  const print = usePrint(id);
+  const print = useLiveOrArchived('prints', id);
   // A dialog that is replaced at once would lose track of the control that opened it.
   if (print === undefined) return null;
   if (print === null) return <NotFoundDialog kind="print" id={id} />;
@@ -44,18 +44,6 @@ export function PrintDialog({ id }: Readonly<{ id: string }>) {
   const isRunning = print.outcome === 'running';
   const canEdit = isRunning ? print.outside !== null && allows('print.assign') : allows('print.correct');
   return canEdit ? <CorrectPrint key={String(isRunning)} print={print} /> : <ShowPrint print={print} />;
-}
-
-/** Undefined while an archived print is being read, and null if there is no such print. */
-function usePrint(id: string): Print | 'failed' | null | undefined {
-  const { reader } = useClients();
-  const live = useRecord('prints', id);
-  const [archived, setArchived] = useState<Print | 'failed' | null>();
-  const isLive = live !== undefined;
-  useEffect(() => {
-    if (!isLive) reader.print(id).then(setArchived, () => setArchived('failed'));
-  }, [reader, id, isLive]);
-  return live ?? archived;
 }
 
 function useTitle(print: Print): string {

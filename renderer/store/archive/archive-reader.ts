@@ -1,6 +1,6 @@
 /** Reads pages from the workstation's archives. */
 import { type Page, type Params, MAX_PAGE } from '#shared/contract/protocol.ts';
-import type { Activity, ArchiveName, Job, Print } from '#shared/domain/model.ts';
+import type { Activity, ArchivedTable, ArchiveName, Entities } from '#shared/domain/model.ts';
 import type { Transport } from '../../net/transport.ts';
 import type { Report, ReportQuery } from '#shared/contract/reports.ts';
 
@@ -14,6 +14,7 @@ export type ArchiveReader = Readonly<{
 
 /** Search criteria for archived jobs. */
 export type HistoryQuery = Omit<Params<'search'>, 'before' | 'limit'>;
+export type OrderQuery = Omit<Params<'searchOrders'>, 'before' | 'limit'>;
 
 export type ArchiveSearcher = Readonly<{
   /**
@@ -21,10 +22,9 @@ export type ArchiveSearcher = Readonly<{
    * @param before the previous page's cursor; null for the newest
    */
   search: (query: HistoryQuery, before: number | null, limit: number) => Promise<Page<'jobs'>>;
-  /** Reads a live or archived print. Rejects with `RequestFailure`. */
-  print: (id: string) => Promise<Print | null>;
-  /** Reads a live or archived job. Rejects with `RequestFailure`. */
-  job: (id: string) => Promise<Job | null>;
+  searchOrders: (query: OrderQuery, before: number | null, limit: number) => Promise<Page<'orders'>>;
+  /** Reads a live or archived record. Rejects with `RequestFailure`. */
+  record: <T extends ArchivedTable>(table: T, id: string) => Promise<Entities[T] | null>;
   /** Aggregates live and archived prints. Rejects with `RequestFailure`. */
   report: (query: ReportQuery) => Promise<Report>;
 }>;
@@ -48,10 +48,9 @@ export function createArchiveReader(transport: Pick<Transport, 'request'>): Arch
     // Safe cast: the records come from the requested archive.
     page: page as ArchiveReader['page'],
     search: (query, before, limit) => transport.request('search', { ...query, before, limit }),
-    print: async (id) =>
-      (await transport.request('read', { table: 'prints', id, consistency: 'local' })).record as Print | null,
-    job: async (id) =>
-      (await transport.request('read', { table: 'jobs', id, consistency: 'local' })).record as Job | null,
+    searchOrders: (query, before, limit) => transport.request('searchOrders', { ...query, before, limit }),
+    record: async <T extends ArchivedTable>(table: T, id: string) =>
+      (await transport.request('read', { table, id, consistency: 'local' })).record as Entities[T] | null,
     report: (query) => transport.request('report', query),
   };
 }

@@ -7,6 +7,7 @@ export const orderScreens: Translation<typeof english> = {
   row: 'Bestellung {{id}} für {{customer}}',
   summary: '{{open}} offen, {{ready}} bereit',
   search: 'Bestellungen suchen',
+  older: 'Ältere Bestellungen',
   dropHere: 'Für eine neue Bestellung hier ablegen',
   forStock: 'Fürs Lager',
   reference: 'Referenz',

@@ -5,6 +5,7 @@ export const orderScreens = {
   row: 'Order {{id}} for {{customer}}',
   summary: '{{open}} open, {{ready}} ready',
   search: 'Search orders',
+  older: 'Older orders',
   dropHere: 'Drop here for a new order',
   forStock: 'For stock',
   reference: 'Reference',

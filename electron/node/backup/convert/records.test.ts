@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
+import { findByExternalId } from '#shared/domain/orders/lookup.ts';
+import { RECENT_ORDERS } from '#shared/domain/state/archive-append.ts';
 import { fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
 import { StateError } from '../../../cluster/replica/errors.ts';
 import { archivedItem } from '../../../cluster/replica/state-machine/archives.ts';
@@ -85,6 +87,19 @@ function order(id: string, state: string, name: string, progress: object): Row {
     },
   ];
 }
+
+it('archives all but the latest closed orders, whose external ids stay taken', async () => {
+  const base = original('orders', 'O-0003');
+  const closed = (n: number): Row => [
+    'orders',
+    { ...base, id: `old${n}`, externalId: `#old${n}`, state: 'delivered', deliveredAt: n },
+  ];
+  const shop = await restoreWith(Array.from({ length: 400 }, (_, n) => closed(n)));
+  expect(shop.index.finishedCount('orders')).toBe(RECENT_ORDERS);
+  expect([shop.orders.has('old0'), shop.orders.has('old399')]).toEqual([false, true]);
+  for (let n = 0; n < 400; n += 1) expect(findByExternalId(shop, `#old${n}`)?.id).toBe(`old${n}`);
+  expect(shop.archive.orders.get('old0')?.items[0]?.part).toMatch(/^PT-/);
+});
 
 it('makes one part of a plate that was sold in two colours, under the name that a person gave it', async () => {
   const entries = ['PT-0006', 'PT-0007'].map((id) => ({ part: id, quantity: 1 }));

@@ -6,6 +6,7 @@ import { newRecord } from '#shared/domain/fields.ts';
 import {
   type ArchiveName,
   ARCHIVES,
+  type Order,
   type Print,
   type Printer,
   type TableName,
@@ -13,7 +14,9 @@ import {
 } from '#shared/domain/model.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';
 import type { Secret } from '#shared/domain/secrets/schema.ts';
+import { RECENT_ORDERS } from '#shared/domain/state/archive-append.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
+import { inCompletionOrder } from '#shared/domain/state/indexes.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { parseCameraAddress } from '#shared/drivers/address.ts';
@@ -121,13 +124,20 @@ function* convert(
       fieldsOf(table),
       withoutOldBooks(table, converters[table]?.(record as never) ?? record) as never,
     );
+  // Format 6 archived no orders, and the rules would take thousands of commands to catch up.
+  const orders = new Map(old.rows('orders').map((order) => [order.id, order as unknown as Order]));
+  const oldOrders = new Set<object>(
+    inCompletionOrder([...orders.values()])
+      .slice(0, -RECENT_ORDERS)
+      .flatMap((id) => orders.get(id) ?? []),
+  );
   for (const table of TABLES.filter((name) => keepsSecrets || name !== 'secrets'))
     for (const row of table === 'parts' || table === 'counters' ? draft.all(table) : old.rows(table)) {
-      machine.restore(rowItem(table, converted(table, row) as never));
+      if (!oldOrders.has(row)) machine.restore(rowItem(table, converted(table, row) as never));
       yield;
     }
   for (const archive of ARCHIVES)
-    for (const record of old.archived(archive)) {
+    for (const record of archive === 'orders' ? oldOrders : old.archived(archive)) {
       const current = archive === 'activity' ? { ...record, converted: true } : converted(archive, record);
       machine.restore(JSON.stringify(['archived', { archive, line: canonical(toStored(archive, current)) }]));
       yield;

@@ -1,5 +1,4 @@
 import { ArrowLeft, SearchX } from 'lucide-react';
-import { useEffect, useState } from 'react';
 import { formatFix } from '#shared/contract/blocker-messages.ts';
 import { formatWait } from '#shared/dispatch/messages.ts';
 import type { Wait } from '#shared/dispatch/waits.ts';
@@ -17,7 +16,7 @@ import { StatusBadge } from '../../../components/status-badge.tsx';
 import { Deadline, Timestamp, useNow } from '../../../components/time.tsx';
 import { formatJobProgress, formatPriority, formatRunOut } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
-import { useClients } from '../../../store/clients.ts';
+import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useRecord, useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { useOutlook, usePlan, useTotals } from '../../dispatch/plan-store.ts';
@@ -48,20 +47,19 @@ type JobProps = Readonly<{ job: Job }>;
 export function JobPage({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
   const current = useRecord('jobs', id);
-  const archived = useArchivedJob(id, current === undefined);
-  const job = current ?? archived;
+  const job = useLiveOrArchived('jobs', id);
   return (
     <div className="job-page">
       <a className="back" href={routeHref('jobs')}>
         <ArrowLeft size={15} />
         {t('jobs.page.back')}
       </a>
-      {job === null && (
+      {(job === null || job === 'failed') && (
         <EmptyState level={1} icon={<SearchX size={32} />} title={t('jobs.row', { job: id })}>
-          {t('jobs.page.missing')}
+          {t(job === null ? 'jobs.page.missing' : 'components.unreachable')}
         </EmptyState>
       )}
-      {job && (
+      {job && job !== 'failed' && (
         <>
           <header className="screen-head">
             <div className="screen-title">
@@ -82,17 +80,6 @@ export function JobPage({ id }: Readonly<{ id: string }>) {
       )}
     </div>
   );
-}
-
-/** Undefined while it is loading, and null if there is no such job. */
-function useArchivedJob(id: string, isWanted: boolean): Job | null | undefined {
-  const { reader } = useClients();
-  const isLive = useReplica(({ live }) => live);
-  const [job, setJob] = useState<Job | null>();
-  useEffect(() => {
-    if (isWanted) reader.job(id).then(setJob, () => setJob((known) => known ?? null));
-  }, [reader, id, isWanted, isLive]);
-  return job;
 }
 
 function Overview({ job }: JobProps) {

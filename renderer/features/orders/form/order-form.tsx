@@ -15,6 +15,7 @@ import { isActive as isUploading } from '../../files/uploads/upload-panel.tsx';
 import { PriorityField } from '../../jobs/forms/job-fields.tsx';
 import { CustomerField, withKnownCustomer } from '../customer-field.tsx';
 import { DeliveryEstimate } from '../delivery-estimate.tsx';
+import { useFieldMatches, useFieldSearch, withOlder } from '../older-orders.ts';
 import { runningPrintsOf } from '../selectors.ts';
 import { useSummary } from '../use-summary.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
@@ -36,7 +37,11 @@ export function OrderForm({ order, parts = [] }: OrderFormProps) {
   const { decimal } = useSchemas();
   const shop = useReplica(useShallow(({ tables: { parts, files, orders } }) => ({ parts, files, orders })));
   const id = order?.id;
-  const schema = useMemo(() => orderSchema(decimal, shop, id), [decimal, shop, id]);
+  const older = useFieldMatches(({ externalId }) => externalId);
+  const schema = useMemo(
+    () => orderSchema(decimal, { ...shop, orders: withOlder(shop.orders, older) }, id),
+    [decimal, shop, older, id],
+  );
   const [firstLines] = useState(() => parts.map((part) => lineForPart(shop, part)));
   const isWaiting = useFormUploads().some(isUploading);
   const isLocked = order !== undefined && !isActive(order);
@@ -64,13 +69,20 @@ export function OrderForm({ order, parts = [] }: OrderFormProps) {
       <LineRows order={order} isLocked={isLocked} />
       {order && <RunningPrintsNote order={order} />}
       <MoreFields names={['externalId', 'priority', 'note']}>
-        <TextField name="externalId" label={t('orderScreens.reference')} width={4} />
+        <ReferenceField />
         <PriorityField priority={order?.priority ?? 0} />
         <TextField name="note" label={t('forms.fields.note')} />
       </MoreFields>
       {!isLocked && <Estimate schema={schema} order={order} />}
     </CommandForm>
   );
+}
+
+/** Looks for its text among archived orders, so that the schema can refuse one that is taken. */
+function ReferenceField() {
+  const { t } = useTranslator();
+  useFieldSearch('externalId');
+  return <TextField name="externalId" label={t('orderScreens.reference')} width={4} />;
 }
 
 function RunningPrintsNote({ order }: Readonly<{ order: Order }>) {

@@ -8,6 +8,7 @@ import { InlineNotice } from '../../../components/inline-notice.tsx';
 import { Deadline, Timestamp } from '../../../components/time.tsx';
 import { formatPriority } from '../../../lib/format-job.ts';
 import { routeHref } from '../../../shell/route.ts';
+import { useLiveOrArchived } from '../../../store/archive/use-archive.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { JobList } from '../../jobs/job-table.tsx';
@@ -25,22 +26,21 @@ type OrderProps = Readonly<{ order: Order }>;
 /** Everything about one order. */
 export function OrderPage({ id }: Readonly<{ id: string }>) {
   const { t } = useTranslator();
-  const order = useReplica(({ tables }) => tables.orders.get(id));
+  const order = useLiveOrArchived('orders', id);
   return (
     <div className="job-page order-page">
       <a className="back" href={routeHref('orders')}>
         <ArrowLeft aria-hidden size={15} />
         {t('orderScreens.page.back')}
       </a>
-      {order ? (
-        <Contents order={order} />
-      ) : (
+      {order && order !== 'failed' && <Contents order={order} />}
+      {(order === null || order === 'failed') && (
         <EmptyState
           level={1}
           icon={<SearchX aria-hidden size={32} />}
           title={t('orderScreens.named', { id })}
         >
-          {t('orderScreens.page.missing')}
+          {t(order === null ? 'orderScreens.page.missing' : 'components.unreachable')}
         </EmptyState>
       )}
     </div>
