@@ -97,7 +97,7 @@ const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 
 /** The features in shared/domain/, highest row first. A feature imports logic only from lower rows. */
 const DOMAIN_ROWS = [
-  ['bookkeeping', 'notifications', 'slicing', 'undo'],
+  ['bookkeeping', 'notifications', 'slicing', 'stores', 'undo'],
   ['folder', 'orders', 'power', 'spoolman'],
   ['dispatch'],
   ['printers'],

@@ -107,6 +107,8 @@ function formatList(translator: Translator, field: string, values: readonly unkn
     return (values as readonly OrderLine[])
       .map(({ quantity, name }) => t('orderActivity.line', { quantity: number(quantity), name }))
       .join(' + ');
+  if (field === 'aliasColours')
+    return (values as Product['aliasColours']).map(({ sku, colour }) => `${sku}: ${colour}`).join(', ');
   if (field === 'parts') return number(sumBy(values as Product['parts'], 'quantity'));
   if (field === 'plates')
     return (values as Part['plates'])

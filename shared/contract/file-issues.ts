@@ -105,7 +105,8 @@ type SimpleIssues = Readonly<{
 }>;
 
 /** Why an order, or a line of it, needs no printing. */
-export type SkipReason = 'cancelled' | 'refunded' | 'shipped' | 'unpaid' | 'held' | 'notPhysical';
+export type SkipReason =
+  'cancelled' | 'refunded' | 'shipped' | 'unpaid' | 'held' | 'otherStatus' | 'notPhysical';
 
 /** Issues that nest other messages or need their own formatter. */
 type CompositeIssues = Readonly<{

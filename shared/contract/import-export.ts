@@ -20,7 +20,7 @@ export const isSheet = (kind: FileKind): kind is SheetName =>
   (SHEET_NAMES as readonly FileKind[]).includes(kind);
 
 /** The shops whose exports of orders are recognised. */
-export const ORDER_PRESETS = ['shopify', 'etsy'] as const;
+export const ORDER_PRESETS = ['shopify', 'etsy', 'woocommerce'] as const;
 export type OrderPreset = (typeof ORDER_PRESETS)[number];
 
 const PERSONAL_COLUMNS = [

@@ -41,7 +41,7 @@ const schema = {
   summary: 'Import a file.',
   description: [
     'Accepts a CSV table, or an export from PrintRaft, Spoolman, SpoolManager, FilamentManager or the original system.',
-    '`orders` also takes the exports of Shopify and Etsy, and skips orders that were imported before.',
+    '`orders` also takes the exports of Shopify, WooCommerce and Etsy, and skips orders that were imported before.',
     'Set `what` to `auto` to detect the kind. Each request is atomic.',
     'A large full export is imported in parts: while the response has `left`, send the file again with a new key.',
     'Its rejected records are counted in `leftOut` and listed in `warnings`.',

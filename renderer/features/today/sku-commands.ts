@@ -13,11 +13,16 @@ export const ordersWaitingFor = (orders: Shop['orders'], sku: string): Order[] =
 
 export const hasOnly = ({ lines }: Order, sku: string): boolean => lines.every((line) => waitsFor(line, sku));
 
-/** Later orders with this SKU get the product too. */
-export const addAlias = ({ id, aliases }: Product, sku: string): CommandInput => ({
+/** Later orders with this SKU get the product too, and the colour unless they name one. */
+export const addAlias = (
+  { id, aliases, aliasColours }: Product,
+  sku: string,
+  colour: string | null = null,
+): CommandInput => ({
   type: 'product.edit',
   id,
   aliases: [...aliases, sku],
+  ...(colour !== null && { aliasColours: [...aliasColours, { sku, colour }] }),
 });
 
 /**

@@ -89,7 +89,7 @@ export function ChooseProduct({ sku }: SkuProps) {
       .string()
       .min(1)
       .transform((id) => products.get(id) ?? z.NEVER),
-    colour: z.string(),
+    colour: z.string().transform((text) => text.trim() || null),
     remember: z.string(),
   });
   const canRemember = !isPersonalisedSku(sku);
@@ -101,9 +101,7 @@ export function ChooseProduct({ sku }: SkuProps) {
       schema={schema}
       defaults={{ product: '', colour: '', remember: canRemember ? 'yes' : '' }}
       command={({ product, colour, remember }) =>
-        remember && colour === ''
-          ? addAlias(product, sku)
-          : replaceSku(orders, sku, product, colour.trim() || null)
+        remember ? addAlias(product, sku, colour) : replaceSku(orders, sku, product, colour)
       }
     >
       <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
@@ -112,10 +110,9 @@ export function ChooseProduct({ sku }: SkuProps) {
   );
 }
 
-/** Another SKU of a product has no colour, so a choice with one is not remembered. */
 function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
   const { t } = useTranslator();
-  const [id, colour] = useWatch<Values>({ name: ['product', 'colour'] });
+  const id = useWatch<Values>({ name: 'product' });
   const product = useTable('products').get(id ?? '');
   return (
     <>
@@ -127,7 +124,7 @@ function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
           placeholder={t('tasks.sku.asOrdered')}
         />
       )}
-      {canRemember && colour === '' && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
+      {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
     </>
   );
 }

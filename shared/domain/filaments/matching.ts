@@ -143,6 +143,13 @@ const parseName = memoize((name) => {
 /** Returns one lower-case spelling for equal colours, such as `grey light` for Light-Gray and Hellgrau. */
 export const normalizeColour = (colour: string): string => parseName(colour).key;
 
+/** Whether a text is a colour and nothing else, as Hellblau and Matte Black are, but Red Panda is not. */
+export function isPlainColour(text: string): boolean {
+  const words = colourWords(text).filter((word) => word !== 'matte');
+  const isOne = words.filter((word) => BASIC_COLOURS.has(word)).length < 2;
+  return isHex(text) || (isOne && words.every(isColourWord) && parseName(text).named !== undefined);
+}
+
 /** Describes `#rrggbb` with the nearest everyday English name, such as `Dark Blue`. */
 export const colourName = (hex: string) => parseHex(hex).nearest.name as keyof typeof PALETTE;
 

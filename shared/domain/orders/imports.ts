@@ -23,6 +23,7 @@ import { findByExternalId } from './lookup.ts';
 import { withLines } from './lines.ts';
 import { saveProduct } from './product-handlers.ts';
 import {
+  AliasColours,
   Colour,
   isActive,
   MAX_ORDER_LINES,
@@ -134,6 +135,7 @@ export const importProduct = command(
       .array(Choice.extend({ quantity: Parts }))
       .min(1)
       .max(MAX_PRODUCT_PARTS),
+    aliasColours: AliasColours.default([]),
     retired: z.boolean().default(false),
   }),
   (draft, product, meta) => {

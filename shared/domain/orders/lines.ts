@@ -74,9 +74,11 @@ export function expandSku(draft: Draft, line: OrderLine): Expanded {
   if (product === undefined) return { line, items: [] };
   const library = libraryOf(draft);
   const name = line.name === line.sku ? product.name : line.name;
+  const colour =
+    line.colour ?? product.aliasColours.find(({ sku }) => sameText(sku, line.sku ?? ''))?.colour ?? null;
   return {
-    line: { ...line, product: product.id, name, priceCents: line.priceCents ?? product.priceCents },
-    items: inColour(library, product.parts, line.colour).map((choice) => ({
+    line: { ...line, product: product.id, name, colour, priceCents: line.priceCents ?? product.priceCents },
+    items: inColour(library, product.parts, colour).map((choice) => ({
       ...NO_PROGRESS,
       ...choiceOf(choice),
       line: line.id,

@@ -20,7 +20,7 @@ import { Name } from '../parts/schema.ts';
 import { ChoiceInput, resolveChoice, withCurrentPart } from './choices.ts';
 import { resolveSkus } from './handlers.ts';
 import { byPart, bySku } from '../state/keys.ts';
-import { MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields } from './schema.ts';
+import { AliasColours, MAX_PRODUCT_PARTS, PartsPerProduct, type Product, productFields } from './schema.ts';
 import { restock } from './stock.ts';
 
 const ProductParts = z
@@ -70,7 +70,11 @@ function checkFiles(draft: Draft, product: Product): CommandResult | null {
 
 /** Stores a product, gives it the order lines that wait for its SKUs, and queues its minimum stock. */
 export function saveProduct(draft: Draft, given: Product, meta: Meta): CommandResult {
-  const product = { ...given, parts: given.parts.map((choice) => withCurrentPart(draft, choice)) };
+  const product = {
+    ...given,
+    aliasColours: given.aliasColours.filter(({ sku }) => given.aliases.includes(sku)),
+    parts: given.parts.map((choice) => withCurrentPart(draft, choice)),
+  };
   const refusal = product.retired ? null : (checkSkus(draft, product) ?? checkFiles(draft, product));
   if (refusal !== null) return refusal;
   draft.put('products', product);
@@ -99,7 +103,7 @@ export const createProduct = command(
 
 export const editProduct = command(
   { permission: 'jobs.manage', summary: 'Update a product. Existing orders keep it as it was sold.' },
-  editSchema(productFields).extend({ parts: ProductParts.optional() }),
+  editSchema(productFields).extend({ parts: ProductParts.optional(), aliasColours: AliasColours.optional() }),
   (draft, { id, parts, ...fields }, meta) => {
     const product = draft.get('products', id);
     if (product === undefined) return notFound('products', id);

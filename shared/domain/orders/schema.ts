@@ -103,6 +103,8 @@ export const orderFields = {
 /** What one customer has asked for. Read its figures with `summariseOrder`. */
 export type Order = RecordOf<typeof orderFields>;
 
+export const AliasColours = z.array(z.object({ sku: Sku, colour: Colour })).max(100, 'must be at most 100');
+
 export const productFields = {
   id: managed(z.string()),
   sku: input(Sku, { csv: ['SKU'] }),
@@ -115,6 +117,9 @@ export const productFields = {
   aliases: input(z.array(Sku).max(100, 'must be at most 100').default([]), {
     description: 'Other SKUs that mean this product.',
     csv: ['Other SKUs'],
+  }),
+  aliasColours: managed(AliasColours.default([]), {
+    description: 'The aliases that mean the product in one colour.',
   }),
   colours: input(z.array(Colour).max(50, 'must be at most 50').default([]), {
     description:

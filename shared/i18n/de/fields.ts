@@ -92,6 +92,7 @@ export const fields: Translation<typeof english> = {
     lines: 'Positionen',
     sku: 'SKU',
     aliases: 'weitere SKUs',
+    aliasColours: 'Farben weiterer SKUs',
     minimumStock: 'Mindestbestand',
     stock: 'Bestand',
     order: 'Bestellung',

@@ -91,6 +91,7 @@ export const fields = {
     lines: 'items',
     sku: 'SKU',
     aliases: 'other SKUs',
+    aliasColours: 'colours of other SKUs',
     minimumStock: 'minimum stock',
     stock: 'in stock',
     order: 'order',

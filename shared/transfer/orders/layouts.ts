@@ -1,6 +1,7 @@
 /**
- * The columns of order files, which have one row per line of an order. Shopify's are those of "Export orders", and
- * Etsy's those of "Download Data > Order Items". Every layout has the same fields, so any column can be mapped.
+ * The columns of order files, which have one row per line of an order. Shopify's are those of "Export orders", Etsy's
+ * those of "Download Data > Order Items", and WooCommerce's those of the plugin "Advanced Order Export".
+ * Every layout has the same fields, so any column can be mapped.
  */
 import { fileMessage } from '../../contract/file-issues.ts';
 import type { OrderPreset } from '../../contract/import-export.ts';
@@ -16,17 +17,20 @@ import { columnsFor, type TableLayout } from '../sheets/sheet.ts';
 const STATUS_WORDS = {
   open:
     'open, ready, new, processing, paid, authorized, authorised, partially paid, unfulfilled, unshipped, partial, ' +
-    'partially fulfilled, in progress, scheduled, offen, bezahlt',
+    'partially fulfilled, in progress, scheduled, offen, bezahlt, in bearbeitung',
   pending: 'pending',
-  unpaid: 'unpaid, due, overdue, expired, failed, pending payment, unbezahlt',
-  held: 'on hold',
+  unpaid:
+    'unpaid, due, overdue, expired, failed, pending payment, draft, checkout draft, unbezahlt, zahlung ausstehend, ' +
+    'fehlgeschlagen, entwurf',
+  held: 'on hold, wartestellung, in wartestellung',
   partlyRefunded: 'partially refunded',
-  refunded: 'refunded, erstattet',
-  cancelled: 'cancelled, canceled, voided, restocked, storniert',
-  shipped: 'shipped, fulfilled, delivered, completed, done, versendet, geliefert',
+  refunded: 'refunded, erstattet, rückerstattet',
+  cancelled: 'cancelled, canceled, voided, restocked, trash, storniert',
+  shipped:
+    'shipped, fulfilled, delivered, completed, done, versendet, geliefert, abgeschlossen, fertiggestellt',
   notPhysical: 'not eligible',
 } as const;
-type Status = keyof typeof STATUS_WORDS;
+type Status = keyof typeof STATUS_WORDS | 'otherStatus';
 
 const STATUSES = new Map(
   Object.entries(STATUS_WORDS).flatMap(([status, words]) =>
@@ -39,10 +43,12 @@ export type OrderRow = Readonly<
   Partial<{
     order: string;
     customer: string;
+    lastName: string;
     recipient: string;
     dueAt: number;
     note: string;
     sku: string;
+    listing: string;
     item: string;
     variations: string;
     lineColour: string;
@@ -63,11 +69,22 @@ export type OrderRow = Readonly<
 >;
 type Reader = Pick<Codec<unknown>, 'read' | 'quantity'>;
 
+const findStatus = (cell: string) =>
+  STATUSES.get(cell.toLowerCase().replace(/^wc-/, '').replace(/[_-]/g, ' '));
+
 const status: Reader = {
   read(cell) {
-    const found = STATUSES.get(cell.toLowerCase().replace(/[_-]/g, ' '));
+    const found = findStatus(cell);
     if (cell === '' || found !== undefined) return ok(found);
     return fail(fileMessage('oneOf', { values: ['open', 'unpaid', 'shipped', 'refunded', 'cancelled'] }));
+  },
+};
+
+/** WooCommerce's "pending" is about the payment, and its plugins add statuses of their own. */
+const wooStatus: Reader = {
+  read(cell) {
+    const found = cell === '' ? undefined : (findStatus(cell) ?? 'otherStatus');
+    return ok(found === 'pending' ? 'unpaid' : found);
   },
 };
 
@@ -95,10 +112,12 @@ function number(quantity: 'whole' | 'cents'): Reader {
 const COLUMNS: Readonly<Record<keyof OrderRow, readonly [header: string, Reader]>> = {
   order: ['Order', nonEmptyText],
   customer: ['Customer', nonEmptyText],
+  lastName: ['Last name', nonEmptyText],
   recipient: ['Recipient', nonEmptyText],
   dueAt: ['Due', dueDate],
   note: ['Note', nonEmptyText],
   sku: ['SKU', nonEmptyText],
+  listing: ['Listing ID', nonEmptyText],
   item: ['Item', nonEmptyText],
   variations: ['Variations', nonEmptyText],
   lineColour: ['Colour', nonEmptyText],
@@ -122,12 +141,12 @@ export const FIELD_COLUMNS = columnsFor(omitFields(orderFields, 'externalId', 'p
 /** The columns of the inputs that `OrderRow` does not name. Their values go to the order as they are. */
 export const OTHER_INPUTS = FIELD_COLUMNS.filter(({ field, computed }) => !computed && !(field in COLUMNS));
 
-function layout(headers: Partial<Record<keyof OrderRow, string>>): TableLayout {
+function layout(headers: Partial<Record<keyof OrderRow, string>>, readStatus = status): TableLayout {
   const columns = Object.entries(COLUMNS).map(([field, [header, { read, quantity }]]) => ({
     field,
     header: headers[field as keyof OrderRow] ?? header,
     aliases: [],
-    read,
+    read: field === 'status' ? readStatus.read : read,
     quantity,
     computed: false,
     write: () => '',
@@ -170,6 +189,21 @@ const PRESETS: Readonly<Record<OrderPreset, TableLayout>> = {
     paid: 'Date Paid',
     shipped: 'Date Shipped',
   }),
+  woocommerce: layout(
+    {
+      order: 'Order Number',
+      customer: 'First Name (Billing)',
+      lastName: 'Last Name (Billing)',
+      recipient: 'Full Name (Billing)',
+      item: 'Name',
+      variations: 'Product Variation',
+      quantity: 'Quantity (- Refund)',
+      priceCents: 'Item Cost',
+      status: 'Order Status',
+      message: 'Customer Note',
+    },
+    wooStatus,
+  ),
 };
 
 export const orderLayout = (preset: OrderPreset | undefined): TableLayout =>
@@ -180,6 +214,8 @@ export function detectPreset(header: readonly string[]): OrderPreset | 'etsySumm
   const keys = new Set(header.map(headerKey));
   const has = (...names: string[]) => names.some((name) => keys.has(name));
   if (has('name') && has('lineitem quantity', 'lineitem name', 'lineitem sku')) return 'shopify';
+  if (has('order status') && has('first name (billing)', 'quantity (- refund)', 'item cost'))
+    return 'woocommerce';
   if (!has('order id') || !has('sale date', 'listing id')) return undefined;
   if (has('item name')) return 'etsy';
   return has('number of items', 'buyer user id') ? 'etsySummary' : undefined;

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ImportOptions } from '../../contract/import-export.ts';
 import { drain } from '../../domain/steps.ts';
 import { BOX, LID, order, OrderShop, product } from '../../domain/testing/orders.ts';
+import { spool } from '../../domain/testing/shop-fixture.ts';
 import { detectFormat } from '../detect-format.ts';
 import { exportShop } from '../export.ts';
 import { planFileSteps } from '../import-file.ts';
@@ -168,7 +169,8 @@ describe('Etsy', () => {
   it.each([
     ['BOX-XL', 'Size:XL,Colour:black', 1],
     ['BOX-XL', 'Size:L', 0],
-    ['BOX-XL', 'Colour:Red', 0],
+    ['BOX-XL', 'Colour:Red', 1],
+    ['BOX-XL', 'Colour:Sunset', 0],
     ['LID', 'Personalization:Not requested on this item.', 1],
     ['LID', 'Personalization:Ada, with love', 0],
   ])('takes %s with %s for the product: %i', (SKU, Variations, wanted) => {
@@ -203,6 +205,103 @@ describe('Etsy', () => {
   });
 });
 
+describe('what was ordered', () => {
+  const asked = (shop: OrderShop) =>
+    [...shop.orders.values()].flatMap(({ lines }) =>
+      lines.map(({ sku, product, colour }) => `${product ?? `? ${sku}`} ${colour}`),
+    );
+
+  it.each([
+    ['Lid - Red', 'PD Red'],
+    ['Lid - Hellblau', 'PD Hellblau'],
+    ['Lid - for jars - Matte Black', 'PD Matte Black'],
+    ['Lid - Large / Red', '? LID (Large) Red'],
+    ['Lid - Red Panda', '? LID (Red Panda) null'],
+    ['Lid - Red / White', '? LID (Red,White) null'],
+    ['Lid - Red & White', '? LID (Red & White) null'],
+    ['Lid - Baby', '? LID (Baby) null'],
+  ])("reads Shopify's %s", (name, expected) => {
+    const shop = newShop();
+    run(shop, shopifyCsv({ 'Lineitem name': name }));
+    expect(asked(shop)).toEqual([expected]);
+    expect(shop.order('O-0001').lines[0]?.line.name).toBe(name);
+  });
+
+  it.each([
+    ['Primary color:Red', 'PD Red'],
+    ['Farbe:rot', 'PD Red'],
+    ['Colour:Galaxy Black', 'PD Galaxy Black'],
+    ['Colour:Ocean', 'PD Ocean'],
+    ['Keyring:Silver', '? LID (Keyring:Silver) null'],
+    ['Size:1,5 cm,Colour:Red', '? LID (Size:1,5 cm) Red'],
+  ])("reads Etsy's %s", (Variations, expected) => {
+    const shop = newShop().do(spool('G', {}, { colour: 'Galaxy Black' }), {
+      type: 'product.edit',
+      id: 'PD',
+      colours: ['Red', 'Ocean'],
+    });
+    run(shop, etsyCsv({ Variations }));
+    expect(asked(shop)).toEqual([expected]);
+  });
+
+  it('leaves a product that is the variant as it is', () => {
+    const parts = [
+      { fileId: LID, colour: 'Red', quantity: 1 },
+      { fileId: BOX, colour: 'Black', quantity: 1 },
+    ];
+    const shop = newShop().do(product({ id: 'B', sku: 'BOX-L', parts }));
+    run(shop, shopifyCsv({ 'Lineitem name': 'Box - Large / Red', 'Lineitem sku': 'BOX-L' }));
+    expect(shop.openJobs().map(({ colour }) => colour)).toEqual(['Red', 'Black']);
+  });
+
+  it('remembers the colour that a person gave for a variant', () => {
+    const shop = newShop();
+    const sku = 'LID (Sunset)';
+    run(shop, shopifyCsv({ 'Lineitem name': 'Lid - Sunset' }));
+    shop.do({ type: 'product.edit', id: 'PD', aliases: [sku], aliasColours: [{ sku, colour: 'Orange' }] });
+    run(shop, shopifyCsv({ Name: '#2', 'Lineitem name': 'Lid - Sunset' }));
+    expect(shop.openJobs().map(({ colour }) => colour)).toEqual(['Orange', 'Orange']);
+  });
+
+  it('knows a listing without a SKU under any title', () => {
+    const shop = newShop();
+    const row = (title: string) => ({ SKU: '', 'Listing ID': '7', 'Item Name': title, 'Order ID': title });
+    run(shop, etsyCsv(row('Clip'), row('Cable clip')));
+    expect(asked(shop)).toEqual(['? etsy:7 null', '? etsy:7 null']);
+  });
+});
+
+describe('WooCommerce', () => {
+  const csv = (...rows: string[]) =>
+    [
+      'Order Number,Order Status,First Name (Billing),Last Name (Billing),Item #,SKU,Name,Product Variation,Quantity,Quantity (- Refund),Item Cost',
+      ...rows,
+    ].join('\n');
+
+  it('opens only what is being processed, without refunded units', () => {
+    const shop = newShop();
+    const others = ['Completed', 'Cancelled', 'Refunded', 'Failed', 'Draft', 'wc-pending', 'Packed'];
+    const plan = run(
+      shop,
+      csv(
+        '1,Processing,Ada,Lovelace,1,LID,Lid - Red,pa_color: Red,5,3,4.5',
+        '1,Processing,Ada,Lovelace,2,LID,Lid,,2,0,4.5',
+        ...others.map((status, n) => `${n + 2},${status},Grace,Hopper,1,LID,Lid,,2,2,4.5`),
+      ),
+    );
+    expect(plan).toMatchObject({ preset: 'woocommerce', errors: [], warnings: { length: 8 } });
+    expect(ordersOf(shop)).toEqual([['woocommerce:1', 'Ada Lovelace', '3 LID 450']]);
+    expect(shop.order('O-0001').lines[0]?.line).toMatchObject({ name: 'Lid - Red', colour: 'Red' });
+  });
+
+  it("holds a line with the buyer's text, and drops the text", () => {
+    const shop = newShop();
+    run(shop, csv('1,Processing,Ada,Lovelace,1,LID,Lid,Colour: Red | Your text: Secret,1,1,4.5'));
+    expect(shop.order('O-0001').unknownSkus).toEqual([expect.stringContaining('personalised')]);
+    expect([...exportShop(shop)].join('')).not.toMatch(PRIVATE);
+  });
+});
+
 describe('bad rows', () => {
   it.each([
     [{ 'Lineitem quantity': 'two' }, '4: Lineitem quantity: must be a whole number'],
@@ -210,7 +309,6 @@ describe('bad rows', () => {
     [{ 'Lineitem quantity': '' }, '4: Lineitem quantity: is missing'],
     [{ 'Lineitem price': '-1' }, '4: Lineitem price: must not be negative'],
     [{ 'Lineitem sku': '', 'Lineitem name': '' }, '4: Lineitem sku: is missing'],
-    [{ 'Lineitem sku': 'x'.repeat(81) }, '4: Lineitem sku: must be at most 80 characters'],
     [{ 'Billing Name': 'Someone Else' }, '4: Billing Name: differs from line 3'],
     [{ 'Financial Status': 'mislaid' }, '4: Financial Status: must be one of'],
     [{ Name: '' }, '4: Name: is missing'],

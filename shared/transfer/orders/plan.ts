@@ -10,6 +10,10 @@ import { liveOrArchived } from '../../domain/state/archives.ts';
 import { isPersonalisedSku } from '../../domain/orders/personalised.ts';
 import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
+import { Draft } from '../../domain/state/draft.ts';
+import { toOrderLine } from '../../domain/stores/lines.ts';
+import { parseOptions, parseValues, splitName, withoutBuyersText } from '../../domain/stores/options.ts';
+import type { StoreLine } from '../../domain/stores/schema.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
@@ -26,7 +30,6 @@ import { overflowPlan } from '../plan.ts';
 import type { LineError } from '../sheets/read.ts';
 import type { Fields, TableLayout } from '../sheets/sheet.ts';
 import { detectPreset, orderLayout, type OrderRow, OTHER_INPUTS } from './layouts.ts';
-import { toLine } from './lines.ts';
 import { type FileOrder, type OrderFileRow, readOrders } from './read.ts';
 import { firstOf, skipReasons } from './statuses.ts';
 
@@ -86,6 +89,29 @@ function otherInputsOf(rows: readonly Fields[]): Fields {
   return Object.fromEntries(OTHER_INPUTS.map(({ field }) => [field, firstValue(field)]));
 }
 
+/** @param row has a SKU or an item name */
+function toStoreLine(row: OrderRow, position: number, preset: OrderPreset | undefined): StoreLine {
+  const { item = '', variations } = row;
+  const named =
+    preset === 'shopify' || preset === 'woocommerce' ? splitName(item) : { title: item, variant: '' };
+  const { options, personalised } =
+    variations === undefined
+      ? { options: parseValues(named.variant), personalised: false }
+      : withoutBuyersText(parseOptions(variations));
+  const endsInOptions = options.some(({ value }) => named.variant.includes(value));
+  return {
+    key: String(position),
+    sku: row.sku ?? null,
+    listing: row.listing === undefined ? null : `${preset ?? 'listing'}:${row.listing}`,
+    title: endsInOptions ? named.title : item,
+    options,
+    personalised: personalised || row.personalised === true,
+    quantity: row.quantity ?? 0,
+    shipped: 0,
+    priceCents: row.priceCents ?? null,
+  };
+}
+
 class OrderPlanner {
   readonly #layout: TableLayout;
   readonly #preset: OrderPreset | undefined;
@@ -112,7 +138,10 @@ class OrderPlanner {
   plan(order: FileOrder): void {
     const { number, rows } = order;
     const [first] = rows;
-    const reasonOf = skipReasons(rows.map(({ given }) => given));
+    const reasonOf = skipReasons(
+      rows.map(({ given }) => given),
+      this.#preset,
+    );
     const wanted = rows.filter(({ given }) => reasonOf(given) === null);
     const existing = this.#find(number);
     if (existing !== undefined) this.#same.push({ line: first.line, id: existing.id });
@@ -164,9 +193,8 @@ class OrderPlanner {
 
   #customerOf({ number, rows }: FileOrder): string {
     const values = rows.map(({ given }) => given);
-    const name = [firstOf(values, 'customer'), firstOf(values, 'recipient')]
-      .map((cell) => withoutAddress(cell))
-      .find(isName);
+    const fullName = [firstOf(values, 'customer'), firstOf(values, 'lastName')].join(' ');
+    const name = [fullName, firstOf(values, 'recipient')].map((cell) => withoutAddress(cell)).find(isName);
     return name?.replace(/\s+/g, ' ') ?? number;
   }
 
@@ -181,7 +209,10 @@ class OrderPlanner {
       customer: this.#customerOf(order),
       dueAt: firstOf(values, 'dueAt'),
       note: firstOf(values, 'note'),
-      lines: wanted.map(({ given }, n) => toLine(shop, given, `${externalId}/${n}`)),
+      lines: wanted.map(({ given }, n) => ({
+        ...toOrderLine(new Draft(shop), toStoreLine(given, n, this.#preset), externalId),
+        ...(given.lineColour !== undefined && { colour: given.lineColour }),
+      })),
     });
     if (!result.ok) {
       for (const error of result.errors) this.#report(order, wanted, error);

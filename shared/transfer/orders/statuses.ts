@@ -1,5 +1,6 @@
 /** Decides from its statuses whether a row of an order still needs printing. */
 import type { SkipReason } from '../../contract/file-issues.ts';
+import type { OrderPreset } from '../../contract/import-export.ts';
 import type { OrderRow } from './layouts.ts';
 
 /** The first value in an order's rows. Shopify fills in what concerns the whole order only in its first row. */
@@ -10,7 +11,10 @@ export const firstOf = <F extends keyof OrderRow>(rows: readonly OrderRow[], fie
  * Returns a function that says why a row needs no printing, or null if it does.
  * @param rows all rows of the order
  */
-export function skipReasons(rows: readonly OrderRow[]): (row: OrderRow) => SkipReason | null {
+export function skipReasons(
+  rows: readonly OrderRow[],
+  preset?: OrderPreset,
+): (row: OrderRow) => SkipReason | null {
   const status = firstOf(rows, 'status');
   const payment = firstOf(rows, 'payment');
   const isCancelled = rows.some(({ cancelled }) => cancelled);
@@ -21,10 +25,11 @@ export function skipReasons(rows: readonly OrderRow[]): (row: OrderRow) => SkipR
     const statuses = [row.status ?? status, row.lineStatus, paymentOf(row)];
     const applies: Record<SkipReason, boolean> = {
       cancelled: isCancelled,
-      refunded: false,
+      refunded: preset === 'woocommerce' && row.quantity === 0,
       shipped: row.shipped === true,
       unpaid: isUnpaid,
       held: false,
+      otherStatus: false,
       notPhysical: row.physical === false,
     };
     return REASONS.find((reason) => applies[reason] || statuses.includes(reason)) ?? null;
@@ -32,4 +37,4 @@ export function skipReasons(rows: readonly OrderRow[]): (row: OrderRow) => SkipR
 }
 
 /** The most final one first. */
-const REASONS = ['cancelled', 'refunded', 'shipped', 'unpaid', 'held', 'notPhysical'] as const;
+const REASONS = ['cancelled', 'refunded', 'shipped', 'unpaid', 'held', 'otherStatus', 'notPhysical'] as const;
