@@ -32,6 +32,7 @@ const MODULES = {
   cli: [
     'node/backup/checksum',
     'printers/simulator',
+    'files/models',
     'files/slicer',
     'files/usage',
     'cluster/storage/data-directory',
@@ -60,7 +61,8 @@ const MODULES = {
   'printers/simulator': ['printers/drivers/[^/]+/simulator', 'files/slicer'],
   'printers/drivers/[^/]+/simulator': ['printers/simulator', 'files/slicer'],
   'files/folder': ['api', 'files/library', 'files/slicer'],
-  'files/library': ['api', 'files/slicer', 'files/usage', 'cluster/transport/channel'],
+  'files/library': ['api', 'files/models', 'files/slicer', 'files/usage', 'cluster/transport/channel'],
+  'files/models': ['files/slicer', 'files/usage/picture'],
   'files/slicer': [],
   'files/usage': ['api', 'files/slicer'],
   'cluster/secrets': ['api', 'cluster/membership/identity/permissions', 'cluster/transport/channel'],

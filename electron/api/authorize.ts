@@ -162,6 +162,10 @@ export function authorize(
         demand('files.download');
         return workstation.library.openContent(id);
       },
+      async openGeometry(id, placement) {
+        demand('files.download');
+        return workstation.library.openGeometry(id, placement);
+      },
       async openThumbnail(id, plateIndex) {
         demand('shop.view');
         return workstation.library.openThumbnail(id, plateIndex);

@@ -5,6 +5,7 @@ import type { PlateLayout } from '#shared/contract/printer-control.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import type { FileMetadata, Plate, Thumbnail } from '#shared/domain/files/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
+import type { SliceSettings } from '#shared/domain/parts/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import type { UsageProfile } from './usage-profile.ts';
@@ -66,7 +67,7 @@ export interface PrintableFiles extends Pick<Library, 'openContent'> {
 
 export interface Library {
   /**
-   * Stores, parses and registers a sliced file. Resolves once it is on disk here and, if one is reachable, on another
+   * Stores, parses and registers a sliced file or a model. Resolves once it is on disk here and, if one is reachable, on another
    * workstation. To cancel, make `source` throw. Rejects with LibraryError, Unavailable or UnknownOutcome; retrying
    * is always safe.
    * @param name any folders in it are dropped
@@ -77,6 +78,14 @@ export interface Library {
    * destroy the stream. Rejects with LibraryError.
    */
   openContent(id: string): Promise<Readonly<{ file: LibraryFile; stream: Readable }>>;
+  /**
+   * Like `openContent`, for a copy of a model that holds only its geometry: a binary STL, or a STEP file without its texts.
+   * @param placement defaults to the model as it was drawn. A STEP file ignores it.
+   */
+  openGeometry(
+    id: string,
+    placement?: Pick<SliceSettings, 'scalePercent' | 'down'>,
+  ): Promise<Readonly<{ file: LibraryFile; sizeBytes: number; stream: Readable }>>;
   /**
    * Like `openContent`, for a plate's picture.
    * @param plateIndex defaults to the first plate that has one

@@ -1,12 +1,14 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { listAssets } from './assets.ts';
 import { createProtocolHandler } from './protocol.ts';
 import { UI_HOST } from './origin.ts';
 import { printPhotoPath, printThumbnailPath } from '#shared/contract/print-files.ts';
-import { thumbnailPath } from '#shared/contract/uploads.ts';
+import { geometryPath, thumbnailPath } from '#shared/contract/uploads.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { LibraryError } from '../api/library-interface.ts';
 
 const FILE_ID = 'a'.repeat(64);
@@ -26,6 +28,14 @@ beforeEach(async () => {
     () => '<h1>No disk</h1>',
     () => ({
       library: {
+        openGeometry: (id) =>
+          id === FILE_ID
+            ? Promise.resolve({
+                file: {} as LibraryFile,
+                sizeBytes: 5,
+                stream: Readable.from([Buffer.from('shape')]),
+              })
+            : Promise.reject(new Error('Forbidden')),
         openThumbnail: (id, plate) =>
           id === FILE_ID && plate === 2
             ? Promise.resolve(PICTURE)
@@ -45,6 +55,7 @@ describe('app://', () => {
     ['app://printraft/assets/index-1.js', 'text/javascript; charset=utf-8', 'run()'],
     ['app://error/', 'text/html; charset=utf-8', '<h1>No disk</h1>'],
     [`app://printraft${thumbnailPath(FILE_ID, 2)}`, 'image/png', 'picture'],
+    [`app://printraft${geometryPath(FILE_ID)}`, 'application/octet-stream', 'shape'],
   ])('serves %s', async (url, type, text) => {
     const response = await get(url);
     expect(response.status).toBe(200);
@@ -67,6 +78,7 @@ describe('app://', () => {
     'app://error/index.html',
     'app://elsewhere/index.html',
     `app://printraft${thumbnailPath(FILE_ID, 1)}`,
+    `app://printraft${geometryPath('0'.repeat(64))}`,
     `app://error${thumbnailPath(FILE_ID, 2)}`,
     `app://printraft/api/v2/files/${FILE_ID}/content`,
   ])('returns 404 for %s', async (url) => {
@@ -89,7 +101,7 @@ describe('app://', () => {
         expect.arrayContaining([
           "default-src 'none'",
           "script-src 'self'",
-          "connect-src 'none'",
+          'connect-src app://printraft/api/v2/files/',
           "frame-ancestors 'none'",
           "base-uri 'none'",
           "form-action 'none'",

@@ -1,18 +1,19 @@
-/** The `app://` scheme, which serves only the UI files, pictures and the error page. */
+/** The `app://` scheme, which serves only the UI files, pictures, models and the error page. */
 import { readFile } from 'node:fs/promises';
+import { Readable } from 'node:stream';
 import type { Asset } from './assets.ts';
-import { UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
+import { SCHEME, UI_HOST, ERROR_PAGE_HOST } from './origin.ts';
 import type { Library } from '../api/library-interface.ts';
 import type { Picture } from '#shared/contract/print-files.ts';
 
-/** Inline styles are allowed because dialogs set them at run time. IPC needs no `connect-src`. */
+/** Inline styles are allowed because dialogs set them at run time. Only the 3D view fetches anything. */
 const CSP = [
   "default-src 'none'",
   "script-src 'self'",
   "style-src 'self' 'unsafe-inline'",
   "img-src 'self' data:",
   "font-src 'self'",
-  "connect-src 'none'",
+  `connect-src ${SCHEME}://${UI_HOST}/api/v2/files/`,
   "frame-src 'none'",
   "object-src 'none'",
   "base-uri 'none'",
@@ -30,12 +31,12 @@ const HEADERS = {
   'cache-control': 'no-store',
 };
 
-/** Matches `thumbnailPath`. */
-const THUMBNAIL_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/thumbnail$/;
+/** Matches `thumbnailPath` and `geometryPath`. */
+const FILE_PATH = /^\/api\/v2\/files\/([0-9a-f]{64})\/(thumbnail|geometry)$/;
 /** Matches `printThumbnailPath` and `printPhotoPath`. */
 const PRINT_PICTURE_PATH = /^\/api\/v2\/prints\/([\w-]+)\/(thumbnail|photo)$/;
 type Thumbnails = Readonly<{
-  library: Pick<Library, 'openThumbnail'>;
+  library: Pick<Library, 'openThumbnail' | 'openGeometry'>;
   request: (name: 'printThumbnail' | 'printPhoto', params: { print: string }) => Promise<Picture | null>;
 }>;
 
@@ -55,7 +56,9 @@ export function createProtocolHandler(
     const { host, pathname, searchParams } = new URL(url);
     if (host === ERROR_PAGE_HOST && pathname === '/')
       return okResponse(errorPage(), 'text/html; charset=utf-8');
-    const fileId = host === UI_HOST ? THUMBNAIL_PATH.exec(pathname)?.[1] : undefined;
+    const [, fileId, wanted] = (host === UI_HOST ? FILE_PATH.exec(pathname) : null) ?? [];
+    if (fileId !== undefined && wanted === 'geometry')
+      return geometryResponse(workstation()?.library.openGeometry(fileId));
     const plate = Number(searchParams.get('plate'));
     if (fileId !== undefined) return pictureResponse(workstation()?.library.openThumbnail(fileId, plate));
     const [, print, kind] = (host === UI_HOST ? PRINT_PICTURE_PATH.exec(pathname) : null) ?? [];
@@ -72,7 +75,14 @@ async function pictureResponse(opening: Promise<Picture | null> | undefined): Pr
   return picture ? okResponse(new Uint8Array(picture.bytes), picture.type) : errorResponse(404);
 }
 
-function okResponse(body: string | Uint8Array<ArrayBuffer>, type: string): Response {
+async function geometryResponse(opening: ReturnType<Library['openGeometry']> | undefined): Promise<Response> {
+  const geometry = await opening?.catch(() => null);
+  return geometry
+    ? okResponse(Readable.toWeb(geometry.stream), 'application/octet-stream')
+    : errorResponse(404);
+}
+
+function okResponse(body: ConstructorParameters<typeof Response>[0], type: string): Response {
   return new Response(body, { headers: { ...HEADERS, 'content-type': type } });
 }
 

@@ -8,7 +8,7 @@ import { SCHEME } from './origin.ts';
 /** `standard` gives pages an origin; `secure` makes them secure contexts. */
 const APP_SCHEME: CustomScheme = {
   scheme: SCHEME,
-  privileges: { standard: true, secure: true, codeCache: true },
+  privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
 };
 
 /** A global flag, because two bundles contain this module. */

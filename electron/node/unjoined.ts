@@ -121,7 +121,7 @@ export function createUnjoinedWorkstation(ports: UnjoinedPorts): UnjoinedWorksta
     execute: refuse,
     resultsByKeyPrefix: () => new Map(),
     barrier: refuse,
-    library: { add: refuse, openContent: refuse, openThumbnail: refuse },
+    library: { add: refuse, openContent: refuse, openGeometry: refuse, openThumbnail: refuse },
     printers: { statuses: () => new Map(), watch: () => () => undefined },
     request: serveRequests(
       { manage: ({ action }) => manage(action), temperatures: () => ({ samples: [] }) },

@@ -55,6 +55,7 @@ export function createWorkstationProxy(first: Workstation): WorkstationProxy {
     library: {
       add: (name, source, options) => inner.library.add(name, source, options),
       openContent: (id) => inner.library.openContent(id),
+      openGeometry: (id, placement) => inner.library.openGeometry(id, placement),
       openThumbnail: (id, plateIndex) => inner.library.openThumbnail(id, plateIndex),
     },
     printers: {

@@ -37,6 +37,13 @@ export type UploadReply = UploadResult | null;
 export const thumbnailPath = (id: string, plateIndex: number): string =>
   `/api/v2/files/${id}/thumbnail?plate=${plateIndex}`;
 
+/** The address of a model's triangles, as a binary STL in mm. It needs `files.download`, and `app://` serves it too. */
+export const geometryPath = (id: string): string => `/api/v2/files/${id}/geometry`;
+
+/** The name to save a model's geometry under. */
+export const geometryName = ({ name, format }: Pick<LibraryFile, 'name' | 'format'>): string =>
+  downloadName({ name: name.replace(/\.(?:obj|3mf|stp)$/i, ''), format: format === 'step' ? format : 'stl' });
+
 /** The name to save a file under. It always ends in the format's extension, however the file has been renamed. */
 export function downloadName({ name, format }: Pick<LibraryFile, 'name' | 'format'>): string {
   const safe = name.replace(/^\.+|[\\/:*?"<>|]/g, '_');

@@ -48,6 +48,9 @@ export const LibraryFile = z
   .object({
     ...SHAPES.files,
     plates: z.array(Plate.extend({ part: text.nullable().meta({ description: 'The part that it makes.' }) })),
+    part: text
+      .nullable()
+      .meta({ description: 'The part of its model or plates. Null if they make several.' }),
   })
   .meta({ id: 'File' });
 export const Order = z.object({ ...SHAPES.orders, ...OrderFigures.partial().shape }).meta({

@@ -2,11 +2,19 @@
  * One workstation's copies of the library's files. A copy is on disk before the log lists it, and the log stops listing
  * it before it is deleted. See docs/development/library.md.
  */
+import { open, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
-import { isScanned, lacksPicture, type LibraryFile, type Thumbnail } from '#shared/domain/files/schema.ts';
+import {
+  isModel,
+  isScanned,
+  lacksPicture,
+  type LibraryFile,
+  type Thumbnail,
+} from '#shared/domain/files/schema.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
+import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {
@@ -20,17 +28,21 @@ import type { UsageProfile } from '../../api/usage-profile.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
+import type { ModelRequest } from '../models/read.ts';
+import { readModelInWorker } from '../models/run-worker.ts';
+import type { Placement } from '../models/stl.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';
 import { type BlobRef, contentBlob, fileIdOf, isOrphan, thumbnailBlob } from './blobs.ts';
 import { KeyedLock } from './keyed-lock.ts';
 import { openPackageWithText } from '../slicer/add-text.ts';
+import { STL } from '../slicer/model-format.ts';
 import { readLayout } from '../slicer/plate-layout.ts';
 import { openBgcodeText, openPlateGcode } from '../slicer/plate-gcode.ts';
 import { Peers, TransferError } from './peers.ts';
 import { Profiles } from './profiles.ts';
-import { checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
+import { blameUpload, checkedSource, checkSize, parseFileName, parseUpload } from './upload.ts';
 import type { Addition } from '#shared/domain/ejection/schema.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
 import { Forbidden } from '../../api/authorize.ts';
@@ -107,8 +119,7 @@ export class FileLibrary implements Library {
     await this.#store.requireSpace(sizeBytes ?? 0).catch(rethrow);
     const { id, created } = await this.#store
       .withUpload(checkedSource(source, sizeBytes, this.#signal), async (upload) => {
-        // One at a time, to bound the memory and the share of the event loop that parsing takes.
-        const sliced = await this.#locked('parser', () => parseUpload(upload.path));
+        const sliced = await this.#parse(upload.path);
         await options.check?.({ ...upload, ...sliced.metadata });
         return this.#locked(upload.hash, () => this.#register(fileName, upload, sliced, options));
       })
@@ -144,6 +155,30 @@ export class FileLibrary implements Library {
     return { file, stream: handle.createReadStream() };
   }
 
+  /**
+   * Writes a copy of a model that holds only its geometry, so that a slicer can safely read it: a binary STL that rests
+   * on the bed as `placement` says, or a STEP file without its texts, which is left as drawn. Fetches the model if
+   * necessary. Rejects with LibraryError, or with the reason of `signal`.
+   */
+  async writeGeometry(id: string, path: string, placement: Placement, signal: AbortSignal): Promise<void> {
+    const { file, stream } = await this.openContent(id);
+    stream.destroy();
+    if (!isModel(file)) throw new LibraryError('notModel');
+    const copy = { path, scalePercent: placement.scalePercent, down: placement.down };
+    await this.#readModel({ path: this.#store.path(id), format: file.format, copy }, signal).catch(rethrow);
+  }
+
+  async openGeometry(id: string, placement: Placement = AS_DRAWN) {
+    const file = await this.#find(id);
+    await this.#store.requireSpace(file.mesh ? file.mesh.triangles * STL.facetBytes : 0);
+    // The temporary file stays readable through its handle after it has been deleted.
+    return this.#store.withUpload([], async ({ path }) => {
+      await this.writeGeometry(id, path, placement, this.#signal);
+      const { size } = await stat(path);
+      return { file, sizeBytes: size, stream: (await open(path)).createReadStream() };
+    });
+  }
+
   /** Opens a file's verified contents or thumbnail, fetching it if necessary. The caller closes the handle. */
   openBlob(file: LibraryFile, blob: BlobRef) {
     return this.#withBlob(file, blob, () => this.#store.open(blob.name));
@@ -155,6 +190,7 @@ export class FileLibrary implements Library {
     const { format } = file;
     if (format === 'gcode') return { sizeBytes: file.sizeBytes, stream };
     stream.destroy();
+    if (isModel(file)) throw new LibraryError('notSliced');
     if (format === 'bgcode') return { sizeBytes: null, stream: openBgcodeText(this.#store.path(id)) };
     return openPlateGcode(this.#store.path(id), format, plateIndex);
   }
@@ -178,6 +214,7 @@ export class FileLibrary implements Library {
     const inspect = async ({ path, hash }: Upload) => {
       // An upload must not wait for this, so it does not share the parser's lock.
       const { metadata, thumbnails } = await this.#locked('inspector', () => parseUpload(path));
+      if (isModel(metadata)) throw new LibraryError('notSliced');
       const { format, plates } = metadata;
       const plate =
         (plates.length === 1 ? plates[0] : plates.find(({ index }) => index === plateIndex)) ?? null;
@@ -279,6 +316,24 @@ export class FileLibrary implements Library {
     this.#stopping.abort(new Unavailable('The workstation is shutting down.'));
     this.#ports.channel.close();
     await Promise.all([this.#locks.idle(), this.#profiles.idle()]);
+  }
+
+  async #parse(path: string): Promise<SlicedFile> {
+    // One at a time, to bound the memory and the share of the event loop that parsing takes.
+    const sliced = await this.#locked('parser', () => parseUpload(path));
+    if (!isModel(sliced.metadata)) return sliced;
+    const { mesh, picture } = await this.#readModel({ path, format: sliced.metadata.format }, this.#signal);
+    return {
+      // A project's own printer is never used.
+      metadata: { ...sliced.metadata, printerModel: null, nozzleUm: null, ...(mesh && { mesh }) },
+      thumbnails: new Map(picture && [[1, picture]]),
+    };
+  }
+
+  /** One at a time, to bound the memory. Sliced files do not wait for it. */
+  #readModel(request: ModelRequest, signal: AbortSignal) {
+    const either = AbortSignal.any([signal, this.#signal]);
+    return this.#locked('models', () => readModelInWorker(request, either)).catch(blameUpload);
   }
 
   async #register(

@@ -40,18 +40,18 @@ export async function* checkedSource(
 
 const CODES: Readonly<Record<SlicedFileProblem, LibraryErrorCode>> = {
   empty: 'emptyFile',
-  notSliced: 'notSliced',
+  noShape: 'emptyModel',
+  tooComplex: 'modelTooComplex',
   unknownFormat: 'unsupportedFile',
   truncated: 'damagedFile',
   damaged: 'damagedFile',
   unsafeArchive: 'unsafeArchive',
 };
 
-/** Parses a file, which must have at least one sliced plate. */
-export async function parseUpload(path: string): Promise<SlicedFile> {
-  const sliced = await readSlicedFile(path).catch((cause: unknown) => {
-    throw cause instanceof SlicedFileError ? new LibraryError(CODES[cause.code], { cause }) : cause;
-  });
-  if (sliced.metadata.plates.length === 0) throw new LibraryError('notSliced');
-  return sliced;
+/** Rethrows an error, as a LibraryError if a file's content is at fault. */
+export function blameUpload(cause: unknown): never {
+  throw cause instanceof SlicedFileError ? new LibraryError(CODES[cause.code], { cause }) : cause;
 }
+
+/** Parses a sliced file. A model is only recognised. */
+export const parseUpload = (path: string): Promise<SlicedFile> => readSlicedFile(path).catch(blameUpload);

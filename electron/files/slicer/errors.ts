@@ -2,8 +2,9 @@ import type { SlicedFileProblem } from '#shared/domain/files/schema.ts';
 
 const MESSAGES: Record<SlicedFileProblem, string> = {
   empty: 'The file is empty.',
-  notSliced: 'This model has not been sliced. Slice it and export the G-code.',
-  unknownFormat: 'This is not a G-code, binary G-code, 3MF or UFP file.',
+  noShape: 'The model has no shape to print.',
+  tooComplex: 'The model is too detailed to read.',
+  unknownFormat: 'This is not a G-code, binary G-code, 3MF, UFP, STL, OBJ or STEP file.',
   truncated: 'The end of the file is missing. Export or copy it again.',
   damaged: 'The file is damaged. Export or copy it again.',
   unsafeArchive: 'The file is not safe to unpack.',

@@ -6,7 +6,7 @@ import { PNG } from 'pngjs';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { readSlicedFile } from './sliced-file.ts';
-import { bgcode, block, words } from './testing/binary.ts';
+import { bgcode, block } from './testing/binary.ts';
 import { materialProfile, samplePath, thumbnailComment, zip } from './testing/files.ts';
 import { read } from './testing/read.ts';
 
@@ -384,8 +384,6 @@ describe('bad input', () => {
 
   it.each<[string, string, string | Buffer]>([
     ['an empty file', 'empty', ''],
-    ['a text STL', 'notSliced', 'solid cube\nfacet normal 0 0 1\n'],
-    ['a binary STL', 'notSliced', Buffer.concat([Buffer.alloc(80), words(32, 2), Buffer.alloc(100)])],
     ['a letter', 'unknownFormat', 'Dear customer,\nG1 is in stock.\n'],
     ['a picture', 'unknownFormat', png(4)],
     ['another kind of ZIP', 'unknownFormat', zip({ 'notes.txt': 'hello' })],

@@ -7,6 +7,7 @@ import { blameFile, SlicedFileError } from './errors.ts';
 import { readExcerpt } from './excerpt.ts';
 import { withFlushing } from './flush.ts';
 import { readGcode } from './gcode.ts';
+import { modelFormat } from './model-format.ts';
 import { type RawFile, toMetadata } from './raw.ts';
 import { is3mf, read3mf } from './three-mf.ts';
 import { bestThumbnail, embeddedImages, type Thumbnail } from './thumbnails.ts';
@@ -18,14 +19,6 @@ export interface SlicedFile {
   thumbnails: Map<number, Thumbnail>;
 }
 
-/** Recognizes STL, STEP, AMF and OBJ. */
-function isModel(start: Buffer, size: number): boolean {
-  // A binary STL has an 80-byte header, a triangle count and 50 bytes per triangle.
-  if (start.length >= 84 && size === 84 + 50 * start.readUInt32LE(80)) return true;
-  const text = start.toString();
-  return /^\s*(?:solid\b|ISO-10303-21)|<amf\b/i.test(text) || /^v {1,4}-?\d/m.test(text);
-}
-
 function readPackage(archive: Archive): Promise<RawFile> {
   if (isUfp(archive)) return readUfp(archive);
   archive.assertRelativeNames();
@@ -35,7 +28,7 @@ function readPackage(archive: Archive): Promise<RawFile> {
 
 const CHUNK_BYTES = 256 * 1024;
 
-async function* chunksOf(read: ReadAt, size: number): AsyncGenerator<Buffer> {
+export async function* chunksOf(read: ReadAt, size: number): AsyncGenerator<Buffer> {
   for (let at = 0; at < size; at += CHUNK_BYTES) yield await read(at, CHUNK_BYTES);
 }
 
@@ -49,17 +42,18 @@ async function readText(read: ReadAt, size: number): Promise<RawFile> {
 
 async function readAnyFormat(path: string, read: ReadAt, size: number): Promise<RawFile> {
   if (size === 0) throw new SlicedFileError('empty');
-  const start = await read(0, 1024);
+  const start = await read(0, Math.min(size, CHUNK_BYTES));
   const magic = start.toString('latin1', 0, 4);
   if (magic === 'PK\x03\x04') return Archive.open(path, readPackage);
   if (magic === 'GCDE') return readBgcode(read, size);
-  if (isModel(start, size)) throw new SlicedFileError('notSliced');
-  if (start.includes(0)) throw new SlicedFileError('unknownFormat');
+  const format = modelFormat(start, size);
+  if (format !== null) return { format, plates: [] };
+  if (start.subarray(0, 1024).includes(0)) throw new SlicedFileError('unknownFormat');
   return readText(read, size);
 }
 
 /**
- * Reads G-code, binary G-code, 3MF or UFP, whatever the file is called. An unsliced 3MF project has no plates.
+ * Reads G-code, binary G-code, 3MF or UFP, whatever the file is called. A model is only recognised, and has no plates.
  * @throws SlicedFileError if the content is at fault, or the system's error if the file cannot be read.
  */
 export async function readSlicedFile(path: string): Promise<SlicedFile> {

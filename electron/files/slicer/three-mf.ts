@@ -20,7 +20,7 @@ import {
 import { bestThumbnail, embeddedImages, MAX_IMAGE_BYTES } from './thumbnails.ts';
 import { type Box, range } from './volume.ts';
 
-const MODEL = '3d/3dmodel.model';
+export const MODEL = '3d/3dmodel.model';
 export const plateEntry = (index: number) => `metadata/plate_${index}.gcode`;
 const PLATE_GCODE = /^metadata\/plate_([1-9]\d{0,3})\.gcode$/;
 const MAX_SETTINGS_BYTES = 1024 * 1024;

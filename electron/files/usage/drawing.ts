@@ -1,14 +1,11 @@
 /** Draws the picture of a plate from its moves. See docs/development/library.md. */
-import { setImmediate } from 'node:timers/promises';
-import { MAX_TOOLS, type PlateFilament } from '#shared/domain/files/schema.ts';
-import { clamp } from '#shared/lib/numbers.ts';
-import { encodePng, type Thumbnail } from '../slicer/thumbnails.ts';
+import type { PlateFilament } from '#shared/domain/files/schema.ts';
+import type { Thumbnail } from '../slicer/thumbnails.ts';
 import type { Section } from './deposits.ts';
 import type { Head } from './head.ts';
 import { HeightMap } from './height-map.ts';
+import { paint } from './picture.ts';
 
-const PIXELS = 256;
-const NEUTRAL = '#8fa3b5';
 /** No printer reaches this far from its origin. */
 const MAX_MM = 3000;
 /** Purge lines and skirts are no higher than this. */
@@ -64,45 +61,8 @@ export class Drawing {
     this.#budget -= BUDGET.perLine + this.#map.line(lastX, lastY, x, y, z, tool);
   }
 
-  /** A square PNG with a transparent background. Undefined if nothing was drawn. */
+  /** Undefined if nothing was drawn. */
   async finish(filaments: readonly PlateFilament[]): Promise<Thumbnail | undefined> {
-    const map = this.#map;
-    if (map === null) return undefined;
-    const colours = Array.from({ length: MAX_TOOLS + 1 }, (_, tool) =>
-      visibleColour(filaments.find((one) => one.tool === tool) ?? filaments[0]),
-    );
-    const step = (1.1 * Math.max(map.right - map.left, map.top - map.bottom)) / PIXELS;
-    const left = (map.left + map.right - step * PIXELS) / 2;
-    const top = (map.top + map.bottom + step * PIXELS) / 2;
-    const rgba = new Uint8ClampedArray(PIXELS * PIXELS * 4);
-    for (let y = 0; y < PIXELS; y++) {
-      for (let x = 0; x < PIXELS; x++) {
-        // Four samples smooth the edges.
-        let light = 0;
-        let hits = 0;
-        let colour: readonly number[] = [];
-        for (let sample = 0; sample < 4; sample++) {
-          const column = Math.round(left + (x + (sample % 2) / 2) * step);
-          const row = Math.round(top - (y + (sample >> 1) / 2) * step);
-          if (map.heightAt(column, row) === 0) continue;
-          colour = colours[map.toolAt(column, row)] ?? colour;
-          light += map.lightAt(column, row, Math.ceil(step / 2));
-          hits++;
-        }
-        if (hits === 0) continue;
-        const brightness = 0.75 + (0.4 * light) / hits;
-        rgba.set([...colour.map((value) => value * brightness), 64 * hits], (y * PIXELS + x) * 4);
-      }
-      await setImmediate();
-    }
-    return { type: 'image/png', bytes: await encodePng(PIXELS, PIXELS, rgba) };
+    return this.#map === null ? undefined : paint(this.#map, filaments);
   }
-}
-
-/** Red, green and blue, made lighter or darker as far as it takes to show on both light and dark screens. */
-function visibleColour(filament: PlateFilament | undefined): number[] {
-  const hex = (filament?.defaultColour ? null : filament?.colourHex) ?? NEUTRAL;
-  const rgb = [...Buffer.from(hex.slice(1), 'hex')];
-  const lightness = (Math.min(...rgb) + Math.max(...rgb)) / 2;
-  return rgb.map((value) => value + clamp(lightness, 145, 190) - lightness);
 }

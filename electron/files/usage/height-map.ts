@@ -1,13 +1,11 @@
 /** A three-quarter view of lines of filament, in fixed memory. See docs/development/library.md. */
 import { clamp } from '#shared/lib/numbers.ts';
+import { lightOn, type Surface, TILT, TURN } from './picture.ts';
 
 /** Pixels along each side. Coordinates wrap around, so the map never has to be moved. A power of two. */
 const SIZE = 1024;
 /** Leaves an empty margin around what has been drawn. */
 const MAX_EXTENT = 900;
-/** The camera is 35° to the right of the front, and 30° above the plate. */
-const TURN = { sin: Math.sin(0.61), cos: Math.cos(0.61) };
-const TILT = { sin: 0.5, cos: Math.sqrt(0.75) };
 /** A line is drawn a little larger than most are, so that surfaces have no gaps. */
 const HALF_WIDTH_MM = 0.25;
 const THICKNESS_MM = 0.4;
@@ -15,7 +13,7 @@ const THICKNESS_MM = 0.4;
 const indexOf = (column: number, row: number) => (column & (SIZE - 1)) * SIZE + (row & (SIZE - 1));
 
 /** Each pixel keeps the highest point on its line of sight, which is the nearest. Rows count upwards. */
-export class HeightMap {
+export class HeightMap implements Surface {
   /** The pixels that have been drawn. */
   left = Infinity;
   right = -Infinity;
@@ -72,10 +70,9 @@ export class HeightMap {
   /** How much light falls on a pixel, from 0 to 1, going by the heights `reach` pixels away. */
   lightAt(column: number, row: number, reach: number): number {
     const perMm = this.#pixelsPerMm / (2 * reach);
-    // The surface's normal points to the right by `x`, up by `y` and at the camera by `TILT.sin`.
     const x = (this.heightAt(column - reach, row) - this.heightAt(column + reach, row)) * perMm;
     const y = (this.heightAt(column, row - reach) - this.heightAt(column, row + reach)) * perMm + TILT.cos;
-    return Math.max(0, (-0.45 * x + 0.65 * y + 0.6 * TILT.sin) / Math.sqrt(x * x + y * y + TILT.sin ** 2));
+    return lightOn(x, y, TILT.sin);
   }
 
   /** Makes room for a rectangle of pixels. If there is none, halves the scale and returns false. */

@@ -46,7 +46,8 @@ export function presentFile({ index, parts }: State, file: Records['files']) {
   const ids = [...index.find('parts', byFile(file.id))];
   const partOf = (plateIndex: number) =>
     ids.find((id) => entryOf(parts.get(id), { fileId: file.id, plateIndex })) ?? null;
-  return { ...file, plates: file.plates.map((plate) => ({ ...plate, part: partOf(plate.index) })) };
+  const plates = file.plates.map((plate) => ({ ...plate, part: partOf(plate.index) }));
+  return { ...file, plates, part: ids.length === 1 ? (ids[0] ?? null) : null };
 }
 
 /** Adds the fields that the API computes to a record of this kind. */

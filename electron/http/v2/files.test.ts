@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
+import { box, objOf } from '../../files/models/testing/models.ts';
 import { samplePath, zip } from '../../files/slicer/testing/files.ts';
 import { listDirectory } from '../../platform/files.ts';
 import { call, rawRequest, serveSolo, type TestServer, write } from '../../test/support/http.ts';
@@ -26,6 +27,21 @@ const stored = () => listDirectory(served.solo.filesDirectory);
 const get = (bytes: Buffer, path: string) => fetch(`${served.url}/api/v2/files/${sha256(bytes)}${path}`);
 
 describe('POST /files', () => {
+  it('makes a part of a model, with its picture and its geometry', async () => {
+    const model = Buffer.from(objOf(box(30, 20, 10)));
+    const added = await upload('name=Clip.obj', model);
+    const [part] = served.solo.shop.parts.keys();
+    const mesh = { sizeMm: [30, 20, 10], triangles: 12, isOpen: false };
+    expect(added).toMatchObject({ status: 201, id: sha256(model), entity: { format: 'obj', mesh, part } });
+    expect((await get(model, '/thumbnail?plate=1')).headers.get('content-type')).toBe('image/png');
+    const geometry = await get(model, '/geometry');
+    expect(geometry.headers.get('content-disposition')).toContain('"Clip.stl"');
+    expect((await geometry.arrayBuffer()).byteLength).toBe(84 + 50 * 12);
+    expect(await stored()).toHaveLength(2);
+    await upload('name=box.3mf', BOX);
+    expect(await (await get(BOX, '/geometry')).json()).toMatchObject({ status: 422, code: 'notModel' });
+  });
+
   it('stores the raw body under its hash, whatever its type, and only once', async () => {
     const entity = { name: 'lid.gcode', tags: ['a', 'b'], sizeBytes: LID.length, holders: ['node-1'] };
     const added = { status: 201, id: sha256(LID), entity };
@@ -48,8 +64,8 @@ describe('POST /files', () => {
     const model = { '3D/3dmodel.model': '<model/>' };
     const cases: [string, Buffer, number, string?, Record<string, string>?][] = [
       ['name=a', Buffer.alloc(0), 422, 'emptyFile'],
-      ['name=a.stl', Buffer.from('solid cube\nendsolid cube\n'), 422, 'notSliced'],
-      ['name=a.3mf', zip(model), 422, 'notSliced'],
+      ['name=a.stl', Buffer.from('solid cube\nendsolid cube\n'), 422, 'emptyModel'],
+      ['name=a.3mf', zip(model), 422, 'emptyModel'],
       ['name=a.3mf', zip({ ...model, '../../evil': 'x' }), 422, 'unsafeArchive'],
       ['name=a.3mf', BOX.subarray(0, BOX.length / 2), 422, 'damagedFile'],
       ['name=a', Buffer.from([1, 0, 2]), 422, 'unsupportedFile'],

@@ -1,9 +1,11 @@
 /** Uploads and downloads of library files. Their records have the same routes as any other collection. */
 import type { IncomingMessage } from 'node:http';
+import type { Readable } from 'node:stream';
 import contentDisposition from 'content-disposition';
+import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import type { LibraryErrorCode } from '#shared/contract/library.ts';
-import { downloadName } from '#shared/contract/uploads.ts';
+import { downloadName, geometryName } from '#shared/contract/uploads.ts';
 import { LibraryFile } from '#shared/contract/v2.ts';
 import { Tags } from '#shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
@@ -27,6 +29,9 @@ export const LIBRARY_STATUS: Readonly<Record<LibraryErrorCode, number>> = {
   fileTooLarge: 413,
   emptyFile: 422,
   notSliced: 422,
+  notModel: 422,
+  emptyModel: 422,
+  modelTooComplex: 422,
   unsupportedFile: 422,
   damagedFile: 422,
   unsafeArchive: 422,
@@ -60,7 +65,7 @@ function registerUpload(app: ZodApp): void {
   app.post('/api/v2/files', {
     config: { permission: 'files.upload' },
     schema: {
-      summary: 'Add a sliced file to the library.',
+      summary: 'Add a sliced file or a model (STL, OBJ, 3MF or STEP) to the library.',
       description: [
         'The body is the file itself, up to 2 GB, with any Content-Type. Its ID is its SHA-256 hash.',
         'The response is sent once a second workstation has a copy, if one is reachable.',
@@ -118,6 +123,16 @@ function declaredSize({ headers }: IncomingMessage): number | undefined {
   return headers['content-length'] === undefined ? undefined : Number(headers['content-length']);
 }
 
+function sendDownload(reply: FastifyReply, name: string, sizeBytes: number, stream: Readable) {
+  onResponseClosed(reply.raw, () => stream.destroy());
+  abortWhenStalled(reply.raw);
+  const fallback = name.replace(/[^ -~]/g, '_');
+  return reply
+    .type(BYTES)
+    .headers({ 'content-length': sizeBytes, 'content-disposition': contentDisposition(name, { fallback }) })
+    .send(stream);
+}
+
 function registerDownloads(app: ZodApp): void {
   app.get('/api/v2/files/:id/content', {
     schema: {
@@ -128,17 +143,20 @@ function registerDownloads(app: ZodApp): void {
     },
     handler: async ({ workstation, params }, reply) => {
       const { file, stream } = await workstation.library.openContent(params.id);
-      onResponseClosed(reply.raw, () => stream.destroy());
-      abortWhenStalled(reply.raw);
-      const name = downloadName(file);
-      const fallback = name.replace(/[^ -~]/g, '_');
-      return reply
-        .type(BYTES)
-        .headers({
-          'content-length': file.sizeBytes,
-          'content-disposition': contentDisposition(name, { fallback }),
-        })
-        .send(stream);
+      return sendDownload(reply, downloadName(file), file.sizeBytes, stream);
+    },
+  });
+
+  app.get('/api/v2/files/:id/geometry', {
+    schema: {
+      summary: "Download a model's geometry, without anything else that its file holds.",
+      description: 'A binary STL in millimetres. For a STEP file, a copy without its names and references.',
+      params: IdParams,
+      response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 422, 507) },
+    },
+    handler: async ({ workstation, params }, reply) => {
+      const { file, sizeBytes, stream } = await workstation.library.openGeometry(params.id);
+      return sendDownload(reply, geometryName(file), sizeBytes, stream);
     },
   });
 

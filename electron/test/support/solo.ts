@@ -192,6 +192,7 @@ export function createSolo(): Solo {
     library: {
       add: async (...args) => (await getLibrary()).add(...args),
       openContent: async (id) => (await getLibrary()).openContent(id),
+      openGeometry: async (...args) => (await getLibrary()).openGeometry(...args),
       openThumbnail: async (...args) => (await getLibrary()).openThumbnail(...args),
     },
     printers: createFakePrinters(),

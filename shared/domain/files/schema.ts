@@ -10,9 +10,9 @@ export const MODEL_FORMATS = ['stl', 'obj', 'step'] as const;
 export const MAX_PLATES = 64;
 export const MAX_TOOLS = 32;
 
-/** Why a file cannot be read. `notSliced` is a model such as an STL. */
+/** Why a file cannot be read. Only a model can have `noShape` or be `tooComplex`. */
 export type SlicedFileProblem =
-  'empty' | 'notSliced' | 'unknownFormat' | 'truncated' | 'damaged' | 'unsafeArchive';
+  'empty' | 'noShape' | 'tooComplex' | 'unknownFormat' | 'truncated' | 'damaged' | 'unsafeArchive';
 
 export const Sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'must be a SHA-256 hash in lower-case hex');
 

@@ -8,8 +8,13 @@ export const libraryErrors: Translation<typeof english> = {
   fileTooLarge: 'Die Datei ist größer als 2 GB.',
   notSliced:
     'Diese Datei ist noch nicht gesliced. Bitte slicen, den G-Code oder die Platte exportieren und diese Datei hinzufügen.',
-  unsupportedFile: 'Das ist keine Druckdatei. Möglich sind .gcode, .bgcode, .gcode.3mf und .ufp.',
-  damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut aus dem Slicer exportieren.',
+  notModel: 'Das ist eine Druckdatei, kein Modell.',
+  emptyModel: 'Dieses Modell enthält keine druckbare Form. Bitte das Teil auswählen und erneut exportieren.',
+  modelTooComplex:
+    'Dieses Modell ist zu detailliert. Bitte mit weniger als 5 Millionen Dreiecken exportieren.',
+  unsupportedFile:
+    'Das ist weder eine Druckdatei (.gcode, .bgcode, .gcode.3mf, .ufp) noch ein Modell (.stl, .3mf, .obj, .step).',
+  damagedFile: 'Die Datei ist unvollständig oder beschädigt. Bitte erneut exportieren.',
   unsafeArchive: 'Das Archiv wurde abgelehnt, weil es unsichere Pfade enthält oder entpackt zu groß wäre.',
   diskFull: 'Auf diesem Computer ist nicht genug Speicherplatz für diese Datei frei.',
   uploadInterrupted: 'Das Hochladen wurde unterbrochen. Bitte die Datei erneut hinzufügen.',

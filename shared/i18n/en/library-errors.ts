@@ -1,11 +1,15 @@
-/** Why a sliced file could not be added or read. */
+/** Why a file could not be added or read. */
 export const libraryErrors = {
   badFileName: 'The file name must have 1 to 255 characters, without a path or control characters.',
   emptyFile: 'The file is empty.',
   fileTooLarge: 'The file is larger than 2 GB.',
   notSliced: 'This file has not been sliced. Slice it, export the G-code or sliced plate, and add that file.',
-  unsupportedFile: 'This is not a sliced file. Add a .gcode, .bgcode, .gcode.3mf or .ufp file.',
-  damagedFile: 'The file is incomplete or damaged. Export it from the slicer again.',
+  notModel: 'This is a sliced file, not a model.',
+  emptyModel: 'This model has no shape to print. Export it again with the part selected.',
+  modelTooComplex: 'This model is too detailed to read. Export it with fewer than 5 million triangles.',
+  unsupportedFile:
+    'This is neither a sliced file (.gcode, .bgcode, .gcode.3mf, .ufp) nor a model (.stl, .3mf, .obj, .step).',
+  damagedFile: 'The file is incomplete or damaged. Export it again.',
   unsafeArchive: 'The archive was refused because it has unsafe paths or unpacks to an excessive size.',
   diskFull: 'There is not enough disk space for this file on this computer.',
   uploadInterrupted: 'The upload was interrupted. Add the file again.',

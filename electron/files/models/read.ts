@@ -1,0 +1,67 @@
+/** What the worker does with a model. See docs/development/slicer-files.md. */
+import { appendFileSync, writeFileSync } from 'node:fs';
+import { open } from 'node:fs/promises';
+import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
+import { Archive } from '../slicer/archive.ts';
+import { type ReadAt, readerOf } from '../slicer/bgcode.ts';
+import { blameFile } from '../slicer/errors.ts';
+import { STL } from '../slicer/model-format.ts';
+import { chunksOf } from '../slicer/sliced-file.ts';
+import type { Thumbnail } from '../slicer/thumbnails.ts';
+import { readObj } from './obj.ts';
+import { drawModel } from './picture.ts';
+import { copyStep } from './step.ts';
+import { encodeStl, place, type Placement, readStl } from './stl.ts';
+import { read3mfModel } from './three-mf.ts';
+import { measure, type Triangles } from './triangles.ts';
+
+export type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
+/** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
+export type ModelRequest = ModelFile & Readonly<{ copy?: Placement & Readonly<{ path: string }> }>;
+/** Empty for a copy, and for a STEP file. */
+export type ModelSummary = Readonly<{ mesh?: Mesh; picture?: Thumbnail }>;
+
+const WRITE_LENGTH = 1024 * 1024;
+
+async function readTriangles({ path, format }: ModelFile, read: ReadAt, size: number): Promise<Triangles> {
+  if (format === '3mf') return Archive.open(path, read3mfModel);
+  if (format === 'obj') return readObj(chunksOf(read, size));
+  return readStl(chunksOf(read, size), await read(0, STL.headerBytes + STL.facetBytes), size);
+}
+
+async function writeStep(read: ReadAt, size: number, path: string): Promise<void> {
+  let pending = '';
+  writeFileSync(path, '');
+  await copyStep(chunksOf(read, size), size, (text) => {
+    pending += text;
+    if (pending.length < WRITE_LENGTH) return;
+    appendFileSync(path, pending);
+    pending = '';
+  });
+  appendFileSync(path, pending);
+}
+
+/**
+ * Blocks its thread, so a workstation calls it through `readModelInWorker`.
+ * @throws SlicedFileError if the content is at fault, or the system's error
+ */
+export async function readModel({ copy, ...model }: ModelRequest): Promise<ModelSummary> {
+  const file = await open(model.path);
+  try {
+    const read = readerOf(file);
+    const { size } = await file.stat();
+    if (model.format === 'step') {
+      await (copy ? writeStep(read, size, copy.path) : copyStep(chunksOf(read, size), size, () => undefined));
+      return {};
+    }
+    const triangles = await readTriangles(model, read, size);
+    if (!copy) return { mesh: measure(triangles), picture: await drawModel(triangles) };
+    place(triangles, copy);
+    writeFileSync(copy.path, encodeStl(triangles));
+    return {};
+  } catch (error) {
+    throw blameFile(error, 'damaged');
+  } finally {
+    await file.close();
+  }
+}
