@@ -66,11 +66,13 @@ export type DesktopOptions = Readonly<{
    * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
    * @param startOver archive the existing data first and start without a shop
    * @param warnings returns what the app has to add to the workstation's health
+   * @param slicer returns the path of PrusaSlicer, if a person has chosen one
    */
   start: (
     onFatal: (cause: unknown) => void,
     startOver: boolean,
     warnings: () => readonly HealthWarning[],
+    slicer: () => string | undefined,
   ) => Promise<DesktopNode>;
   log: Logger;
   /** The file that `log` writes to. */
@@ -178,6 +180,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     settings,
     translatorStore,
     workstation: authorized,
+    promptForProgram: () => choosePath({ kind: 'program' }),
   });
 
   const dispatch = (id: PageActionId) => {
@@ -334,7 +337,14 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
   const start = (startOver = false) => {
     startupError = null;
-    const starting = stopNode().then(() => options.start(failWith, startOver, () => keepAwake.warnings));
+    const starting = stopNode().then(() =>
+      options.start(
+        failWith,
+        startOver,
+        () => keepAwake.warnings,
+        () => settings.get().prusaSlicer,
+      ),
+    );
     running = starting;
     indicators.starting();
     menuBar.setWorkstation(null);

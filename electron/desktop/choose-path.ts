@@ -1,4 +1,4 @@
-/** Lets the user choose where backups go or come from. The renderer cannot name a place to write to. */
+/** Lets the user choose where backups go or come from, and the slicer. The renderer cannot name a place to write to. */
 import { existsSync } from 'node:fs';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError } from '../api/backups-interface.ts';

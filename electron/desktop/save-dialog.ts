@@ -1,6 +1,6 @@
 /** The native file dialogs. */
 import { extname, join } from 'node:path';
-import { app, type BrowserWindow, dialog } from 'electron';
+import { app, type BrowserWindow, dialog, type OpenDialogOptions } from 'electron';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { portableName } from '../platform/paths.ts';
 
@@ -32,22 +32,23 @@ export async function promptForSavePath(
   return canceled || filePath === '' ? null : filePath;
 }
 
-/** Asks for a backup or a folder. Resolves with null if the dialog was cancelled. */
+const OPEN_DIALOGS = {
+  folder: { properties: ['openDirectory', 'createDirectory'] },
+  backup: {
+    properties: ['openFile'],
+    filters: [
+      { name: '.zip', extensions: ['zip'] },
+      { name: '*', extensions: ['*'] },
+    ],
+  },
+  program: { title: 'PrusaSlicer', properties: ['openFile'] },
+} satisfies Record<string, OpenDialogOptions>;
+
+/** Resolves with null if the dialog was cancelled. */
 export async function promptForOpenPath(
   window: BrowserWindow,
-  kind: 'folder' | 'backup',
+  kind: keyof typeof OPEN_DIALOGS,
 ): Promise<string | null> {
-  const { canceled, filePaths } = await dialog.showOpenDialog(
-    window,
-    kind === 'folder'
-      ? { properties: ['openDirectory', 'createDirectory'] }
-      : {
-          properties: ['openFile'],
-          filters: [
-            { name: '.zip', extensions: ['zip'] },
-            { name: '*', extensions: ['*'] },
-          ],
-        },
-  );
+  const { canceled, filePaths } = await dialog.showOpenDialog(window, OPEN_DIALOGS[kind]);
   return canceled ? null : (filePaths[0] ?? null);
 }

@@ -18,6 +18,7 @@ import { createNativeLoginItem } from './login-item/native.ts';
 import type { LogFile } from './logs/log-file.ts';
 import { createDesktopHandler, OsError } from './ipc/desktop-handler.ts';
 import type { Settings } from './settings/settings.ts';
+import { Slicers } from './slicers.ts';
 import type { TranslatorStore } from './settings/translator-store.ts';
 import type { UpdateService } from './updates/service.ts';
 import { can as hasPermission, type Permission } from '#shared/domain/access/permissions.ts';
@@ -34,6 +35,7 @@ export type DesktopServicesOptions = Readonly<{
   translatorStore: TranslatorStore;
   /** Returns the workstation as the window's user may use it, or null if it is not running or the window is locked. */
   workstation: () => AuthorizedWorkstation | null;
+  promptForProgram: () => Promise<string | null>;
   log: Logger;
 }>;
 
@@ -85,6 +87,8 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
   };
   const login = createLoginItem(options.loginArgs);
   const startsAtLogin = async () => (await login.getStatus(translatorStore.translator())).on;
+  const slicers = new Slicers({ ...options, directory: join(app.getPath('userData'), 'models') });
+  void slicers.removeOldCopies();
   const handleRequest = createDesktopHandler({
     settings,
     translator: translatorStore.translator,
@@ -93,6 +97,7 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     log,
     login,
     updates: options.updates,
+    slicers,
     about: { version, build, records: directory },
     copyDiagnostics,
     openLogs,

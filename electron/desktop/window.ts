@@ -46,7 +46,7 @@ export type AppWindow = Readonly<{
   reload: () => void;
   /** Resolves with the chosen path, or null if cancelled. */
   promptForSavePath: (defaultName: string) => Promise<string | null>;
-  promptForOpenPath: (kind: 'folder' | 'backup') => Promise<string | null>;
+  promptForOpenPath: (kind: 'folder' | 'backup' | 'program') => Promise<string | null>;
   /** Kills a misbehaving renderer. The page is then reloaded. */
   killRenderer: () => void;
   /**

@@ -3,6 +3,7 @@ import { constants } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { posix, win32 } from 'node:path';
+import type { SlicerName } from '#shared/contract/desktop.ts';
 import type { OperatingSystem } from '#shared/contract/network.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import { listDirectory } from './files.ts';
@@ -29,7 +30,6 @@ const SLICERS = {
     flatpak: 'com.bambulab.BambuStudio',
   },
 } as const;
-export type SlicerName = keyof typeof SLICERS;
 
 type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home: string }>;
 

@@ -13,6 +13,9 @@ import { UpdateAction, UpdateSettings, UpdateState } from './updates.ts';
 export const NOTICE_KINDS = ['finished', 'attention', 'low', 'joinRequest', 'readOnly', 'summary'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
+export const SLICER_NAMES = ['PrusaSlicer', 'OrcaSlicer', 'BambuStudio'] as const;
+export type SlicerName = (typeof SLICER_NAMES)[number];
+
 /** Invalid values in the settings file fall back to the default. */
 const enabled = z.boolean().catch(true);
 
@@ -32,6 +35,8 @@ export const DesktopSettings = z.object({
     .catch({ finished: true, attention: true, low: true, joinRequest: true, readOnly: true, summary: true }),
   /** `signedAt` is that of the newest manifest seen in this feed, in epoch milliseconds. */
   updates: UpdateSettings.extend({ signedAt: z.number().optional() }).catch({ enabled: false, feed: '' }),
+  /** The path of PrusaSlicer's program, if a person has chosen one. Only `chooseSlicer` sets it. */
+  prusaSlicer: z.string().optional().catch(undefined),
 });
 export type DesktopSettings = Readonly<z.output<typeof DesktopSettings>>;
 
@@ -55,6 +60,13 @@ export const DesktopParams = z.discriminatedUnion('type', [
   z.object({ type: z.literal('openLogs') }),
   z.object({ type: z.literal('configureUpdates'), settings: UpdateSettings }),
   z.object({ type: z.literal('update'), action: UpdateAction }),
+  /** Answers with `slicers`, like the next three. */
+  z.object({ type: z.literal('findSlicers') }),
+  /** Starts a slicer with a geometry-only copy of a part's model. Needs `files.download`. */
+  z.object({ type: z.literal('openInSlicer'), part: z.string(), slicer: z.enum(SLICER_NAMES) }),
+  /** Asks for PrusaSlicer's program in the system's file dialog, and answers once that closes. Needs `settings.manage`. */
+  z.object({ type: z.literal('chooseSlicer') }),
+  z.object({ type: z.literal('forgetSlicer') }),
 ]);
 export type DesktopParams = z.output<typeof DesktopParams>;
 
@@ -78,6 +90,8 @@ export const DesktopStatus = z.object({
     /** The data directory. */
     records: z.string(),
   }),
+  /** The installed slicers. Present only in the answer to a request about slicers. */
+  slicers: z.array(z.enum(SLICER_NAMES)).optional(),
   /** Why the request failed, or null on success. */
   problem: z.string().nullable(),
 });

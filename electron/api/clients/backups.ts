@@ -8,7 +8,7 @@ import {
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError, type Backups } from '../backups-interface.ts';
 
-type PathRequest = Readonly<{ kind: 'save'; name: string } | { kind: 'folder' | 'backup' }>;
+type PathRequest = Readonly<{ kind: 'save'; name: string } | { kind: 'folder' | 'backup' | 'program' }>;
 /** Shows a native dialog. Resolves with null if it is cancelled. */
 export type PathChooser = (request: PathRequest) => Promise<string | null>;
 

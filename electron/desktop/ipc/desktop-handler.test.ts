@@ -12,6 +12,8 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     change: vi.fn(() => Promise.resolve()),
     configure: vi.fn(() => Promise.resolve()),
     run: vi.fn(() => Promise.resolve()),
+    open: vi.fn(() => Promise.resolve()),
+    choose: vi.fn(() => Promise.resolve()),
     set: vi.fn(() => Promise.resolve()),
     copyDiagnostics: vi.fn(() => Promise.resolve()),
     openLogs: vi.fn(() => Promise.resolve()),
@@ -20,6 +22,7 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     settings: { get: () => DEFAULT_SETTINGS, update: mocks.change, subscribe: () => () => undefined },
     login: { getStatus: () => Promise.resolve({ on: true, fixed: false, message: null }), set: mocks.set },
     updates: { feed: '', state: { phase: 'off' }, configure: mocks.configure, run: mocks.run },
+    slicers: { list: () => Promise.resolve(['OrcaSlicer']), open: mocks.open, choose: mocks.choose },
     languages: () => ['de-AT'],
     translator: () => translator,
     about,
@@ -54,6 +57,26 @@ it('routes each request to its service', async () => {
   expect(set).toHaveBeenCalledWith(false);
   expect(copyDiagnostics).toHaveBeenCalledOnce();
   expect(openLogs).toHaveBeenCalledOnce();
+});
+
+it('lets only an admin choose the slicer, and never lets the page name its path', async () => {
+  const { ask, open, choose, change } = setup(
+    ENGLISH,
+    undefined,
+    (permission) => permission !== 'settings.manage',
+  );
+  expect(await ask({ type: 'openInSlicer', part: '7', slicer: 'OrcaSlicer' })).toMatchObject({
+    slicers: ['OrcaSlicer'],
+    problem: null,
+  });
+  await ask({ type: 'chooseSlicer' });
+  await ask({ type: 'forgetSlicer' });
+  expect([open.mock.calls, choose.mock.calls, change.mock.calls]).toEqual([[['7', 'OrcaSlicer']], [], []]);
+  for (const params of [
+    { type: 'change', change: { prusaSlicer: '/bin/sh' } },
+    { type: 'openInSlicer', part: '7', slicer: '/bin/sh' },
+  ])
+    expect(DesktopParams.safeParse(params).success).toBe(false);
 });
 
 it('reports errors in the current language', async () => {

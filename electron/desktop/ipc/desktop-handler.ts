@@ -1,10 +1,13 @@
-/** Handles renderer requests for desktop settings, start at login, updates, logs and diagnostics. */
+/** Handles renderer requests for desktop settings, start at login, updates, slicers, logs and diagnostics. */
 import type { DesktopParams, DesktopStatus } from '#shared/contract/desktop.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { LoginItem } from '../login-item/login-item.ts';
 import type { Settings } from '../settings/settings.ts';
+import { SlicerError, type Slicers } from '../slicers.ts';
+import { formatLibraryError } from '#shared/contract/library.ts';
+import { LibraryError } from '../../api/library-interface.ts';
 import { InvalidFeedError, type UpdateService } from '../updates/service.ts';
 import { describeFsError } from '../../platform/fs-errors.ts';
 import type { Permission } from '#shared/domain/access/permissions.ts';
@@ -15,6 +18,7 @@ export type DesktopHandlerOptions = Readonly<{
   translator: () => Translator;
   login: LoginItem;
   updates: Pick<UpdateService, 'feed' | 'state' | 'configure' | 'run'>;
+  slicers: Pick<Slicers, 'list' | 'open' | 'choose'>;
   /** The system's BCP 47 tags, most preferred first. */
   languages: () => readonly string[];
   about: DesktopStatus['about'];
@@ -32,7 +36,7 @@ export type DesktopHandlerOptions = Readonly<{
 /** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const MAX_ACTIONS_PER_MINUTE = 30;
 
-type ActionKind = 'kept' | 'login' | 'copy' | 'open';
+type ActionKind = 'kept' | 'login' | 'copy' | 'open' | 'slicer';
 
 /** An error whose message comes from the OS and is shown verbatim. */
 export class OsError extends Error {
@@ -42,6 +46,8 @@ export class OsError extends Error {
 /** The lock screen needs the status and the language. */
 function permissionFor(params: DesktopParams): Permission | null {
   if (params.type === 'status') return null;
+  if (params.type === 'findSlicers') return 'shop.view';
+  if (params.type === 'openInSlicer') return 'files.download';
   if (params.type !== 'change' || 'keepAwake' in params.change) return 'settings.manage';
   return 'language' in params.change ? null : 'shop.view';
 }
@@ -55,6 +61,7 @@ export function createDesktopHandler(
     translator,
     login,
     updates,
+    slicers,
     languages,
     about,
     log,
@@ -64,6 +71,7 @@ export function createDesktopHandler(
   const actionFor = (params: DesktopParams): readonly [ActionKind, () => Promise<void>] | null => {
     switch (params.type) {
       case 'status':
+      case 'findSlicers':
         return null;
       case 'change':
         return ['kept', () => settings.update(params.change)];
@@ -78,6 +86,12 @@ export function createDesktopHandler(
       case 'update':
         // This can take minutes, so the page polls for the outcome.
         return ['kept', () => Promise.resolve(void updates.run(params.action))];
+      case 'openInSlicer':
+        return ['slicer', () => slicers.open(params.part, params.slicer)];
+      case 'chooseSlicer':
+        return ['kept', () => slicers.choose()];
+      case 'forgetSlicer':
+        return ['kept', () => settings.update({ prusaSlicer: undefined })];
     }
   };
   const attempt = async (params: DesktopParams): Promise<string | null> => {
@@ -96,6 +110,8 @@ export function createDesktopHandler(
       return null;
     } catch (cause) {
       if (cause instanceof InvalidFeedError) return translator().t('updates.invalidFeed');
+      if (cause instanceof SlicerError) return translator().t(`settings.problem.${cause.code}`);
+      if (cause instanceof LibraryError) return formatLibraryError(translator(), cause.code);
       log.warn({ err: cause }, `Desktop request failed (${kind}).`);
       const reason =
         cause instanceof OsError
@@ -115,6 +131,7 @@ export function createDesktopHandler(
       updates: { feed: updates.feed, state: updates.state },
       languages: [...languages()],
       about,
+      ...(params.type.includes('Slicer') && options.can('shop.view') && { slicers: await slicers.list() }),
       problem,
     };
   };

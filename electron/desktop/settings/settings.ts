@@ -2,8 +2,8 @@
 import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { readTextFile, writeAtomically } from '../../platform/files.ts';
 
-/** The page cannot change the update settings directly. */
-type Change = SettingsChange | Pick<DesktopSettings, 'updates'>;
+/** The page cannot change the update settings or the slicer directly. */
+type Change = SettingsChange | Pick<DesktopSettings, 'updates'> | Pick<DesktopSettings, 'prusaSlicer'>;
 
 export type Settings = Readonly<{
   get: () => DesktopSettings;

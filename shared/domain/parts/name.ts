@@ -76,7 +76,7 @@ const VERSION_MARK =
 
 /** Equal for two part names that probably mean the same thing, such as `Clip v2` and `clip (1)`. A person decides. */
 export function nameKey(name: string): string {
-  const spaced = name.replace(/(?<=[a-z])(?=[A-Z])|(?=\()|[\s_-]|\+(?=\w)|\.(?!\d)/g, ' ');
+  const spaced = name.replace(/(?<=[a-z])(?=[A-Z])|(?=\()|[\s_\\/:*?"<>|-]|\+(?=\w)|\.(?!\d)/g, ' ');
   const words = lowerCase(spaced).split(' ').filter(Boolean);
   const unmarked = `${words.join(' ')} `.replace(VERSION_MARK, '');
   // A gap between numbers stays, so that `tile 1 12` is not `tile 11 2`.
