@@ -39,6 +39,7 @@ async function main(): Promise<void> {
     peerAddress,
     lanHttp,
     noAuth,
+    slicer: () => options.slicer,
     startupMode,
   });
   const signIn = noAuth ? NO_AUTH_NOTICE : `Sign in: ${running.signInLink(running.http)}`;

@@ -62,6 +62,7 @@ function main(): void {
         startupMode,
         startOver,
         noAuth: options.auth === false,
+        slicer: () => options.slicer,
         httpOptional: true,
         keychain: systemKeychain,
         desktopWarnings,

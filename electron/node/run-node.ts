@@ -93,6 +93,8 @@ export type NodeOptions = RequestedAddresses &
     keychain?: Keychain;
     /** What the desktop app has noticed about this computer. */
     desktopWarnings?: () => readonly HealthWarning[];
+    /** The path of PrusaSlicer, if a person has named one on this computer. */
+    slicer?: () => string | undefined;
     /** Directory of the built web UI, or null to serve REST only. */
     uiDirectory: string | null;
     build: string;

@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '../domain/commands.ts';
 import { waitingCopies } from '../domain/jobs/schema.ts';
 import { platesOf } from '../domain/parts/plates.ts';
-import { file, fileId, plate } from '../domain/testing/files.ts';
+import { file, fileId, model, plate } from '../domain/testing/files.ts';
 import { order, product } from '../domain/testing/orders.ts';
+import { CLIP, CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { plateFile } from '../domain/testing/parts.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
 import { ENGLISH } from '../i18n/translator.ts';
@@ -199,5 +200,58 @@ describe('guessed quantities', () => {
     expect(partItems(shop)).toMatchObject([{ source: { id: idOf('nut') } }]);
     expect(partItems(shop.do(set('MK4S', 1)))).toMatchObject([{ source: { id: idOf('nut', 'K1C') } }]);
     expect(partItems(shop.do(set('K1C', 6)))).toEqual([]);
+  });
+});
+
+describe('a model that an order waits for', () => {
+  const ordered = () => new ModelShop().do(order('O', [{ fileId: CLIP, quantity: 5, material: 'PLA' }]));
+  const rows = (shop: ModelShop) =>
+    partItems(shop).map((item) => {
+      const { title, detail } = formatItem(ENGLISH, item);
+      return [item.severity, item.action, title, detail];
+    });
+
+  it('is on Today with the reason for each wait, until it has a job', () => {
+    const shop = ordered();
+    expect(rows(shop)).toEqual([
+      [
+        'task',
+        'openPart',
+        'To slice',
+        'Slice it by hand, or choose a PLA file to slice new parts like. · Ada',
+      ],
+    ]);
+    expect(rows(shop.addProfile('review'))).toEqual([
+      ['notice', 'openPart', 'To slice', 'Slicing, 0% · Ada'],
+    ]);
+    shop.do({ type: 'slicer.report', id: 'node-1', version: null });
+    expect(rows(shop)).toEqual([
+      ['task', 'openPart', 'To slice', expect.stringMatching(/has PrusaSlicer.+by hand/)],
+    ]);
+    shop.sliceAll();
+    expect(rows(shop)).toEqual([
+      ['task', 'review', 'Check the slice', 'It prints once you approve it. · Ada'],
+    ]);
+    expect(rows(shop.do({ type: 'part.approve', id: CLIP_PART }))).toEqual([]);
+  });
+
+  it('is not on Today for a quote', () => {
+    const shop = new ModelShop().addProfile('review').do({ type: 'part.slice', id: CLIP_PART, quantity: 1 });
+    shop.sliceAll();
+    expect(rows(shop)).toEqual([]);
+  });
+
+  it('is offered the file that comes back, whose own job gives way to the order’s', () => {
+    const sliced = plateFile('clip_0.4n_0.2mm_PLA_MK4S_48m.gcode');
+    const shop = ordered().do(sliced, { type: 'job.create', fileId: sliced.id });
+    expect(partItems(shop)).toMatchObject([
+      { kind: 'samePart', severity: 'task', subject: { id: CLIP_PART } },
+    ]);
+    shop.do({ type: 'batch', commands: suggestionItems(shop)[0]?.yes ?? [] });
+    expect(shop.openJobs()).toMatchObject([{ order: 'O', parts: 5 }]);
+  });
+
+  it('is not taken for another customer’s model of the same name', () => {
+    expect(suggestionItems(ordered().do(model('clip (1).stl')))).toEqual([]);
   });
 });

@@ -4,8 +4,9 @@
  */
 import { open, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { z } from 'zod';
 import { InternalCommand } from '#shared/domain/commands.ts';
-import { MIN_COPIES } from '#shared/domain/files/handlers.ts';
+import { MIN_COPIES, type NewFile } from '#shared/domain/files/handlers.ts';
 import {
   isModel,
   isScanned,
@@ -70,6 +71,13 @@ export type UploadCheck = (
   copy: Pick<Upload, 'path' | 'hash'> & Pick<LibraryFile, 'format' | 'plates'>,
 ) => Promise<void>;
 
+type LocalAddOptions = AddOptions &
+  Readonly<{
+    check?: UploadCheck;
+    /** Builds the command that adds the file, in place of `file.add`. If that is refused, `add` rejects with `fileNotFound`. */
+    register?: (file: z.output<typeof NewFile>) => InternalCommand;
+  }>;
+
 export class FileLibrary implements Library {
   readonly #ports: LibraryPorts;
   readonly #store: BlobStore;
@@ -109,7 +117,7 @@ export class FileLibrary implements Library {
   async add(
     name: string,
     source: AsyncIterable<Uint8Array>,
-    options: AddOptions & Readonly<{ check?: UploadCheck }> = {},
+    options: LocalAddOptions = {},
   ): Promise<AddedFile> {
     const fileName = parseFileName(name);
     const { sizeBytes } = options;
@@ -340,7 +348,7 @@ export class FileLibrary implements Library {
     name: string,
     upload: Upload,
     sliced: SlicedFile,
-    { tags = [], operator, principal }: AddOptions,
+    { tags = [], operator, principal, register }: LocalAddOptions,
   ) {
     const { self: holder, submit, shop } = this.#ports;
     const { hash: id, sizeBytes } = upload;
@@ -351,13 +359,13 @@ export class FileLibrary implements Library {
     try {
       const thumbnails = await this.#storeThumbnails(id, sliced.thumbnails);
       await upload.keep(id);
-      const result = await submit(
-        InternalCommand.parse({ type: 'file.add', id, name, tags, sizeBytes, metadata, thumbnails, holder }),
-        { operator, principal },
-      );
+      const file = { id, name, tags: [...tags], sizeBytes, metadata, thumbnails, holder };
+      const command = InternalCommand.parse(register?.(file) ?? { type: 'file.add', ...file });
+      const result = await submit(command, { operator, principal });
       // The uploader may have lost the permission while the file was being received.
       if (!result.ok && result.refusal.code === 'forbidden')
         throw new Forbidden(result.refusal.params.permission);
+      if (!result.ok && register) throw new LibraryError('fileNotFound');
       return { id, created };
     } catch (error) {
       if (created && !wasStored && !(error instanceof UnknownOutcome)) await this.#store.removeAllOf(id);

@@ -12,6 +12,7 @@ import { registerFiles } from './files.ts';
 import { registerFolder } from './folder.ts';
 import { registerImports } from './imports.ts';
 import { registerCamera, registerPrintPictures, registerRecording, registerStatuses } from './printers.ts';
+import { registerProfiles } from './profiles.ts';
 import { registerReads } from './reads.ts';
 import { registerReports } from './reports.ts';
 import { createRequestRegistrar } from './requests.ts';
@@ -40,7 +41,7 @@ was read; \`/api/v2/events?after=INDEX\` streams later changes.
 parameter, is a 400 that names it in \`errors\`.
 
 **Retries.** Writes need an \`Idempotency-Key\` header, except for uploads, backups, sessions, people, tokens, secrets,
-channels, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
+channels, profiles, choosing a watched folder, and printer connections and control. A 503 means that nothing changed. After a 504 or a lost
 response, retry with the same key: the write is applied only once.
 
 **Examples.** Run them in order (step01, step02, ...) against an empty shop to get the responses shown.`;
@@ -70,6 +71,7 @@ export function registerV2(
     registerWrites(scope);
     registerEvents(scope, shared, options);
     registerFiles(scope);
+    registerProfiles(scope);
     registerFolder(scope);
     registerRequests('setConnection', 'discover', 'testConnection');
     registerStatuses(scope);

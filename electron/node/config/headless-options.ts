@@ -15,6 +15,8 @@ export type Options = Readonly<{
   /** False with `--no-auth`. */
   auth?: boolean;
   name?: string;
+  /** The path of PrusaSlicer. */
+  slicer?: string;
   /** The name of the shop to create. */
   create?: string;
   /** An invitation. */
@@ -50,6 +52,10 @@ function workstationProgram(name: string): Command {
       '--name <name>',
       'workstation name to use when creating or joining a shop (default: the computer name)',
       (text) => parseName('--name', text),
+    )
+    .option(
+      '--slicer <path>',
+      'PrusaSlicer, for slicing models (default: on the PATH, or where it is installed)',
     )
     .addOption(
       // Commander accepts `short` as a second name, and leaves it out of the help.

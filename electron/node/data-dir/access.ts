@@ -45,4 +45,5 @@ export const pidFilePath = (directory: string): string => join(directory, 'print
 export const recordsDir = (directory: string): string => join(directory, 'records');
 export const filesDir = (directory: string): string => join(directory, 'files');
 export const photosDir = (directory: string): string => join(directory, 'photos');
+export const slicingDir = (directory: string): string => join(directory, 'slicing');
 export const shopKeysDir = (directory: string): string => join(directory, 'identity', 'shop-keys');

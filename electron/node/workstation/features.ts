@@ -4,7 +4,7 @@ import type { ServiceList } from '../service-list.ts';
 import { PrinterDiscovery } from '../../printers/discovery/printer-discovery.ts';
 import { freeBytes } from '../../cluster/storage/reserve.ts';
 import { PhotoStore } from '../../printers/photos/photo-store.ts';
-import { filesDir, photosDir } from '../data-dir/access.ts';
+import { filesDir, photosDir, slicingDir } from '../data-dir/access.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
 import type { Outbox } from '../../printers/outbox/outbox.ts';
 import { PrinterService } from '../../printers/service.ts';
@@ -12,6 +12,7 @@ import { FolderWatcher } from '../../files/folder/watcher.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
 import { FileLibrary } from '../../files/library/library.ts';
 import { Replicator, type ReplicatorPorts } from '../../files/library/replicator.ts';
+import { SlicingService } from '../../files/slicing/service.ts';
 import { SecretStore } from '../../cluster/secrets/secret-store.ts';
 import { NotificationService } from '../../notifications/service.ts';
 import type { Core } from './core.ts';
@@ -86,6 +87,8 @@ export function addFeatures(
     }),
   );
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
+  const directory = slicingDir(options.directory);
+  services.add(new SlicingService({ ...common, library, directory, chosen: () => options.slicer?.(), now }));
   const handlers = {
     ...secrets.handlers,
     ...printers.handlers,

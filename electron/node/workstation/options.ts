@@ -42,6 +42,8 @@ export type MemberSettings = Readonly<{
   quotas: Quotas;
   /** Anyone on this computer may use the workstation, so it connects only to printers on loopback. */
   noAuth?: boolean;
+  /** The path of PrusaSlicer, if a person has named one on this computer. */
+  slicer?: () => string | undefined;
   /** Null if the node is restricted to this machine. */
   discovery: Discovery | null;
   network: NetworkWatch;

@@ -1,5 +1,6 @@
 /** The commands with which people steer slicing, and those with which workstations claim it and hand in its results. */
 import { z } from 'zod';
+import { HOUR_MS } from '../../lib/time.ts';
 import { actorCan } from '../access/actor.ts';
 import { isSameValue } from '../canonical.ts';
 import { newRecord, omitUndefined } from '../fields.ts';
@@ -17,11 +18,13 @@ import type { CommandResult } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { Id, inIdOrder, requiredLine } from '../text.ts';
 import { likelyUnit, meshOf } from './models.ts';
-import { type Attempt, SliceProblem, type Slicing, slicingFields } from './schema.ts';
+import { type Attempt, hasFailed, SliceProblem, type Slicing, slicingFields } from './schema.ts';
 import { hasModel, type ModelPart, slicesToReview } from './tasks.ts';
 
 /** One for each material of an order's lines is plenty. */
 const MAX_REQUESTS = 5;
+/** Older requests are dropped, so that a new profile does not slice every model that was ever quoted. */
+const REQUEST_MS = HOUR_MS;
 
 function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
   const part = requirePart(draft, id);
@@ -60,11 +63,16 @@ export const slicePart = command(
       dropUnreviewed(draft, part);
       edit(draft, 'parts', part.id, { model: { ...part.model, settings, reviewed: false } });
     }
+    for (const { id: other, requests } of [...draft.all('slicings')])
+      if (requests.some(({ at }) => at < meta.at - REQUEST_MS) && other !== part.id)
+        saveSlicing(draft, other, { requests: [] });
     const { requests, attempts } = slicingOf(draft, part.id);
     const others = requests.filter((one) => one.material !== material);
     return saveSlicing(draft, part.id, {
       requests:
-        quantity === undefined ? requests : [{ material, quantity }, ...others].slice(0, MAX_REQUESTS),
+        quantity === undefined
+          ? requests
+          : [{ material, quantity, at: meta.at }, ...others].slice(0, MAX_REQUESTS),
       attempts: attempts.filter(({ problem }) => problem === null),
     });
   },
@@ -165,7 +173,7 @@ export const claimSlice = command(
   OfTask.extend({ percent: Count.max(100), replaces: Count.nullable() }),
   (draft, { replaces, percent, ...task }, { index }) => {
     const found = findTask(draft, task);
-    if (found === undefined || found.attempt?.problem) return STALE;
+    if (found === undefined || hasFailed(found.attempt)) return STALE;
     const { attempt, others } = found;
     if (attempt && attempt.holder !== task.holder && attempt.renewedAt !== replaces) return STALE;
     const { part, ...claim } = task;

@@ -11,7 +11,7 @@ export const slicerFields = {
 
 /** Why a model gave no plate. `detail` is in the slicer's words, or empty. */
 export const SliceProblem = z.strictObject({
-  code: z.enum(['tooLarge', 'failed', 'badOutput', 'timeout', 'outOfMemory', 'cancelled']),
+  code: z.enum(['tooLarge', 'failed', 'badOutput', 'timeout', 'outOfMemory', 'cancelled', 'unavailable']),
   detail: line(500),
 });
 export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;
@@ -27,10 +27,14 @@ const Attempt = z.strictObject({
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
 
+/** Whether only a person can have the task tried again. `unavailable` is not the model's fault, and may pass. */
+export const hasFailed = (attempt: Attempt | undefined): boolean =>
+  (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
+
 export const slicingFields = {
   id: managed(z.string(), { description: 'The ID of a part that has a model.' }),
   requests: managed(
-    z.array(z.strictObject({ material: z.string().nullable(), quantity: Count })).default([]),
+    z.array(z.strictObject({ material: z.string().nullable(), quantity: Count, at: z.number() })).default([]),
     {
       description: 'What a person wants to see sliced without an order, as for a quote.',
     },

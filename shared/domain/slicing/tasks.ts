@@ -1,5 +1,5 @@
 /** What has to be sliced follows from what is wanted, so nothing is queued and nothing can be left behind in a queue. */
-import { distinctBy } from '../../lib/arrays.ts';
+import { distinct, distinctBy } from '../../lib/arrays.ts';
 import { compareNatural } from '../../lib/strings.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { waitingParts } from '../jobs/schema.ts';
@@ -21,7 +21,7 @@ import {
 import { awaitsReview, isOutdated, MAX_PART_PLATES, type PartModel, sourceOf } from '../parts/schema.ts';
 import { isSameSetup } from '../parts/suggestions.ts';
 import { type Id, inIdOrder } from '../text.ts';
-import type { Attempt, SlicingState } from './schema.ts';
+import { type Attempt, hasFailed, type SlicingState } from './schema.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
 const MAX_PLATE_COPIES = 100;
@@ -40,15 +40,14 @@ export type Demand = Readonly<{
 
 /** Someone is waiting at the screen for a request, so those come first. */
 export function demandsOf(shop: Shop): Demand[] {
-  const parts = [...shop.parts.values()].filter(hasModel);
-  if (parts.length === 0) return [];
+  if (![...shop.parts.values()].some(hasModel)) return [];
   const demands: Demand[] = [];
   const add = (id: Id | null, demand: Omit<Demand, 'part'>) => {
     const part = findPart(shop, id);
     if (hasModel(part) && demand.quantity > 0) demands.push({ ...demand, part });
   };
   for (const { id, requests } of shop.slicings.values())
-    for (const request of requests) add(id, { ...request, isRequest: true });
+    for (const { material, quantity } of requests) add(id, { material, quantity, isRequest: true });
   const orders = [...shop.orders.values()].filter(({ state }) => state === 'open');
   for (const order of orders.sort((a, b) => b.priority - a.priority || a.createdAt - b.createdAt))
     for (const item of order.items)
@@ -62,7 +61,8 @@ export function demandsOf(shop: Shop): Demand[] {
         order: shop.orders.get(job.order ?? ''),
       });
   const products = [...shop.products.values()].filter(({ minimumStock }) => minimumStock > 0);
-  for (const { id } of parts)
+  const stocked = distinct(products.flatMap(({ parts }) => parts.map(({ part }) => part)));
+  for (const id of stocked.filter((part) => hasModel(shop.parts.get(part))))
     for (const { choice, quantity } of minimumsOf(shop, id, products).values())
       if (awaitsSlicing(shop, choice)) add(id, { material: choice.material, quantity });
   return demands;
@@ -77,8 +77,7 @@ export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
 type Wanted = Pick<Demand, 'part' | 'material'>;
 
 /** The profiles for a demand: those for the shop's printers, if any. Without a material, the part's plates decide, or the first profile. */
-function profilesFor(shop: Shop, { part, material }: Wanted): LibraryFile[] {
-  const all = profilesOf(shop);
+function profilesFor(shop: Shop, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
   const [first] = all;
   const usual =
     defaultPlate(shop, { part: part.id }) ?? slicesToReview(shop, part)[0] ?? (first && setupOf(first));
@@ -123,8 +122,12 @@ export function tasksOf(shop: Shop): Task[] {
   const conversions = [...shop.parts.values()]
     .filter(hasModel)
     .flatMap((part) => (part.model.meshId === null ? { part, profile: null, copies: 1 } : []));
-  const plates = demandsOf(shop).flatMap((demand) =>
-    (demand.part.model.meshId === null ? [] : profilesFor(shop, demand)).flatMap((profile) => {
+  const profiles = profilesOf(shop);
+  const demands = distinctBy(demandsOf(shop), ({ part, material, quantity }) =>
+    [part.id, material, quantity].join(),
+  );
+  const plates = demands.flatMap((demand) =>
+    (demand.part.model.meshId === null ? [] : profilesFor(shop, demand, profiles)).flatMap((profile) => {
       const copies = copiesFor(shop, demand, profile);
       return copies === null ? [] : { part: demand.part, profile, copies };
     }),
@@ -133,7 +136,7 @@ export function tasksOf(shop: Shop): Task[] {
     [...conversions, ...plates],
     ({ part, profile }) => `${part.id}/${profile?.id}`,
   );
-  return tasks.filter((task) => !attemptAt(shop, task)?.problem);
+  return tasks.filter((task) => !hasFailed(attemptAt(shop, task)));
 }
 
 /** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */

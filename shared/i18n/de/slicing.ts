@@ -19,6 +19,7 @@ export const slicing: Translation<typeof english> = {
     badOutput: 'Das Ergebnis von PrusaSlicer lässt sich nicht drucken.',
     timeout: 'Das Slicen dauerte zu lange und wurde beendet.',
     outOfMemory: 'Das Slicen brauchte zu viel Speicher und wurde beendet.',
+    unavailable: 'Es lässt sich gerade nicht slicen. PrintRaft versucht es weiter.',
     cancelled: 'Das Slicen wurde abgebrochen.',
   },
   refusals: {

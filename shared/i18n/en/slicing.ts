@@ -17,6 +17,7 @@ export const slicing = {
     badOutput: 'What PrusaSlicer made of it cannot be printed.',
     timeout: 'Slicing took too long and was stopped.',
     outOfMemory: 'Slicing needed too much memory and was stopped.',
+    unavailable: 'It cannot be sliced at the moment. PrintRaft keeps trying.',
     cancelled: 'Slicing was cancelled.',
   },
   refusals: {

@@ -1,0 +1,90 @@
+/** PrusaSlicer's command line and its console output, as of 2.9. Pure. */
+import type { LibraryFile, Mesh } from '#shared/domain/files/schema.ts';
+import { MAX_SLICER_WARNINGS, type SliceSettings } from '#shared/domain/parts/schema.ts';
+import { printedSize } from '#shared/domain/slicing/models.ts';
+import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+
+/** The files in the slicer's working folder. Their names end up in the G-code, so none comes from a person. */
+export const FILES = { step: 'part.step', mesh: 'part.stl', plate: 'plate.gcode' } as const;
+export const profileName = ({ format }: LibraryFile) => `profile.${format}`;
+
+/** Keeps the slicer away from the user's presets, and from any command that a profile names. */
+const ISOLATED = ['--datadir', 'data', '--post-process', ''];
+
+export const CONVERT_ARGUMENTS = [...ISOLATED, '--export-stl', '--output', FILES.mesh, FILES.step];
+
+/** PrusaSlicer's own default, which the library reads as "any colour". */
+const NO_COLOUR = '#29B2B2';
+
+/** The scale and the side that lies down are not among them, because the geometry already has both. */
+export function sliceArguments(
+  profile: LibraryFile,
+  mesh: Mesh,
+  settings: SliceSettings,
+  copies: number,
+): string[] {
+  const { supports, infillPercent } = settings;
+  const [plate] = profile.plates;
+  const extruder = (plate?.filaments[0]?.tool ?? 0) + 1;
+  const [width = 0, depth = 0] = printedSize(mesh, settings);
+  const { widthMm, depthMm } = plate?.buildVolume ?? {};
+  const options = {
+    duplicate: copies,
+    // The slicer arranges copies, but never turns one to make it fit.
+    rotate: width > (widthMm ?? width) || depth > (depthMm ?? depth) ? 90 : null,
+    'perimeter-extruder': extruder,
+    'infill-extruder': extruder,
+    'solid-infill-extruder': extruder,
+    'filament-colour': Array.from({ length: extruder }, () => NO_COLOUR).join(';'),
+    'extruder-colour': '""',
+    // Copies are counted by their labels, and these are only comments.
+    'gcode-label-objects': copies > 1 && plate?.objectCount === null ? 'octoprint' : null,
+    'support-material': supports === null ? null : Number(supports),
+    'support-material-auto': supports ? 1 : null,
+    'fill-density': infillPercent === null ? null : `${infillPercent}%`,
+    // Most patterns are refused at 100%.
+    'fill-pattern': infillPercent === 100 ? 'rectilinear' : null,
+  };
+  const flags = Object.entries(options).flatMap(([name, value]) =>
+    value === null ? [] : `--${name}=${value}`,
+  );
+  return [
+    ...ISOLATED,
+    '--load',
+    profileName(profile),
+    ...flags,
+    '--export-gcode',
+    '--output',
+    FILES.plate,
+    FILES.mesh,
+  ];
+}
+
+export const versionIn = (help: string): string | null =>
+  /^PrusaSlicer-(\d{1,3}\.\d{1,3}\.\d{1,3})/m.exec(help)?.[1] ?? null;
+
+/** The slicer reports its steps as `45 => Making infill`, not always in order. */
+export const percentIn = (stdout: string): number =>
+  Math.max(0, ...Array.from(stdout.matchAll(/^(\d\d?) => /gm), ([, percent]) => Number(percent)));
+
+export const oneLine = (text: string): string =>
+  text
+    .replace(/[\s\p{C}]+/gu, ' ')
+    .trim()
+    .slice(0, 500)
+    .toWellFormed();
+
+/** A warning can take several lines, and names the model by our file. */
+export function warningsIn(stdout: string): string[] {
+  const messages = stdout.split(/^(?=\d+ => |\w+ warning: |Slicing result)/m);
+  const warnings = messages.flatMap((message) => /^\w+ warning: (.+)/s.exec(message)?.[1] ?? []);
+  const lines = warnings.map((warning) => oneLine(warning.replaceAll(FILES.mesh, '')));
+  return distinct(lines.filter(Boolean)).slice(0, MAX_SLICER_WARNINGS);
+}
+
+/** Why the slicer wrote no file. Its exit code says nothing, since that is often 0. */
+export const problemIn = (stderr: string): SliceProblem =>
+  /outside of the print volume|exceeds the maximum build volume/.test(stderr)
+    ? { code: 'tooLarge', detail: '' }
+    : { code: 'failed', detail: oneLine(stderr) };

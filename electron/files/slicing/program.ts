@@ -1,0 +1,134 @@
+/** Finds and runs PrusaSlicer. A model is hostile, so each run has limits on time and memory. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import { constants, setPriority, tmpdir, totalmem } from 'node:os';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
+import type { SliceProblem } from '#shared/domain/slicing/schema.ts';
+import { compareNatural } from '#shared/lib/strings.ts';
+import { MINUTE_MS } from '#shared/lib/time.ts';
+import { findSlicer } from '../../platform/installed-slicers.ts';
+import { percentIn, versionIn } from './arguments.ts';
+
+export type Limits = Readonly<{ ms: number; bytes: number }>;
+const LIMITS: Limits = { ms: 30 * MINUTE_MS, bytes: Math.min(totalmem() / 2, 8e9) };
+const MEMORY_POLL_MS = 2_000;
+const MAX_OUTPUT = 64 * 1024;
+
+/** How a program ends when the system shuts down or a person stops it. The last two are Windows' exit codes for that. */
+const INTERRUPTED: readonly unknown[] = ['SIGTERM', 'SIGINT', 'SIGHUP', 0x40010004, 0xc000013a];
+
+export class SliceError extends Error {
+  override readonly name = 'SliceError';
+  readonly problem: SliceProblem;
+
+  constructor(problem: SliceProblem, options?: ErrorOptions) {
+    super(`${problem.code} ${problem.detail}`, options);
+    this.problem = problem;
+  }
+}
+
+export const sliceError = (code: SliceProblem['code'], cause?: unknown) =>
+  new SliceError({ code, detail: '' }, { cause });
+
+/** Rejects if the process has ended, or if the system does not tell. */
+async function residentBytes(pid: number): Promise<number> {
+  const query = async (program: string, ...args: string[]) =>
+    (await promisify(execFile)(program, args, { windowsHide: true })).stdout;
+  const kibibytes = {
+    linux: async () => /^VmRSS:(.*)/m.exec(await readFile(`/proc/${pid}/status`, 'utf8'))?.[1],
+    win32: async () =>
+      (await query('tasklist', '/FI', `PID eq ${pid}`, '/FO', 'CSV', '/NH')).split('","').at(-1),
+    other: () => query('ps', '-o', 'rss=', '-p', String(pid)),
+  }[process.platform === 'linux' || process.platform === 'win32' ? process.platform : 'other'];
+  return Number((await kibibytes())?.replace(/\D/g, '')) * 1_024;
+}
+
+export type RunOptions = Readonly<{
+  cwd: string;
+  signal: AbortSignal;
+  onProgress?: (percent: number) => void;
+  limits?: Limits | undefined;
+}>;
+
+/**
+ * Runs the slicer at low priority, without a shell or any input, and resolves with the end of what it printed.
+ * Rejects with SliceError if it exceeds a limit, cannot be started or is interrupted, or with the signal's reason.
+ */
+export async function runSlicer(program: string, args: readonly string[], options: RunOptions) {
+  const { cwd, signal, onProgress, limits = LIMITS } = options;
+  signal.throwIfAborted();
+  const child = spawn(program, args, { cwd, stdio: ['ignore', 'pipe', 'pipe'], windowsHide: true });
+  const output = { stdout: '', stderr: '' };
+  for (const name of ['stdout', 'stderr'] as const)
+    child[name].setEncoding('utf8').on('data', (text: string) => {
+      output[name] = (output[name] + text).slice(-MAX_OUTPUT);
+      onProgress?.(percentIn(output.stdout));
+    });
+  let exceeded: SliceProblem['code'] | undefined;
+  const kill = (limit?: SliceProblem['code']) => {
+    exceeded = limit;
+    child.kill('SIGKILL');
+    // A wrapper script's own child would keep these open.
+    child.stdout.destroy();
+    child.stderr.destroy();
+  };
+  const onAbort = () => kill();
+  signal.addEventListener('abort', onAbort);
+  const timeout = setTimeout(kill, limits.ms, 'timeout');
+  const poll = setInterval(() => {
+    residentBytes(child.pid ?? 0).then(
+      (bytes) => bytes > limits.bytes && kill('outOfMemory'),
+      () => undefined,
+    );
+  }, MEMORY_POLL_MS);
+  try {
+    if (child.pid !== undefined) lowerPriority(child.pid);
+    const ending = await once(child, 'close').catch((cause: unknown) => {
+      throw sliceError('unavailable', cause);
+    });
+    signal.throwIfAborted();
+    if (exceeded) throw sliceError(exceeded);
+    if (ending.some((value) => INTERRUPTED.includes(value))) throw sliceError('unavailable');
+    return output;
+  } finally {
+    signal.removeEventListener('abort', onAbort);
+    clearTimeout(timeout);
+    clearInterval(poll);
+  }
+}
+
+function lowerPriority(pid: number): void {
+  try {
+    setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  } catch {
+    // It has ended already, or this process runs at a lower priority still.
+  }
+}
+
+export type Slicer = Readonly<{ program: string; version: string }>;
+
+/** Windows has a second program for the console, and on macOS a person picks the bundle. */
+const consoleProgram = (path: string) =>
+  resolve(path)
+    .replace(/prusa-slicer\.exe$/i, 'prusa-slicer-console.exe')
+    .replace(/\.app$/, '.app/Contents/MacOS/PrusaSlicer');
+
+/**
+ * Returns the newest PrusaSlicer that answers, or null.
+ * @param chosen the only path to try, if a person has named one
+ */
+export async function locateSlicer(chosen: string | undefined, signal: AbortSignal): Promise<Slicer | null> {
+  const found: Slicer[] = [];
+  const options = { cwd: tmpdir(), signal, limits: { ...LIMITS, ms: MINUTE_MS } };
+  for (const program of (chosen === undefined ? await findSlicer('PrusaSlicer') : [chosen]).map(
+    consoleProgram,
+  )) {
+    const output = await runSlicer(program, ['--help'], options).catch(() => null);
+    const version = versionIn(output?.stdout ?? '');
+    if (version !== null) found.push({ program, version });
+  }
+  signal.throwIfAborted();
+  return found.toSorted((a, b) => compareNatural(b.version, a.version))[0] ?? null;
+}

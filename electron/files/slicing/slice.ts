@@ -1,0 +1,115 @@
+/** Carries out one task: hands the slicer a model's geometry, checks what comes back and adds it to the library. */
+import { createReadStream, createWriteStream } from 'node:fs';
+import { join } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import type { InternalCommand } from '#shared/domain/commands.ts';
+import type { LibraryFile, Mesh } from '#shared/domain/files/schema.ts';
+import { weightOf } from '#shared/domain/files/weight.ts';
+import { setupOf } from '#shared/domain/parts/files.ts';
+import { isInMaterial, mainMaterial } from '#shared/domain/parts/plates.ts';
+import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
+import type { Task } from '#shared/domain/slicing/tasks.ts';
+import { LibraryError } from '../../api/library-interface.ts';
+import { pathExists, removeFile } from '../../platform/files.ts';
+import type { FileLibrary } from '../library/library.ts';
+import { CONVERT_ARGUMENTS, FILES, problemIn, profileName, sliceArguments, warningsIn } from './arguments.ts';
+import { type RunOptions, runSlicer, SliceError, sliceError } from './program.ts';
+
+type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
+type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings'> & Readonly<{ path: string; name: string }>;
+
+export type Work = RunOptions &
+  Readonly<{
+    task: Task;
+    claim: Pick<Finish, 'part' | 'profile' | 'source' | 'holder'>;
+    /** Null for a STEP file that has not been converted. */
+    mesh: Mesh | null;
+    program: string;
+    library: Pick<FileLibrary, 'add' | 'inspect' | 'openContent' | 'writeGeometry'>;
+  }>;
+
+/** Rejects with SliceError or LibraryError, with the signal's reason, or as a command does. `cwd` must be empty. */
+export async function carryOut(work: Work): Promise<void> {
+  const { task, claim, mesh, library } = work;
+  const { path, name, ...result } = await (task.profile && mesh
+    ? slice(work, task.profile, mesh)
+    : convert(work));
+  await library.add(name, createReadStream(path), {
+    register: (file) => ({ type: 'slice.finish', ...claim, ...result, file }),
+  });
+}
+
+const fileName = (words: readonly unknown[], extension: string) =>
+  `${words.filter(Boolean).join('_').replace(/[/\\]/g, ' ').slice(-200).toWellFormed()}.${extension}`;
+
+/** Resolves with the path of the file that the slicer was to write. */
+async function produce(work: Work, args: readonly string[], name: string) {
+  const path = join(work.cwd, name);
+  await removeFile(path);
+  const { stdout, stderr } = await runSlicer(work.program, args, work);
+  if (!(await pathExists(path))) throw new SliceError(problemIn(stderr));
+  return { path, warnings: warningsIn(stdout) };
+}
+
+async function convert(work: Work): Promise<Result> {
+  const {
+    task: { part },
+    library,
+    cwd,
+    signal,
+  } = work;
+  await library.writeGeometry(part.model.fileId, join(cwd, FILES.step), AS_DRAWN, signal);
+  const output = await produce(work, CONVERT_ARGUMENTS, FILES.mesh);
+  return { ...output, name: fileName([part.name], 'stl'), quantity: 1, isFull: false };
+}
+
+async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Result> {
+  const {
+    task: { part, copies },
+    library,
+    cwd,
+    signal,
+  } = work;
+  const { meshId, settings } = part.model;
+  await library.writeGeometry(meshId ?? '', join(cwd, FILES.mesh), settings, signal);
+  const { stream } = await library.openContent(profile.id);
+  await pipeline(stream, createWriteStream(join(cwd, profileName(profile))), { signal });
+
+  async function sliceCopies(count: number): Promise<Result> {
+    const output = await produce(work, sliceArguments(profile, mesh, settings, count), FILES.plate);
+    const quantity = await countCopies(work, output.path, profile, count);
+    const words = [part.name, `x${quantity}`, mainMaterial(setupOf(profile).filaments), profile.printerModel];
+    return { ...output, name: fileName(words, profile.format), quantity, isFull: quantity < copies };
+  }
+  // Some profiles take only one object, as in vase mode, and a plate of many may exceed a limit.
+  return sliceCopies(copies).catch((error: unknown) => {
+    const mayBeTooMany =
+      error instanceof SliceError && copies > 1 && !['tooLarge', 'unavailable'].includes(error.problem.code);
+    if (mayBeTooMany) return sliceCopies(1);
+    throw error;
+  });
+}
+
+/** The slicer leaves out the copies that do not fit without a word, so only what our own scan reads counts. */
+async function countCopies(
+  { library }: Work,
+  path: string,
+  profile: LibraryFile,
+  asked: number,
+): Promise<number> {
+  const { plate } = await library
+    .inspect(FILES.plate, createReadStream(path), null)
+    .catch((error: unknown) => {
+      throw error instanceof LibraryError && error.code !== 'diskFull'
+        ? sliceError('badOutput', error)
+        : error;
+    });
+  const quantity = plate?.partCount ?? (asked === 1 ? 1 : Infinity);
+  const isPrintable =
+    plate?.scan !== undefined &&
+    !plate.mayBeCut &&
+    plate.filaments.some((filament) => weightOf(filament, filament.material)) &&
+    isInMaterial(setupOf(profile), mainMaterial(plate.filaments));
+  if (!isPrintable || quantity > asked) throw sliceError('badOutput');
+  return quantity;
+}

@@ -1,0 +1,91 @@
+/** `/api/v2/profiles`: the library files whose settings models are sliced with. A profile has its file's ID. */
+import { z } from 'zod';
+import { pageSchema, writeResponseSchema } from '#shared/contract/v2.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { materialOf } from '#shared/domain/parts/plates.ts';
+import { profilesOf } from '#shared/domain/slicing/tasks.ts';
+import { Id } from '#shared/domain/text.ts';
+import type { Workstation } from '../../api/workstation-interface.ts';
+import { awaitConsistency } from '../consistency.ts';
+import type { ZodApp } from '../plugins/validation.ts';
+import { refusalToHttpError } from './errors.ts';
+import { IdParams, OperatorHeaders, problems, ReadQuery } from './schemas.ts';
+
+const PATH = '/api/v2/profiles';
+const config = { permission: 'files.manage' } as const;
+
+const review = z
+  .boolean()
+  .meta({ description: "Whether a model's first slice waits for a person's approval." });
+const Profile = z.object({
+  id: z.string(),
+  fileId: z.string(),
+  name: z.string(),
+  printerModel: z.string().nullable(),
+  nozzleUm: z.int().nullable(),
+  material: z.string().nullable(),
+  review,
+});
+
+function listProfiles({ shop }: Workstation): z.output<typeof Profile>[] {
+  return profilesOf(shop).map(({ id, name, printerModel, nozzleUm, profile }) => {
+    const material = materialOf(shop, { fileId: id, plateIndex: null });
+    return { id, fileId: id, name, printerModel, nozzleUm, material, review: profile === 'review' };
+  });
+}
+
+async function setProfile(
+  workstation: Workstation,
+  id: string,
+  profile: LibraryFile['profile'],
+  operator?: string,
+) {
+  const result = await workstation.execute(
+    { type: 'file.edit', id, profile },
+    operator === undefined ? {} : { operator },
+  );
+  if (!result.ok) throw refusalToHttpError(result.refusal);
+}
+
+export function registerProfiles(app: ZodApp): void {
+  app.get(PATH, {
+    schema: {
+      summary: 'List the profiles that models are sliced with.',
+      querystring: ReadQuery,
+      response: { 200: pageSchema(Profile), ...problems() },
+    },
+    handler: async ({ workstation, query }) => {
+      await awaitConsistency(workstation, query.consistency);
+      return { items: listProfiles(workstation), next: null, index: workstation.appliedIndex };
+    },
+  });
+  app.post(PATH, {
+    config,
+    schema: {
+      summary: 'Slice new parts like a library file that PrusaSlicer sliced.',
+      description:
+        'It replaces the profile for the same printer model, nozzle and material. Repeating it is safe.',
+      headers: OperatorHeaders,
+      body: z.strictObject({ fileId: Id, review: review.default(true) }),
+      response: { 201: writeResponseSchema(Profile), ...problems(404, 422, 504) },
+    },
+    handler: async ({ workstation, headers, body: { fileId: id, review } }, reply) => {
+      await setProfile(workstation, id, review ? 'review' : 'automatic', headers.operator);
+      reply.code(201);
+      return { id, entity: listProfiles(workstation).find((profile) => profile.id === id) ?? null };
+    },
+  });
+  app.delete(`${PATH}/:id`, {
+    config,
+    schema: {
+      summary: 'Stop slicing with a profile. Its file and the plates that it made stay.',
+      params: IdParams,
+      headers: OperatorHeaders,
+      response: { 204: z.undefined(), ...problems(404, 504) },
+    },
+    handler: async ({ workstation, headers, params }, reply) => {
+      await setProfile(workstation, params.id, null, headers.operator);
+      return reply.code(204).send();
+    },
+  });
+}
