@@ -1,8 +1,10 @@
 /** With scripts in place of PrusaSlicer. `electron/test/real/slicing/` has the real one. */
 import { existsSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { fileId, model } from '#shared/domain/testing/files.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { until } from '../../test/support/until.ts';
@@ -24,8 +26,10 @@ async function sliceWith(body: string, quantity = 50, limits?: Limits) {
     id: await workstation.add('proven.gcode', readFileSync(PROVEN)),
     profile: 'automatic',
   });
-  const model = await workstation.add('clip.stl', binaryStlOf(box(20, 10, 5)));
-  return { shop, ...workstation, ...shop.orderModel(model, quantity) };
+  // Reading a real model takes a thread, which is slow to start from the sources.
+  workstation.library.writeGeometry = (_id, path) => writeFile(path, binaryStlOf(box(20, 10, 5)));
+  shop.do(model('clip.stl'));
+  return { shop, ...workstation, ...shop.orderModel(fileId('clip.stl'), quantity) };
 }
 
 /** Starts a slicer that never ends. */
@@ -89,7 +93,8 @@ describe.skipIf(!isPosix)('the slicing service', () => {
 
   it('takes over from a workstation that has stopped, but not before', async () => {
     const { shop, stop, settled, plates } = await hang();
-    await shop.startSlicer('node-2', await slicerScript(SUCCEED));
+    const { library } = await shop.startSlicer('node-2', await slicerScript(SUCCEED));
+    library.writeGeometry = () => Promise.resolve();
     await until('it has found its slicer', () => shop.slicers.has('node-2'));
     await stop();
     expect(plates()).toEqual([]);
