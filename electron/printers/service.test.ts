@@ -1,17 +1,20 @@
 /** Three services on one state, with an in-memory network, fake drivers and a fake clock. */
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { OFFLINE_REPORT, type PrinterReport, unknownTray } from '#shared/contract/printer-status.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
 import type { Manifest } from '#shared/drivers/manifest.ts';
 import { type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
+import type { Channel } from '../cluster/transport/channel.ts';
 import { ChannelNetwork } from '../cluster/transport/testing/channels.ts';
 import { type Connect, type ConnectOptions, type Driver, DriverError } from './drivers/driver.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { createSolo } from '../test/support/solo.ts';
 import { ControlOutbox } from './outbox/control-outbox.ts';
 import { Outbox } from './outbox/outbox.ts';
+import { Dispatcher } from './dispatch/dispatcher.ts';
+import { PrintLoop } from './print-loop/print-loop.ts';
 import { PrinterService } from './service.ts';
 import { MEMORY_LIBRARY } from './testing/memory-driver.ts';
 
@@ -47,6 +50,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
     /** The workstations that the printer's packets do not reach. */
     deaf: [] as string[],
     messages: 0,
+    channels: [] as Channel[],
     isSuperseded: false,
   };
   const dials: (ConnectOptions & { node: string })[] = [];
@@ -90,6 +94,8 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
         findRun: unused,
       });
     };
+    const channel = network.open(self);
+    world.channels.push(channel);
     const service = new PrinterService({
       self,
       shop: () => solo.shop,
@@ -120,7 +126,7 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
         }),
       leader: () => world.leader,
       isHealthy: () => true,
-      channel: network.open(self),
+      channel,
       log: testLogger([]),
     });
     solo.watch({ changes: (batch) => service.changed(batch), reset: () => service.reset() });
@@ -159,21 +165,111 @@ async function setUp(extra: Readonly<Record<string, Readonly<Record<string, Mani
   };
 }
 
-it('tells clients of a new state at once, and of progress in batches', async () => {
-  const { a, push } = await setUp();
-  const listener = vi.fn();
-  a.watch(listener);
-  for (const progress of [0.2, 0.3, 0.4]) {
-    push({ progress });
-    await pass(0);
-  }
-  expect(listener).not.toHaveBeenCalled();
-  await pass(250);
-  expect(listener.mock.calls).toEqual([[[ID]]]);
+describe('readings', () => {
+  it('reach clients in batches, and events at once', async () => {
+    const { a, push, status } = await setUp();
+    const listener = vi.fn();
+    a.watch(listener);
+    for (const progress of [0.2, 0.3, 0.4]) {
+      push({ progress });
+      await pass(100);
+    }
+    expect(listener).not.toHaveBeenCalled();
+    await pass(2_750);
+    expect(listener.mock.calls).toEqual([[[ID]]]);
+    expect(status()?.progress).toBe(0.4);
 
-  push({ state: 'paused' });
+    push({ temperatures: [{ heater: 'bed', actual: 60, target: 0 }] });
+    await pass(0);
+    expect(listener).toHaveBeenCalledTimes(2);
+    await pass(100);
+    expect(status()?.temperatures[0]?.target).toBe(0);
+  });
+
+  type World = Awaited<ReturnType<typeof setUp>>;
+  it.each<[string, (world: World) => unknown]>([
+    ['a hand-over', ({ a }) => a.suspend()],
+    ['a lost connection', ({ block }) => block(...NODES)],
+  ])('reach the other workstations before %s', async (_, interrupt) => {
+    const world = await setUp();
+    world.world.blocked = NODES;
+    world.push({ progress: 0.15 });
+    interrupt(world);
+    await pass(100);
+    expect(world.status()).toMatchObject({ stale: true, progress: 0.15 });
+  });
+
+  it('are passed on before a reset, and when the records change', async () => {
+    const { a, solo, push } = await setUp();
+    const seen = vi.spyOn(PrintLoop.prototype, 'report');
+    onTestFinished(() => seen.mockRestore());
+    for (const progress of [0.11, 0.12, 0, 0.01]) push({ progress });
+    expect(seen.mock.calls.map(([{ progress }]) => progress)).toEqual([0.12, 0]);
+    await solo.execute(spool('S'));
+    await solo.execute({ type: 'spool.move', id: 'S', printer: ID, slot: 1 });
+    expect(a.statuses().get(ID)?.progress).toBe(0.01);
+  });
+
+  it('end the connection if they are invalid', async () => {
+    const { dials, push } = await setUp();
+    push({ progress: 7 });
+    await pass(2_000);
+    expect(dials[0]?.signal.aborted).toBe(true);
+  });
+});
+
+it('connects ten printers at a time after a start, but takes over at once', async () => {
+  const { solo, world, a, b, c, dials } = await setUp();
+  const count = (node: string) => dials.filter((dial) => dial.node === node).length;
+  for (const service of [b, c]) service.suspend();
+  world.leader = 'a';
+  world.deaf = NODES;
+  await pass(100);
+  const traits = MANIFESTS.prusalink.traits;
+  for (let n = 1; n < 25; n++) {
+    await solo.execute(printer(`P${n}`));
+    await solo.execute({
+      type: 'printer.connect',
+      id: `P${n}`,
+      kind: 'prusalink',
+      url: `http://p${n}.local`,
+      traits,
+    });
+  }
+  await pass(500);
+  a.suspend();
+  dials.length = 0;
+  a.start();
   await pass(0);
-  expect(listener).toHaveBeenCalledTimes(2);
+  expect(count('a')).toBe(10);
+  await pass(400);
+  expect(count('a')).toBe(25);
+
+  b.start();
+  a.suspend();
+  world.leader = 'b';
+  await vi.waitFor(() => expect(count('b')).not.toBe(0), { interval: 10 });
+  expect(count('b')).toBe(25);
+});
+
+it('dispatches soon after news, although it ticks slowly when alone', async () => {
+  const { solo, world, b, c, push } = await setUp();
+  world.leader = 'a';
+  for (const service of [b, c]) await service.stop();
+  vi.spyOn(world.channels[0] ?? expect.unreachable(), 'connected').mockReturnValue(new Set());
+  const tick = vi.spyOn(Dispatcher.prototype, 'tick');
+  onTestFinished(() => tick.mockRestore());
+  for (const news of [() => Promise.resolve({ light: true }).then(push), () => solo.execute(spool('S'))]) {
+    await pass(5_000);
+    tick.mockClear();
+    await vi.waitFor(() => expect(tick).toHaveBeenCalled(), { interval: 10, timeout: 2_000 });
+    tick.mockClear();
+    await pass(300);
+    expect(tick).not.toHaveBeenCalled();
+    await news();
+    await pass(250);
+    expect(tick).toHaveBeenCalled();
+  }
 });
 
 it('connects and controls a printer promptly after a time without any', async () => {
@@ -297,15 +393,15 @@ describe('ownership', () => {
 });
 
 describe('telemetry', () => {
-  it('batches a flood of reports outside the log', async () => {
+  it('batches a flood of events outside the log', async () => {
     const { solo, world, c, push, status } = await setUp();
     const index = solo.appliedIndex;
     const listener = vi.fn();
     c.watch(listener);
     world.messages = 0;
-    for (let layer = 1; layer <= 100; layer++) push({ layer });
+    for (let speedPercent = 1; speedPercent <= 100; speedPercent++) push({ speedPercent });
     await pass(100);
-    expect([status()?.layer, world.messages, solo.appliedIndex]).toEqual([100, 2, index]);
+    expect([status()?.speedPercent, world.messages, solo.appliedIndex]).toEqual([100, 2, index]);
     await pass(150);
     expect(listener.mock.calls).toEqual([[[ID]]]);
   });

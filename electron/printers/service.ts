@@ -20,6 +20,7 @@ import { ControlRouter } from './controls/router.ts';
 import { dialPrinter, tryConnection } from './connection/dialer.ts';
 import { Dispatcher } from './dispatch/dispatcher.ts';
 import { DriverError } from './drivers/driver.ts';
+import { READING_MS } from './drivers/readings.ts';
 import { Holders } from './ownership/holders.ts';
 import { Observer } from './ownership/observer.ts';
 import { monitorDelay } from './ownership/ownership.ts';
@@ -35,11 +36,16 @@ import { isLive, Telemetry, TelemetryMessage, TICK_MS } from './status/telemetry
 import { mustWaitForHost } from './uploads/upload-order.ts';
 import { type PrintFilePorts, PrintFiles } from './usage/print-files.ts';
 
-const WAKE_MS = 1_000;
+/** The time between ticks while there are no peers to watch, and neither the records nor a printer have news. */
+const CALM_TICK_MS = 1_000;
 /** The time between ticks in a shop without connected printers. It must not look like a freeze to `ControlRouter`. */
 const IDLE_TICK_MS = 5_000;
 /** How long the last workstation delays stopping or sleeping in order to end preheats. */
 const COOLING_MS = 2_000;
+/** At a start, printers are connected this many at a time, so that their handshakes do not hold up the first answers. */
+const CONNECT_BATCH = 10;
+/** How long a batch may hold up the next, since a printer that is switched off takes seconds to fail. */
+const CONNECT_BATCH_MS = 200;
 
 export type ServicePorts = Omit<
   ConnectionPorts,
@@ -89,11 +95,15 @@ export class PrinterService implements Printers {
   readonly #unattendedMs = new Map<string, number>();
   /** The printers whose upload waits for another to the same host. */
   readonly #waitingForHost = new Set<string>();
+  /** The printers that this workstation owned when it started, and whose turn to be connected has not come. */
+  readonly #queued = new Set<string>();
   readonly #stopping = new AbortController();
   #timer: NodeJS.Timeout | undefined;
   #tickMs = TICK_MS;
   /** The total duration of all ticks so far. */
   #tickedMs = 0;
+  /** Whether the records have changed, or a printer has had an event, since the last tick. */
+  #hasNews = false;
   #isRunning = false;
   /** Set by `sleep` and cleared by `start`, so that waking up cancels a suspension that has not happened yet. */
   #isFallingAsleep = false;
@@ -214,13 +224,29 @@ export class PrinterService implements Printers {
     this.#router.start();
     this.#tickEvery(TICK_MS);
     this.#telemetry.setAvailable(true);
+    for (const { id, connection } of this.#ports.shop().printers.values())
+      if (connection?.owner === this.#ports.self) this.#queued.add(id);
     this.reset();
+    void this.#connectQueued();
+  }
+
+  async #connectQueued(): Promise<void> {
+    while (this.#queued.size > 0) {
+      const batch = [...this.#queued].slice(0, CONNECT_BATCH);
+      for (const id of batch) {
+        this.#queued.delete(id);
+        this.#sync(id);
+      }
+      const attempts = batch.flatMap((id) => this.#connections.get(id)?.firstAttempt ?? []);
+      await within(CONNECT_BATCH_MS, Promise.all(attempts), null);
+    }
   }
 
   /** Closes all connections and asks the other workstations to take over. */
   suspend(): void {
     this.#isRunning = false;
     clearInterval(this.#timer);
+    this.#queued.clear();
     for (const id of this.#connections.keys()) this.#close(id);
     this.#telemetry.setAvailable(false);
     this.#ports.channel.cancel(() => true);
@@ -258,7 +284,9 @@ export class PrinterService implements Printers {
 
   changed({ changes }: ChangeBatch): void {
     if (!this.#isRunning) return;
-    if (changes.length > 0) this.#dispatcher.invalidate();
+    if (changes.length === 0) return;
+    this.#dispatcher.invalidate();
+    this.#noteNews();
     for (const { table, id } of changes) if (table === 'printers') this.#sync(id);
     for (const change of changes)
       if (change.table === 'prints' && change.entity) this.#pictures.changed(change.entity);
@@ -266,12 +294,13 @@ export class PrinterService implements Printers {
     if (changed.length === 0) return;
     const waiting = [...this.#waitingForHost];
     this.#waitingForHost.clear();
-    for (const id of new Set([...changed, ...waiting])) this.#connections.get(id)?.wake();
+    for (const id of new Set([...changed, ...waiting])) this.#connections.get(id)?.recordsChanged();
   }
 
   reset(): void {
     if (!this.#isRunning) return;
     this.#dispatcher.invalidate();
+    this.#noteNews();
     for (const id of new Set([...this.#records.keys(), ...this.#ports.shop().printers.keys()]))
       this.#sync(id);
   }
@@ -292,7 +321,8 @@ export class PrinterService implements Printers {
     const connection = this.#records.get(id);
     if (connection === undefined) return;
     const [, reading] = this.#holders.bestReading(id) ?? [];
-    this.#store.update(id, connection.owner, reading?.revision === connection.revision ? reading : undefined);
+    const current = reading?.revision === connection.revision ? reading : undefined;
+    if (this.#store.update(id, connection.owner, current)) this.#noteNews();
   }
 
   /** Follows a change of a printer's record. */
@@ -302,12 +332,13 @@ export class PrinterService implements Printers {
     const connection = shop().printers.get(id)?.connection;
     if (connection) this.#records.set(id, connection);
     else this.#records.delete(id);
-    if (connection && this.#tickMs !== TICK_MS) this.#tickEvery(TICK_MS);
     if (old?.url !== connection?.url) this.#store.remove(id);
     if (old?.revision !== connection?.revision || (old?.owner === self && connection?.owner !== self))
       this.#close(id);
-    if (connection?.owner === self) this.#open(id, connection);
-    this.#connections.get(id)?.wake();
+    // A takeover does not wait for its turn.
+    if (connection?.owner !== self) this.#queued.delete(id);
+    else if (!this.#queued.has(id)) this.#open(id, connection);
+    this.#connections.get(id)?.recordsChanged();
     this.#refreshStatus(id);
   }
 
@@ -327,8 +358,8 @@ export class PrinterService implements Printers {
     };
     this.#connections.set(
       id,
-      new PrinterConnection(id, ports, (reading) =>
-        this.#telemetry.publish(id, reading && { ...reading, revision }),
+      new PrinterConnection(id, ports, (reading, isEvent) =>
+        this.#telemetry.publish(id, reading && { ...reading, revision }, isEvent),
       ),
     );
   }
@@ -354,27 +385,48 @@ export class PrinterService implements Printers {
     this.#timer = setInterval(() => this.#tick(), ms).unref();
   }
 
+  /** Brings the next tick forward, so that the dispatcher and the assigner soon act on a change. */
+  #noteNews(): void {
+    this.#hasNews = true;
+    if (this.#isRunning && this.#tickMs !== TICK_MS) this.#tickEvery(TICK_MS);
+  }
+
   #tick(): void {
-    this.#tickedMs += this.#tickMs;
-    const isDue = (intervalMs: number) => this.#tickedMs % intervalMs < this.#tickMs;
+    const tickMs = this.#tickMs;
+    this.#tickedMs += tickMs;
+    const isDue = (intervalMs: number) => this.#tickedMs % intervalMs < tickMs;
     this.#router.tick();
-    void this.#observer.tick();
-    if (this.#records.size > 0) this.#tickPrinters();
-    if (isDue(WAKE_MS)) this.#wake();
+    if (isDue(READING_MS)) for (const connection of this.#connections.values()) connection.flush();
+    for (const connection of this.#connections.values()) connection.tick(tickMs);
+    if (this.#hasNews || isDue(CALM_TICK_MS)) {
+      this.#hasNews = false;
+      void this.#observer.tick();
+      if (this.#records.size > 0) void this.#dispatcher.tick();
+    }
+    if (this.#records.size > 0) this.#tickOwnership();
+    if (isDue(CALM_TICK_MS)) this.#wake();
     if (isDue(TEMPERATURE_INTERVAL_MS)) this.#store.sampleTemperatures();
     if (isDue(STALL_SAMPLE_MS)) this.#store.sampleStalls(this.#ports.shop(), this.#tickedMs);
     this.#store.flush();
-    if (this.#records.size === 0 && this.#tickMs !== IDLE_TICK_MS) this.#tickEvery(IDLE_TICK_MS);
+    const nextMs = this.#nextTickMs();
+    if (nextMs !== this.#tickMs) this.#tickEvery(nextMs);
   }
 
-  #tickPrinters(): void {
+  #nextTickMs(): number {
+    const { self, channel } = this.#ports;
+    if (this.#records.size === 0) return IDLE_TICK_MS;
+    // Heartbeats and failover are counted in short ticks.
+    const isAlone =
+      channel.connected().size === 0 && [...this.#records.values()].every(({ owner }) => owner === self);
+    return isAlone && !this.#hasNews ? CALM_TICK_MS : TICK_MS;
+  }
+
+  #tickOwnership(): void {
     const { self, leader, isHealthy, channel } = this.#ports;
     this.#telemetry.tick();
-    for (const connection of this.#connections.values()) connection.tick();
     const available = this.#telemetry.available();
     channel.cancel((peer) => !available.includes(peer));
     if (leader() === self) this.#assigner.tick(this.#records, available.filter(isHealthy));
-    void this.#dispatcher.tick();
     this.#monitor(available, leader() !== null);
   }
 
@@ -396,7 +448,6 @@ export class PrinterService implements Printers {
   }
 
   #wake(): void {
-    for (const connection of this.#connections.values()) connection.wake();
     this.#gaps.tick();
     void this.#ports.outbox.flush(this.#ports);
     const { self, log } = this.#ports;

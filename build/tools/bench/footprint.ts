@@ -1,79 +1,118 @@
-/** `npm run bench -- footprint [OTHER_CHECKOUT]`: what one headless workstation costs a small shop. */
+/** `npm run bench -- footprint [OTHER_CHECKOUT]`: what headless workstations cost a shop of Klipper printers. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fetchMetrics } from '#electron/test/support/metrics.ts';
 import { median } from '#electron/test/support/statistics.ts';
-import type { DriverKind } from '#shared/drivers/manifests.ts';
-import type { Measurements } from './benchmarks.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import type { Cluster, ClusterNode } from './cluster.ts';
-import { eventLatencies, openClient, startFarm, waitUntilLive } from './printers.ts';
-import { startStandalone } from './printraft.ts';
+import { connectFarm, eventLatencies, openClient, simulateFarm, waitUntilLive } from './printers.ts';
+import { startPrintRaft, startStandalone } from './printraft.ts';
 import { formatResults } from './report.ts';
 
 const ROUNDS = 3;
-/** Long enough for the garbage collections that follow a start. */
-const SETTLE_MS = 40_000;
-const STEADY_MS = 40_000;
-/** The kinds that every checkout supports. */
-const KINDS: DriverKind[] = ['moonraker', 'octoprint', 'prusalink', 'bambu'];
+/** Passes the first backup, and the long garbage collection that comes within about 90 s of a start. */
+const SETTLE_MS = 130_000;
+/** The wait after more printers have been connected. */
+const RESETTLE_MS = 20_000;
+const STEADY_MS = 20_000;
 
-async function steadyLoad({ url }: ClusterNode) {
-  await fetchMetrics(url);
-  await sleep(SETTLE_MS);
-  const before = await fetchMetrics(url);
+/** The mean load of a shop's nodes. */
+async function steadyLoad({ nodes }: Cluster) {
+  const read = () => Promise.all(nodes.map(({ url }) => fetchMetrics(url)));
+  const mean = (all: Awaited<ReturnType<typeof read>>, name: string) =>
+    sumBy(all, (metric) => metric(name)) / all.length;
+  const before = await read();
   await sleep(STEADY_MS);
-  const after = await fetchMetrics(url);
-  const cpuSeconds = after('process_cpu_seconds_total') - before('process_cpu_seconds_total');
+  const after = await read();
+  const cpuSeconds = mean(after, 'process_cpu_seconds_total') - mean(before, 'process_cpu_seconds_total');
   return {
     cpu: (100 * cpuSeconds) / (STEADY_MS / 1_000),
-    megabytes: after('process_resident_memory_bytes') / 1e6,
+    megabytes: mean(after, 'process_resident_memory_bytes') / 1e6,
   };
 }
 
-async function measure(shop: Cluster): Promise<Measurements> {
-  const node = await shop.waitForLeader();
-  const empty = await steadyLoad(node);
-  const farm = await startFarm(shop, 10, KINDS);
-  const small = await steadyLoad(node);
+async function pauseLatency(node: ClusterNode): Promise<number> {
   const client = await openClient(node);
   await waitUntilLive(farm, [client]);
   const latencies = await eventLatencies(farm, [client]);
-  farm.push(...(await startFarm(shop, 40, KINDS)));
-  await waitUntilLive(farm, [client]);
   client.socket.terminate();
-  const large = await steadyLoad(node);
-  await Promise.all(farm.map(({ close }) => close()));
-  return {
-    'CPU with no printers (% of a core)': empty.cpu,
-    'CPU with 10 printing (% of a core)': small.cpu,
-    'CPU with 50 printing (% of a core)': large.cpu,
-    'Memory with no printers (MB)': empty.megabytes,
-    'Memory with 50 printing (MB)': large.megabytes,
-    'Change of state to a local client, p50 (ms)': median(latencies),
-  };
+  return median(latencies);
 }
 
-async function round(checkout: string): Promise<Measurements> {
-  const directory = await mkdtemp(join(tmpdir(), 'printraft-bench-'));
-  const shop = await startStandalone(resolve(checkout), directory);
-  try {
-    return await measure(shop);
-  } finally {
-    await shop.stop();
-    await rm(directory, { recursive: true, force: true });
+/** Starts a stopped workstation, and stops it again. */
+async function timeStart(shop: Cluster, node: ClusterNode) {
+  const startedAt = performance.now();
+  await node.restart();
+  await shop.waitUntilReady(node);
+  const answeredMs = performance.now() - startedAt;
+  await waitUntilLive(farm, [await openClient(node)]);
+  const liveMs = performance.now() - startedAt;
+  await node.kill();
+  return { answeredMs, liveMs };
+}
+
+const root = await mkdtemp(join(tmpdir(), 'printraft-bench-'));
+// All checkouts run side by side and watch the same printers, so that they meet the same conditions.
+const farm = await simulateFarm(10, ['moonraker']);
+const builds = [];
+for (const checkout of ['.', ...process.argv.slice(2)]) {
+  const alone = await startStandalone(resolve(checkout), await mkdtemp(join(root, 'one-')));
+  const three = await startPrintRaft(resolve(checkout), await mkdtemp(join(root, 'three-')));
+  for (const shop of [alone, three]) await connectFarm(shop, farm);
+  const rounds = Array.from({ length: ROUNDS }, (): Record<string, number> => ({}));
+  builds.push({
+    name: checkout === '.' ? 'this' : checkout,
+    alone,
+    three,
+    node: await alone.waitForLeader(),
+    rounds,
+  });
+}
+
+console.error('10 printers');
+await sleep(SETTLE_MS);
+await Promise.all(
+  builds.map(async ({ alone, three, rounds }) => {
+    for (const round of rounds) {
+      const [one, each] = await Promise.all([steadyLoad(alone), steadyLoad(three)]);
+      round['CPU with 10 printing (% of a core)'] = one.cpu;
+      round['CPU of each of three nodes, with 10 printing (% of a core)'] = each.cpu;
+    }
+    await three.stop();
+  }),
+);
+for (const { node, rounds } of builds)
+  for (const round of rounds) round['Pause to a local client, p50 (ms)'] = await pauseLatency(node);
+
+for (const count of [50, 200]) {
+  console.error(`${count} printers`);
+  const added = await simulateFarm(count - farm.length, ['moonraker']);
+  farm.push(...added);
+  for (const { alone } of builds) await connectFarm(alone, added);
+  await sleep(RESETTLE_MS);
+  await Promise.all(
+    builds.map(async ({ alone, rounds }) => {
+      for (const round of rounds) {
+        const { cpu, megabytes } = await steadyLoad(alone);
+        round[`CPU with ${count} printing (% of a core)`] = cpu;
+        round[`Memory with ${count} printing (MB)`] = megabytes;
+      }
+    }),
+  );
+}
+
+for (const { alone } of builds) await alone.stop();
+for (let n = 0; n < ROUNDS; n++)
+  for (const { alone, node, rounds } of builds) {
+    const { answeredMs, liveMs } = await timeStart(alone, node);
+    rounds[n] = {
+      ...rounds[n],
+      'Start to first answer (ms)': answeredMs,
+      'Start to 200 live printers (ms)': liveMs,
+    };
   }
-}
-
-const results = ['.', ...process.argv.slice(2)].map((checkout) => ({
-  checkout,
-  name: checkout === '.' ? 'this' : checkout,
-  rounds: new Array<Measurements>(),
-}));
-for (let n = 1; n <= ROUNDS; n++) {
-  console.error(`Round ${n} of ${ROUNDS}`);
-  // The workstations are nearly idle, so they can run side by side, under the same conditions.
-  await Promise.all(results.map(async ({ checkout, rounds }) => rounds.push(await round(checkout))));
-}
-console.log(formatResults(results));
+console.log(formatResults(builds));
+await Promise.all(farm.map((one) => one.close()));
+await rm(root, { recursive: true, force: true });

@@ -1,4 +1,4 @@
-/** Measures telemetry and failover with simulated printers of all kinds, each printing and reporting once a second. */
+/** Measures telemetry and failover with simulated printers of all kinds, each printing. Klipper reports four times a second, and the others once. */
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -42,34 +42,38 @@ export async function openClient(node: ClusterNode) {
 }
 type Client = Awaited<ReturnType<typeof openClient>>;
 
-/** Connects `count` printers that are in mid-print. */
-export async function startFarm(cluster: Cluster, count: number, kinds = DRIVER_KINDS) {
+/** Starts `count` printers that are in mid-print. */
+export async function simulateFarm(count: number, kinds = DRIVER_KINDS) {
   const prefix = randomUUID().slice(0, 8);
-  const ids = Array.from({ length: count }, (_, n) => `${prefix}-${n}`);
-  await executeAll(
-    cluster,
-    ids.map((id) => ({ type: 'printer.create', id, maker: 'Benchmark', model: 'Box' })),
-  );
-  const leader = await cluster.waitForLeader();
   const farm = [];
-  for (const [n, id] of ids.entries()) {
+  for (let n = 0; n < count; n++) {
     const kind = kinds[n % kinds.length] ?? 'moonraker';
-    const simulated = await startSimulatedPrinter(kind, { tickMs: 1_000, printMs: 3_600_000 });
-    const { url, secret, printer } = simulated;
+    const tickMs = kind === 'moonraker' ? 250 : 1_000;
+    const simulated = await startSimulatedPrinter(kind, { tickMs, printMs: 3_600_000 });
+    const { printer } = simulated;
     printer.store('part.gcode');
     printer.start('part.gcode');
-    // Drivers skip reports in which nothing has changed.
-    printer.subscribe(() => (printer.nozzle.target = 200 + Math.round(30 * Math.random())));
+    // Sensor noise. Drivers skip reports in which nothing has changed.
+    printer.subscribe(() => (printer.nozzle.actual += Math.random() - 0.5));
+    farm.push({ ...simulated, id: `${prefix}-${n}`, kind });
+  }
+  return farm;
+}
+type Farm = Awaited<ReturnType<typeof simulateFarm>>;
+
+export async function connectFarm(cluster: Cluster, farm: Farm): Promise<void> {
+  await executeAll(
+    cluster,
+    farm.map(({ id }) => ({ type: 'printer.create', id, maker: 'Benchmark', model: 'Box' })),
+  );
+  const leader = await cluster.waitForLeader();
+  for (const { id, kind, url, secret } of farm)
     await leader.request({
       method: 'PUT',
       path: `/api/v2/printers/${id}/connection`,
       body: { kind, url, secret },
     });
-    farm.push({ id, kind, printer, close: () => simulated.close() });
-  }
-  return farm;
 }
-type Farm = Awaited<ReturnType<typeof startFarm>>;
 
 async function steadyLoad({ nodes }: Cluster) {
   const read = () => Promise.all(nodes.map(({ url }) => fetchMetrics(url)));
@@ -121,7 +125,8 @@ export async function printers(
   cluster: Cluster,
   settings: Readonly<{ printers: number }>,
 ): Promise<Record<string, number>> {
-  const farm = await startFarm(cluster, settings.printers);
+  const farm = await simulateFarm(settings.printers);
+  await connectFarm(cluster, farm);
   const clients = await Promise.all(cluster.nodes.map(openClient));
   await waitUntilLive(farm, clients);
   await sleep(SETTLE_MS);
@@ -143,7 +148,7 @@ export async function printers(
     cluster,
     farm.map(({ id }) => ({ type: 'printer.disconnect', id })),
   );
-  await Promise.all(farm.map(({ close }) => close()));
+  await Promise.all(farm.map((one) => one.close()));
   return {
     ...load,
     'Pushed event to a client of every node, p95 (ms, target ≤ 250)': quantile(latencies, 0.95),

@@ -16,7 +16,7 @@ import type { LoopPorts } from '../print-loop/loop-ports.ts';
 import { PrintLoop } from '../print-loop/print-loop.ts';
 import { Recorder } from '../recording/recorder.ts';
 import { type Session, Supervisor, toProblem } from './supervisor.ts';
-import { type Reading as SharedReading, TICK_MS } from '../status/telemetry.ts';
+import type { Reading as SharedReading } from '../status/telemetry.ts';
 
 export type ConnectionPorts = Omit<LoopPorts, 'printer' | 'manifest' | 'now' | 'onUpload' | 'onError'> &
   DialerPorts &
@@ -35,18 +35,25 @@ const DISCONNECTED: Reading = {
  * A printer counts as silent after missing two signs of life. The time is counted in ticks, so that a frozen process
  * does not blame its printers.
  */
-const SILENT_TICKS = 4_250 / TICK_MS;
+const SILENT_MS = 4_250;
+/** The loops' short waits all begin with an event or a change of the records, and are over after this time. */
+const CALM_MS = 30_000;
+const WAKE_MS = { eventful: 1_000, calm: 5_000 };
+
+type Publish = (reading: Reading | null, isEvent?: boolean) => void;
 
 /** Connects as soon as it is constructed. Each revision of the connection's settings needs a new instance. */
 export class PrinterConnection {
   readonly recorder = new Recorder();
   readonly controller: Controller;
   readonly power: PowerLoop;
+  /** Resolves when the first attempt to connect has succeeded or failed. */
+  readonly firstAttempt: Promise<void>;
   readonly #id: string;
   readonly #ports: ConnectionPorts;
   /** The driver's manifest. Undefined if this workstation lacks the driver; every attempt to connect then fails. */
   readonly #manifest: Manifest | undefined;
-  readonly #publish: (reading: Reading | null) => void;
+  readonly #publish: Publish;
   readonly #supervisor: Supervisor;
   readonly #loop: PrintLoop;
   /** The open connection, or null while the printer is disconnected. */
@@ -54,14 +61,14 @@ export class PrinterConnection {
   #reading: Reading;
   /** The identity and fingerprint that the printer has reported. They pin reconnects until they are in the log. */
   #seen = UNPINNED;
-  /** Ticks since the connected printer was last heard from. */
-  #silentTicks = 0;
+  /** The ms of ticks since the printer was heard from, since an event or a change of the records, and since a wake. */
+  readonly #since = { heard: 0, event: 0, wake: 0 };
   /** The generation and slot count for which this session last submitted `printer.identify`. Null if it has not. */
   #identifiedAt: string | null = null;
   /** The driver's commands that are in the log, or on their way there. */
   #recordedCommands: Driver['commands'];
 
-  constructor(id: string, ports: ConnectionPorts, publish: (reading: Reading | null) => void) {
+  constructor(id: string, ports: ConnectionPorts, publish: Publish) {
     this.#id = id;
     this.#ports = ports;
     this.#publish = publish;
@@ -98,8 +105,12 @@ export class PrinterConnection {
     });
     const dial = this.recorder.tap((options) => dialPrinter(ports, id, this.#seen)(options));
     this.#supervisor = new Supervisor(dial, {
-      report: (report) => {
-        this.#update({ report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) });
+      report: (report, isEvent) => {
+        if (isEvent) this.#since.event = 0;
+        this.#update(
+          { report, ...(this.#session && { controls: controlsOf(this.#session.driver) }) },
+          isEvent,
+        );
         this.#loop.report(report);
         this.controller.observe();
         this.power.wake();
@@ -108,6 +119,7 @@ export class PrinterConnection {
       alive: () => this.#onAlive(),
       disconnected: (cause) => this.#onDisconnected(cause),
     });
+    this.firstAttempt = this.#supervisor.firstAttempt;
   }
 
   get session(): Session | null {
@@ -119,9 +131,18 @@ export class PrinterConnection {
     return this.#session !== null && !this.#reading.silent;
   }
 
-  /** Call every `TICK_MS`. */
-  tick(): void {
-    if (this.#session !== null && ++this.#silentTicks === SILENT_TICKS) this.#update({ silent: true });
+  /** Call at least once a second, with the time since the last tick. */
+  tick(ms: number): void {
+    const since = this.#since;
+    since.heard += ms;
+    since.event += ms;
+    since.wake += ms;
+    if (this.isLive && since.heard >= SILENT_MS) {
+      this.flush();
+      this.#update({ silent: true });
+    }
+    const isCalm = this.isLive && since.event >= CALM_MS && !this.#reading.plug;
+    if (since.wake >= (isCalm ? WAKE_MS.calm : WAKE_MS.eventful)) this.#wake();
     const facts = this.#cameraFacts();
     if (facts.cameraObstacle !== this.#reading.cameraObstacle) this.#update(facts);
   }
@@ -138,8 +159,20 @@ export class PrinterConnection {
     this.#supervisor.retry();
   }
 
-  /** Call about once a second, and when the printer's records change. */
-  wake(): void {
+  /** Passes on the reading that is held, if any. Call every `READING_MS`. */
+  flush(): void {
+    this.#supervisor.flush();
+  }
+
+  /** Call when the printer's records change. A new spool, for example, must be metered from the latest position. */
+  recordsChanged(): void {
+    this.#since.event = 0;
+    this.flush();
+    this.#wake();
+  }
+
+  #wake(): void {
+    this.#since.wake = 0;
     this.#identify();
     this.#recordCommands();
     this.#loop.wake();
@@ -148,22 +181,24 @@ export class PrinterConnection {
   }
 
   stop(): void {
-    this.#session = null;
     this.#loop.stop();
     this.power.stop();
+    // The next owner continues from the last status.
+    this.flush();
+    this.#session = null;
     this.#supervisor.stop();
     this.recorder.stop();
     this.#publish(null);
   }
 
   #onAlive(): void {
-    this.#silentTicks = 0;
+    this.#since.heard = 0;
     if (this.#reading.silent) this.#update({ silent: false });
   }
 
-  #update(fields: Partial<Reading>): void {
+  #update(fields: Partial<Reading>, isEvent = true): void {
     this.#reading = { ...this.#reading, ...fields };
-    if (this.#session !== null) this.#publish(this.#reading);
+    if (this.#session !== null) this.#publish(this.#reading, isEvent);
   }
 
   #onConnected(session: Session): void {
@@ -171,7 +206,7 @@ export class PrinterConnection {
     this.#session = session;
     this.#seen = { identity: this.#seen.identity ?? info.identity, fingerprint: info.fingerprint };
     this.#identifiedAt = null;
-    this.#silentTicks = 0;
+    this.#since.heard = 0;
     this.#update({
       connected: true,
       newAddress: null,

@@ -8,6 +8,7 @@ import {
 } from '#shared/contract/printer-status.ts';
 import { mayBeBlocked, operatingSystem } from '../../platform/operating-system.ts';
 import { type ConnectOptions, type Driver, DriverError } from '../drivers/driver.ts';
+import { FIGURES, ReadingBuffer } from '../drivers/readings.ts';
 
 const MIN_BACKOFF_MS = 250;
 const MAX_BACKOFF_MS = 10_000;
@@ -16,15 +17,15 @@ const STABLE_MS = 10_000;
 
 /** Opens a connection to a particular printer. */
 export type Dial = (
-  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'onAlive' | 'onLost' | 'onTraffic'>,
+  options: Pick<ConnectOptions, 'signal' | 'onReport' | 'readings' | 'onAlive' | 'onLost' | 'onTraffic'>,
 ) => Promise<Driver>;
 
 /** An open connection. `signal` aborts when it closes. */
 export type Session = Readonly<{ driver: Driver; signal: AbortSignal; close: (cause: DriverError) => void }>;
 
 export type SupervisorEvents = Readonly<{
-  /** Receives valid reports only, the first just before `connected`. */
-  report: (report: PrinterReport) => void;
+  /** Receives valid reports only, the first just before `connected`. Readings may wait until `flush`. */
+  report: (report: PrinterReport, isEvent: boolean) => void;
   connected: (session: Session) => void;
   /** The printer was heard from. */
   alive: () => void;
@@ -52,11 +53,21 @@ export function checkReport(value: PrinterReport): PrinterReport | undefined {
   return report && { ...report, problem: report.problem ?? storageProblem(report) };
 }
 
+const Figures = PrinterReport.pick(FIGURES);
+
+/** Like `checkReport`, for a reading that follows the checked report `last`. */
+function checkReading(value: PrinterReport, last: PrinterReport): PrinterReport | undefined {
+  const figures = Figures.safeParse(value).data;
+  return figures && { ...last, ...figures };
+}
+
 export class Supervisor {
+  readonly firstAttempt: Promise<void>;
   readonly #dial: Dial;
   readonly #events: SupervisorEvents;
   /** Controls the current connection or attempt to connect. It is aborted during the backoff, and after `stop`. */
   #attempt = new AbortController();
+  #readings: ReadingBuffer | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** The delay after the next failure, before jitter. */
   #backoffMs = MIN_BACKOFF_MS;
@@ -64,7 +75,7 @@ export class Supervisor {
   constructor(dial: Dial, events: SupervisorEvents) {
     this.#dial = dial;
     this.#events = events;
-    void this.#connect();
+    this.firstAttempt = this.#connect();
   }
 
   /** Reconnects now instead of waiting for the backoff. Do not call it after `stop`. */
@@ -72,6 +83,11 @@ export class Supervisor {
     if (!this.#attempt.signal.aborted) return;
     clearTimeout(this.#timer);
     void this.#connect();
+  }
+
+  /** Passes on the reading that is held, if any. Call it every `READING_MS`. */
+  flush(): void {
+    this.#readings?.flush();
   }
 
   stop(): void {
@@ -84,9 +100,10 @@ export class Supervisor {
     const { signal } = attempt;
     setMaxListeners(0, signal);
     let connectedAt: number | undefined;
-    let first: PrinterReport | undefined;
+    let last: PrinterReport | undefined;
 
     const onLost = (cause: unknown) => {
+      readings.flush();
       if (signal.aborted) return;
       attempt.abort();
       if (connectedAt !== undefined && performance.now() - connectedAt >= STABLE_MS)
@@ -99,22 +116,28 @@ export class Supervisor {
     const onAlive = () => {
       if (!signal.aborted) this.#events.alive();
     };
-    const onReport = (value: PrinterReport) => {
+    const readings = new ReadingBuffer((value, isEvent) => {
       if (signal.aborted) return;
-      onAlive();
+      // A reading may have been heard some time ago.
+      if (isEvent) onAlive();
       // Peers would drop the whole batch that contains an invalid report.
-      const report = checkReport(value);
-      if (report === undefined) onLost(new DriverError('badResponse'));
+      last = isEvent || last === undefined ? checkReport(value) : checkReading(value, last);
+      if (last === undefined) onLost(new DriverError('badResponse'));
       // Until the driver has checked the identity, this may be another printer.
-      else if (connectedAt === undefined) first = report;
-      else this.#events.report(report);
-    };
+      else if (connectedAt !== undefined) this.#events.report(last, isEvent);
+    });
+    this.#readings = readings;
+    const onReport = (value: PrinterReport) => readings.add(value);
 
     try {
-      const driver = await this.#dial({ signal, onReport, onAlive, onLost });
+      const driver = await this.#dial({ signal, onReport, readings, onAlive, onLost });
+      readings.flush();
       if (signal.aborted) return;
+      // A held reading must not arrive after a newer answer, and whoever asks for the status needs it now.
+      const status = driver.status.bind(driver);
+      driver.status = () => status().finally(() => readings.flush());
       connectedAt = performance.now();
-      if (first !== undefined) this.#events.report(first);
+      if (last !== undefined) this.#events.report(last, true);
       this.#events.connected({ driver, signal, close: onLost });
     } catch (cause) {
       onLost(cause);

@@ -91,7 +91,7 @@ export class ControlRouter {
     this.#tickedAt = performance.now();
   }
 
-  /** Call every `TICK_MS`. */
+  /** Call at every tick. */
   tick(): void {
     const now = performance.now();
     if (now - this.#tickedAt > FROZEN_MS) this.#thawedAt = now;

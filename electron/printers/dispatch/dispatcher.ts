@@ -31,7 +31,7 @@ export class Dispatcher {
     this.#plannedFor = null;
   }
 
-  /** Call several times a second. Calls may overlap, and never reject. */
+  /** Call each second, and soon after a change of the records or an event. Calls may overlap, and never reject. */
   async tick(): Promise<void> {
     if (this.#ports.isLeader()) await this.#dispatch().catch(this.#ports.onError);
   }

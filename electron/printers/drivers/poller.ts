@@ -81,6 +81,8 @@ export async function withLifetime(
       ...options,
       signal: lifetime.signal,
       onLost(error) {
+        // Nothing is reported after the close, and a deferred reading may be the print's last.
+        options.readings?.flush();
         if (lifetime.signal.aborted) return;
         close();
         if (established) options.onLost(error);

@@ -68,7 +68,7 @@ export class Observer {
     return uptime - this.#observedAt(id, uptime);
   }
 
-  /** Call several times a second, on every workstation. Calls may overlap, and never reject. */
+  /** Call each second and soon after any change, on every workstation. Calls may overlap, and never reject. */
   async tick(): Promise<void> {
     const { self, shop, submit } = this.#ports;
     const leader = this.#ports.leader();

@@ -102,7 +102,7 @@ export class PrintLoop {
       this.#memory.question = trackQuestion(null, { now: ports.now(), attempt, report: last });
   }
 
-  /** Must receive every report, because an outcome may appear in only one. */
+  /** Must receive every event, because an outcome may appear in only one. */
   report(report: PrinterReport): void {
     if (report.state !== this.#report.state || report.file !== this.#report.file)
       this.#memory.changedAt = this.#ports.now();
@@ -131,7 +131,7 @@ export class PrintLoop {
     this.#wasCutOff = true;
   }
 
-  /** Call it when the printer's or its print's record changes, and about once a second. */
+  /** Call it when the printer's or its print's record changes, and every few seconds. */
   wake(): void {
     const { now, onError } = this.#ports;
     const context = this.#observe();

@@ -8,19 +8,15 @@ import {
 import { NO_CONNECTION_STATUS, OFFLINE_REPORT, type PrinterStatus } from '#shared/contract/printer-status.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import type { StatusListener } from '../../api/workstation-interface.ts';
+import { FIGURES, isReading } from '../drivers/readings.ts';
 import { StallTimer } from './stall-timer.ts';
 import { isLive, type Reading } from './telemetry.ts';
 
 const MAX_SAMPLES = TEMPERATURE_HISTORY_MS / TEMPERATURE_INTERVAL_MS;
 const NEVER_SEEN = { ...OFFLINE_REPORT, ...NO_CONNECTION_STATUS, updatedAt: null, stalled: false };
 
-/** Whether listeners should hear of a change at once. Temperatures, progress and the like can wait for the next batch. */
-const isUrgent = (before: PrinterStatus | undefined, after: PrinterStatus | undefined) =>
-  (['state', 'outcome', 'file', 'stale', 'owner', 'light', 'speedPercent'] as const).some(
-    (field) => before?.[field] !== after?.[field],
-  ) ||
-  before?.problem?.code !== after?.problem?.code ||
-  before?.faults.length !== after?.faults.length;
+/** The fields whose changes can wait for the next batch. Listeners hear of any other at once. */
+const GRADUAL = { ...FIGURES, updatedAt: true, uploadProgress: true };
 
 /** The first report does not tell how long its state has lasted. */
 function stateSince(before: PrinterStatus | undefined, state: PrinterStatus['state']) {
@@ -49,8 +45,9 @@ export class StatusStore {
   /**
    * Without a connection, or while the printer is silent, the last values remain and are marked as stale.
    * @param reading undefined while no workstation knows whether the printer is reachable, as during a failover
+   * @returns whether the change is an event
    */
-  update(printer: string, owner: string | null, reading: Reading | undefined): void {
+  update(printer: string, owner: string | null, reading: Reading | undefined): boolean {
     const before = this.#statuses.get(printer);
     if (reading !== undefined && isLive(reading)) {
       const { revision, connected, silent, report, ...rest } = reading;
@@ -83,10 +80,13 @@ export class StatusStore {
         uploadProgress: null,
         stale: last.updatedAt !== null,
       };
-      if (isDeepStrictEqual(status, last)) return;
+      if (isDeepStrictEqual(status, last)) return false;
       this.#statuses.set(printer, status);
     }
-    this.#notify(printer, isUrgent(before, this.#statuses.get(printer)));
+    const after = this.#statuses.get(printer);
+    const isEvent = !before || !after || !isReading(before, after, GRADUAL);
+    this.#notify(printer, isEvent);
+    return isEvent;
   }
 
   remove(id: string): void {
@@ -128,7 +128,7 @@ export class StatusStore {
     if (urgent) queueMicrotask(() => this.flush());
   }
 
-  /** Tells the listeners what has changed. Call every `TICK_MS`. */
+  /** Tells the listeners what has changed. Call it at every tick. */
   flush(): void {
     if (this.#changed.size === 0) return;
     const ids = [...this.#changed];

@@ -101,16 +101,19 @@ export class Telemetry {
     return found;
   }
 
-  /** Sets or withdraws this workstation's reading. */
-  publish(id: string, reading: Reading | null): void {
+  /** Sets or withdraws this workstation's reading. Unless it tells of an event, it waits for the next heartbeat. */
+  publish(id: string, reading: Reading | null, isEvent = true): void {
+    // Peers keep a printer's last live values, so those must not be overwritten before they are sent.
+    const old = this.#own.get(id);
+    if (old && isLive(old) && !(reading && isLive(reading)) && this.#unsent.has(id)) this.#flush();
     if (reading === null) this.#own.delete(id);
     else this.#own.set(id, reading);
     this.#unsent.add(id);
-    if (this.#peers.size > 0) this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
+    if (isEvent && this.#peers.size > 0) this.#timer ??= setTimeout(() => this.#flush(), BATCH_MS);
     this.#ports.onChange([id]);
   }
 
-  /** Call every `TICK_MS`. */
+  /** Call every `TICK_MS` while there are peers. */
   tick(): void {
     const connected = this.#ports.connected();
     for (const [node, peer] of this.#peers) {

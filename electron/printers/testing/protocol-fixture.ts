@@ -122,6 +122,7 @@ export async function openFarm(kind: DriverKind) {
         if (all.every(({ session }) => session)) farm.skip(stepMs);
         for (const { loop, supervisor } of all) {
           supervisor.retry();
+          supervisor.flush();
           loop.wake();
         }
         return isDone();

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { MAX_SKIPPED, MAX_STATUS_TEXT } from '#shared/contract/printer-status.ts';
+import { isRecord } from '../../../platform/json.ts';
 
 const MAX_ITEMS = 64;
 const lenient = <S extends z.ZodType>(schema: S) => schema.optional().catch(undefined);
@@ -34,7 +35,7 @@ export type TrayFields = z.output<typeof TrayFields>;
 /** A tray that has been emptied is sent as nothing but its id, and on newer firmware its state. */
 const Tray = z.preprocess(
   (tray) =>
-    isObject(tray) &&
+    isRecord(tray) &&
     Object.keys(tray).every((key) => key === 'id' || key === 'state') &&
     !isPresent(tray.state)
       ? { ...tray, tray_type: '', tray_color: '', tray_info_idx: '', tray_uuid: '' }
@@ -172,10 +173,8 @@ export const bitsOf = (hex: string, first: number, count: number) =>
   Number(BigInt.asUintN(count, BigInt(`0x${hex}`) >> BigInt(first)));
 export const hasBit = (hex: string, bit: number) => bitsOf(hex, bit, 1) === 1;
 
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const isKeyedList = (value: unknown): value is { id: unknown }[] =>
-  Array.isArray(value) && value.length > 0 && value.every((item) => isObject(item) && 'id' in item);
+  Array.isArray(value) && value.length > 0 && value.every((item) => isRecord(item) && 'id' in item);
 
 /** Applies a message to the status. A delta's lists hold only the units and trays that changed. */
 export function mergeStatus(status: Print, update: Print): Print {
@@ -186,7 +185,7 @@ export function mergeStatus(status: Print, update: Print): Print {
       for (const item of next) items.set(item.id, merge(items.get(item.id), item));
       return [...items.values()].slice(0, MAX_ITEMS);
     }
-    if (!isObject(old) || !isObject(next)) return next ?? old;
+    if (!isRecord(old) || !isRecord(next)) return next ?? old;
     const merged = { ...old };
     for (const [key, value] of Object.entries(next)) merged[key] = merge(old[key], value);
     return merged;

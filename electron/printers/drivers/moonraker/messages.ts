@@ -138,6 +138,5 @@ export const RpcMessage = z.object({
   result: z.unknown().optional(),
   error: orNull(z.object({ message: Text })),
   method: Text,
-  params: z.array(z.unknown()).default([]).catch([]),
 });
 export type RpcMessage = z.output<typeof RpcMessage>;

@@ -1,7 +1,7 @@
 /** JSON-RPC over Moonraker's WebSocket. */
 import { once } from 'node:events';
 import { WebSocket } from 'ws';
-import { readJson } from '../../../platform/json.ts';
+import { isRecord, readJson } from '../../../platform/json.ts';
 import { guardedHost, networkError } from '../address.ts';
 import { type ConnectOptions, DriverError } from '../driver.ts';
 import { floodDetector } from '../flood.ts';
@@ -15,6 +15,10 @@ const MAX_BYTES_PER_SECOND = 4 * MAX_MESSAGE_BYTES;
 const MIN_MESSAGE_COST = 1024;
 /** Moonraker pushes its statistics every second, so it is normally never pinged. */
 const QUIET_MS = 1300;
+
+/** Spares the several notifications a second the cost of `RpcMessage`. Each handler checks its parameter. */
+const isNotification = (json: unknown): json is Readonly<{ method: string; params: unknown[] }> =>
+  isRecord(json) && typeof json.method === 'string' && Array.isArray(json.params);
 
 /** Resolves with the answer, which may hold an `error`. Rejects only if the connection is lost. */
 export type Call = (method: string, params: object) => Promise<RpcMessage>;
@@ -32,8 +36,6 @@ export async function openRpc(
     headers: secret === '' ? {} : { 'X-Api-Key': secret },
     maxPayload: MAX_MESSAGE_BYTES,
     perMessageDeflate: false,
-    // Lets a caller handle its answer before the notification that follows it.
-    allowSynchronousEvents: false,
   });
   const send = tapSocket(socket, options.onTraffic);
   const pending = new Map<number | null, (answer: RpcMessage | DriverError) => void>();
@@ -64,14 +66,33 @@ export async function openRpc(
   socket.on('unexpected-response', (_request, { headers }) =>
     fail(new DriverError(headers.location === undefined ? 'badResponse' : 'redirected')),
   );
-  socket.on('message', (data: Buffer) => {
+  socket.on('message', receive);
+
+  /** The messages that wait while a caller handles its answer, which they must not overtake. */
+  let backlog: Buffer[] | null = null;
+  function answer(message: RpcMessage) {
+    const waiting: Buffer[] = (backlog = []);
+    pending.get(message.id)?.(message);
+    setImmediate(() => {
+      backlog = null;
+      waiting.forEach(receive);
+    });
+  }
+
+  function receive(data: Buffer): void {
     if (failure) return;
-    const message = RpcMessage.safeParse(readJson(data)).data;
-    if (message === undefined || isFlood(data)) fail(new DriverError('badResponse'));
-    else if (message.method === null) pending.get(message.id)?.(message);
-    else onNotification(message.method, message.params[0]);
+    if (backlog) return void backlog.push(data);
+    const json = readJson(data);
+    if (isFlood(data)) fail(new DriverError('badResponse'));
+    else if (isNotification(json)) onNotification(json.method, json.params[0]);
+    else {
+      const message = RpcMessage.safeParse(json).data;
+      if (message === undefined) fail(new DriverError('badResponse'));
+      else if (message.method === null) answer(message);
+      else onNotification(message.method, undefined);
+    }
     heard();
-  });
+  }
 
   const handshake = startTimer();
   try {

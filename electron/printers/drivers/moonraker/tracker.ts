@@ -5,7 +5,9 @@ import {
   type PrinterReport,
   type Temperature,
 } from '#shared/contract/printer-status.ts';
+import { isRecord } from '../../../platform/json.ts';
 import type { PastRun } from '../driver.ts';
+import { hasMovedOn } from '../readings.ts';
 import { Activity } from './activity.ts';
 import type { ChangerState } from './changers/changer.ts';
 import { Equipment } from './changers/equipment.ts';
@@ -29,6 +31,17 @@ const OUTCOMES = new Map<string | null | undefined, PastRun['outcome']>([
 
 /** The statuses of a job during which Moonraker stopped. */
 const ORPHANED = ['interrupted', 'server_exit'];
+
+/** The fields of Klipper's objects that change all the time, and tell of no event. */
+const FIGURES = new Set([
+  'temperature',
+  'progress',
+  'file_position',
+  'filament_used',
+  'print_duration',
+  'total_duration',
+  'printing_time',
+]);
 
 /** Below this progress, the time so far says too little about the rest. */
 const MIN_PROGRESS_TO_EXTRAPOLATE = 0.05;
@@ -56,6 +69,9 @@ export function shutdownFault(job: Job, stored: StoredConsole): PrinterFault {
   const run = pastRun(job, stored);
   return faultOf(run === 'interrupted' ? null : (run.fault ?? null), 'firmware');
 }
+
+const allFields = (value: unknown, test: (name: string, value: unknown) => boolean) =>
+  isRecord(value) && Object.keys(value).every((name) => test(name, value[name]));
 
 const isHalted = ({ webhooks }: Status) => webhooks?.state === 'shutdown' || webhooks?.state === 'error';
 const isActive = ({ print_stats }: Status) =>
@@ -206,6 +222,32 @@ export class Tracker {
 
   get changer(): ChangerState | null {
     return this.#equipment.changer(this.#raw);
+  }
+
+  /**
+   * Merges an unchecked status if it is a mere reading, and says whether it was. It counts from the next `update`, which
+   * validates it.
+   */
+  mergeReading(changes: unknown): boolean {
+    if (!this.#isReading(changes)) return false;
+    for (const name in changes) Object.assign(this.#raw[name] ?? {}, changes[name]);
+    return true;
+  }
+
+  #isReading(changes: unknown): changes is RawStatus {
+    const hasMoved = (field: string, before: unknown, after: unknown) => {
+      if (field === 'info')
+        return isRecord(before) && allFields(after, (key, value) => hasMovedOn(before[key], value));
+      // The toolhead's position only tells whether an idle printer's motion sensor can be believed.
+      if (field === 'position') return isActive(this.#status);
+      return FIGURES.has(field) && hasMovedOn(before, after);
+    };
+    return allFields(
+      changes,
+      (name, fields) =>
+        Object.hasOwn(this.#raw, name) &&
+        allFields(fields, (field, value) => hasMoved(field, this.#raw[name]?.[field], value)),
+    );
   }
 
   /** Merges changed fields. */

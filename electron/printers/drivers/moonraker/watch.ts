@@ -15,6 +15,8 @@ import type { Tracker } from './tracker.ts';
 
 /** Changes are pushed, so polling only has to notice a printer that hangs. */
 const POLL_MS = 5000;
+/** While a ready Klipper pushes nothing but readings, it is asked only this often. */
+const QUIET_POLL_MS = 60_000;
 const CLIENT = { client_name: 'PrintRaft', version: '1', type: 'desktop', url: 'about:blank' };
 
 export async function optional<T>(http: HttpClient, path: string, schema: z.ZodType<T>): Promise<T | null> {
@@ -28,12 +30,17 @@ export async function watch(
   tracker: Tracker,
   options: ConnectOptions,
 ): Promise<() => Promise<PrinterReport>> {
-  const { secret, signal, pollMs = POLL_MS } = options;
-  const poller = new Poller({ ...options, pollMs, onReport }, read);
+  const { secret, signal, readings, pollMs = POLL_MS } = options;
+  const poller = new Poller({ ...options, pollMs, onReport }, read, maySkipPoll);
   let subscribed = false;
   /** Counts the notifications that end the subscription. One may overtake the answer to a query. */
   let interruptions = 0;
   let last: PrinterReport | null = null;
+  /** When the last read began, or -Infinity after an event, and when the last reading came. In monotonic ms. */
+  let readAt = -Infinity;
+  let readingAt = -Infinity;
+  /** Whether the console has spoken since the last status. The next one tells whether the print has passed an error. */
+  let hasSpoken = false;
   let doubtTimer: NodeJS.Timeout | undefined;
   signal.addEventListener('abort', () => clearTimeout(doubtTimer), { once: true });
 
@@ -65,15 +72,45 @@ export async function watch(
     if (tracker.needsConsole) poller.refresh();
   }
 
+  function maySkipPoll() {
+    const now = performance.now();
+    return (
+      now - readingAt < pollMs && now - readAt < QUIET_POLL_MS && tracker.isReady && host.supply !== 'off'
+    );
+  }
+
+  function reportReadings() {
+    update({});
+    changed();
+  }
+
+  /** The tracker must see the readings before an event first, since the event may reset them. */
+  function beginEvent() {
+    readings?.flush();
+    readAt = -Infinity;
+  }
+
+  function onStatus(param: unknown): void {
+    if (readings && subscribed && !hasSpoken && tracker.mergeReading(param)) {
+      readingAt = performance.now();
+      readings.defer(reportReadings);
+      return;
+    }
+    beginEvent();
+    const changes = RawStatus.safeParse(param).data;
+    if (changes === undefined) return options.onLost(new DriverError('badResponse'));
+    hasSpoken = false;
+    if (subscribed) update(changes);
+    changed();
+  }
+
   const call = await openRpc(http.url('/websocket'), options, (method, param) => {
+    if (method === 'notify_proc_stat_update') return;
+    if (method === 'notify_status_update') return onStatus(param);
+    beginEvent();
     switch (method) {
-      case 'notify_status_update': {
-        const changes = RawStatus.safeParse(param).data;
-        if (changes === undefined) return options.onLost(new DriverError('badResponse'));
-        if (subscribed) update(changes);
-        break;
-      }
       case 'notify_gcode_response':
+        hasSpoken = true;
         if (typeof param === 'string') tracker.hear(param);
         break;
       case 'notify_history_changed':
@@ -115,6 +152,7 @@ export async function watch(
     const { status, eventtime } = QueryResult.safeParse(result).data ?? {};
     if (status === undefined) throw new DriverError('badResponse');
     if (last === null && eventtime) host.startedAt = performance.now() - eventtime * 1000;
+    readings?.flush();
     update(status);
     return true;
   }
@@ -124,6 +162,7 @@ export async function watch(
   }
 
   async function read() {
+    readAt = performance.now();
     for (let known = -1; known !== interruptions;) {
       const mayQuery = subscribed && known === -1;
       known = interruptions;

@@ -6,9 +6,11 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { PrinterInfo, PrinterReport } from '#shared/contract/printer-status.ts';
 import { latchingFaults } from '#shared/domain/machines/status.ts';
 import { lacks, type Manifest } from '#shared/drivers/manifest.ts';
+import { type Session, Supervisor } from '../../connection/supervisor.ts';
 import type { Serve } from '../../simulator/server.ts';
 import { servePrinter } from '../../simulator/simulated-printers.ts';
 import { type Connect, type ConnectOptions, DriverError, type Upload } from '../driver.ts';
+import { ReadingBuffer } from '../readings.ts';
 import { startFaultyLink } from './faulty-link.ts';
 import { type TestPrinter, sha1, simulatedTestPrinter } from './test-printer.ts';
 
@@ -76,12 +78,15 @@ export function testUpload(name: string, overrides: Partial<Upload> = {}): Uploa
 export async function openDriver(
   connect: Connect,
   { url, secret }: Pick<ConnectOptions, 'url' | 'secret'>,
-  overrides: Partial<ConnectOptions> = {},
+  { holdMs, ...overrides }: Partial<ConnectOptions & { holdMs: number }> = {},
 ) {
   const lifetime = new AbortController();
   const reports: PrinterReport[] = [];
   const losses: DriverError[] = [];
+  const readings = new ReadingBuffer((report) => reports.push(report));
+  const timer = holdMs && setInterval(() => readings.flush(), holdMs);
   onTestFinished(() => {
+    clearInterval(timer);
     lifetime.abort();
     for (const report of reports) PrinterReport.parse(report);
     expect(losses.length).toBeLessThanOrEqual(1);
@@ -94,6 +99,7 @@ export async function openDriver(
     onReport: (report) => reports.push(report),
     onLost: (error) => losses.push(error),
     pollMs: 10,
+    ...(holdMs && { readings, onReport: (report) => readings.add(report) }),
     ...overrides,
   });
   const reported = (expected: Partial<PrinterReport>) =>
@@ -131,7 +137,7 @@ export function describePrinterContract(
 
   async function connected() {
     const printer = await open();
-    return { printer, ...(await openDriver(connect, printer, { pollMs })) };
+    return { printer, ...(await openDriver(connect, printer, { pollMs, holdMs: 5 * pollMs })) };
   }
 
   async function printing() {
@@ -457,6 +463,48 @@ export function describeDriverContract(
       const { elapsedSeconds, filamentUsedMm, filePosition } = report ?? expect.unreachable();
       expect([elapsedSeconds, filamentUsedMm, filePosition?.byte]).not.toContain(0);
     });
+  });
+
+  describe(`${title}: readings`, () => {
+    it.each(['pause', 'cancel', 'loss', 'status'] as const)(
+      'passes a held reading on before a %s',
+      async (cause) => {
+        const running = await simulate();
+        const { url, secret, printer } = running;
+        printer.start(other);
+        printer.advance(240_000);
+        const passed: { progress: number | null; state: string; isEvent: boolean }[] = [];
+        let heard: PrinterReport | undefined;
+        let session: Session | undefined;
+        const supervisor = new Supervisor(
+          (options) => {
+            const onReport = (report: PrinterReport) => options.onReport((heard = report));
+            return connect({ ...DEFAULTS, ...options, url, secret, pollMs: 10, onReport });
+          },
+          {
+            report: ({ progress, state }, isEvent) => passed.push({ progress, state, isEvent }),
+            connected: (opened) => (session = opened),
+            alive: ignore,
+            disconnected: () => passed.push({ progress: null, state: 'offline', isEvent: true }),
+          },
+        );
+        onTestFinished(() => supervisor.stop());
+        await eventually(() => session).toBeDefined();
+        // Some printers send each figure in a message of its own.
+        for (const progress of [0.5, 0.6]) {
+          printer.advance(60_000);
+          await eventually(() => heard?.progress).toBe(progress);
+        }
+        if (cause === 'status') await session?.driver.status();
+        else {
+          if (cause === 'loss') await running.close();
+          else printer[cause]();
+          await eventually(() => passed.at(-1)?.state).not.toBe('printing');
+        }
+        const reading = passed.find(({ progress }) => progress === 0.6);
+        expect(reading).toEqual({ progress: 0.6, state: 'printing', isEvent: false });
+      },
+    );
   });
 
   describe(`${title}: bad input`, () => {

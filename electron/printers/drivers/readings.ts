@@ -1,0 +1,86 @@
+/**
+ * Tells a printer's readings, which can wait, from its events, which cannot. A reading changes nothing but the
+ * `FIGURES`. See docs/development/printers.md.
+ */
+import type { PrinterReport } from '#shared/contract/printer-status.ts';
+import { isSameValue } from '#shared/domain/canonical.ts';
+
+/** How often held readings are passed on. */
+export const READING_MS = 2_000;
+/** Readings this far apart, as a polled printer's are, gain nothing from being held. */
+const SPARSE_MS = 1_400;
+
+export const FIGURES = {
+  temperatures: true,
+  progress: true,
+  elapsedSeconds: true,
+  remainingSeconds: true,
+  layer: true,
+  filamentUsedMm: true,
+  filePosition: true,
+} as const;
+
+/** Whether a figure has merely moved on. A reset is an event, because the value before it counts. A retraction is none. */
+export const hasMovedOn = (before: unknown, after: unknown): boolean =>
+  before === after || (typeof before === 'number' && typeof after === 'number' && after >= before / 2);
+
+const targetsOf = ({ temperatures }: PrinterReport) =>
+  temperatures.map(({ heater, target }) => [heater, target]);
+
+/** @param figures the fields that a reading may change */
+export function isReading<T extends PrinterReport>(before: T, after: T, figures: object = FIGURES): boolean {
+  const fields = Object.keys({ ...before, ...after }) as (keyof T)[];
+  return (
+    fields.every((field) => field in figures || isSameValue(before[field], after[field])) &&
+    isSameValue(targetsOf(before), targetsOf(after)) &&
+    hasMovedOn(before.progress, after.progress) &&
+    hasMovedOn(before.elapsedSeconds, after.elapsedSeconds) &&
+    hasMovedOn(before.layer, after.layer) &&
+    hasMovedOn(before.filamentUsedMm, after.filamentUsedMm) &&
+    hasMovedOn(before.filePosition?.byte, after.filePosition?.byte)
+  );
+}
+
+/** Holds one connection's latest reading until `flush`. An event goes through at once, after the reading before it. */
+export class ReadingBuffer {
+  readonly #pass: (report: PrinterReport, isEvent: boolean) => void;
+  /** The latest report, and when it came in monotonic ms. */
+  #latest: Readonly<{ report: PrinterReport; at: number }> | null = null;
+  #held: PrinterReport | null = null;
+  #deferred: (() => void) | null = null;
+
+  constructor(pass: (report: PrinterReport, isEvent: boolean) => void) {
+    this.#pass = pass;
+  }
+
+  add(report: PrinterReport): void {
+    const before = this.#latest;
+    const at = performance.now();
+    this.#latest = { report, at };
+    if (before !== null && isReading(before.report, report)) {
+      this.#held = report;
+      if (at - before.at >= SPARSE_MS) this.#release();
+    } else {
+      this.#release();
+      this.#pass(report, true);
+    }
+  }
+
+  /** Has the next `flush` call `report` first. A driver that knows a message for a reading need not build a report yet. */
+  defer(report: () => void): void {
+    this.#deferred = report;
+  }
+
+  flush(): void {
+    const deferred = this.#deferred;
+    this.#deferred = null;
+    deferred?.();
+    this.#release();
+  }
+
+  #release(): void {
+    const held = this.#held;
+    this.#held = null;
+    if (held !== null) this.#pass(held, false);
+  }
+}
