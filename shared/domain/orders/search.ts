@@ -1,5 +1,5 @@
 /** Order search, shared by the UI and the workstation's archive. */
-import { customerKey } from '../jobs/search.ts';
+import { customerKey, normaliseQuery } from '../jobs/search.ts';
 import type { Order } from './schema.ts';
 
 /** What finds an order besides its id and customer. */
@@ -11,7 +11,7 @@ export const keywordsOf = ({ externalId, note, lines }: Order): readonly string[
 
 /** Whether the order contains every lower-case term. The customer's name may be punctuated differently. */
 export function orderMatches(order: Order, terms: readonly string[]): boolean {
-  const text = [order.id, order.customer, ...keywordsOf(order)].join('\n').toLowerCase();
+  const text = normaliseQuery([order.id, order.customer, ...keywordsOf(order)].join('\n'));
   return terms.every(
     (term) => text.includes(term) || customerKey(order.customer).includes(customerKey(term)),
   );
