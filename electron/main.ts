@@ -18,7 +18,7 @@ import { webUiDirectory, die } from './node/process.ts';
 
 const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
-function main(): void {
+function main(onStarted: () => void): void {
   // In an unpackaged app, argv also contains the app directory.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
   const { directory, oldDirectory } = resolveDataDir(options);
@@ -68,10 +68,14 @@ function main(): void {
         desktopWarnings,
       };
       // Most of the code is loaded here, while the window's own process starts.
-      const { runNode } = await import('./node/run-node.ts');
-      const running = await runNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
-      notifyLauncher({ rest: running.http === null ? null : formatAddress(running.http) });
-      return running;
+      const { startNode } = await import('./node/run-node.ts');
+      const node = await startNode({ ...nodeOptions, uiDirectory, build: __BUILD__, log, onFatal });
+      const serve = async () => {
+        const address = await node.serve();
+        notifyLauncher({ rest: address && formatAddress(address) });
+        onStarted();
+      };
+      return { ...node, serve };
     },
     log,
     logs,
@@ -82,13 +86,16 @@ function main(): void {
 }
 
 const commandArgs = process.defaultApp ? null : commandArguments(process.argv.slice(1));
-/** @public Awaited by the packaged entry point: see `packagedEntry` in build/config/vite.ts. */
+/** @public For `desktop/loader.ts`: the running subcommand, if there is one. */
 export const command =
   commandArgs &&
   import('./cli/process.ts').then(async ({ runInProcess }) => process.exit(await runInProcess(commandArgs)));
 
-try {
-  if (command === null) main();
-} catch (cause) {
-  die(cause);
-}
+/** @public For `desktop/loader.ts`: resolves once the app has run all the code that a launch needs. */
+export const started = new Promise<void>((resolve) => {
+  try {
+    if (command === null) main(resolve);
+  } catch (cause) {
+    die(cause);
+  }
+});

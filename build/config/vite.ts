@@ -129,10 +129,12 @@ export const main: InlineConfig = {
   build: {
     ...forNode,
     rolldownOptions: {
-      input: { main: 'electron/main.ts' },
+      input: { 'main-app': 'electron/main.ts' },
       output: {
         ...compactSource,
         format: 'cjs',
+        // The code cache's loader offers only `require`.
+        dynamicImportInCjs: false,
         entryFileNames: '[name].cjs',
         chunkFileNames: 'main-[name]-[hash].cjs',
       },
@@ -149,11 +151,15 @@ export const preload: InlineConfig = {
     target: 'es2023',
     minify: false,
     lib: {
-      entry: { preload: 'electron/desktop/preload.ts', scheme: 'electron/desktop/scheme.ts' },
+      entry: {
+        main: 'electron/desktop/loader.ts',
+        preload: 'electron/desktop/preload.ts',
+        scheme: 'electron/desktop/scheme.ts',
+      },
       formats: ['cjs'],
       fileName: (_format, name) => `${name}.cjs`,
     },
-    rolldownOptions: { external: ['electron'] },
+    rolldownOptions: { external: ['electron', /^node:/] },
   },
 };
 

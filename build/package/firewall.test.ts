@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { SSDP_MATCHERS } from '#electron/printers/discovery/announcements.ts';
 import { type Listener, LISTENERS } from '#shared/contract/network.ts';
+import { firewallVariables } from './firewall.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
@@ -39,13 +40,12 @@ it('lists every port on which a driver waits for announcements', () => {
   expect(listeners.map(({ port }) => port)).toEqual(expect.arrayContaining(ports));
 });
 
-it('has the installer allow every listener, and nothing else', () => {
-  const rules = [...new Set(listeners.map(({ protocol }) => protocol))].map((protocol) => {
-    const own = listeners.filter((listener) => listener.protocol === protocol);
-    const ports = own.every(({ isFixed }) => isFixed) ? own.map(({ port }) => port).join(',') : 'any';
-    return `!insertmacro printraftAllow ${protocol} ${ports}`;
+it('opens only the listed ports, unless one of them can change', () => {
+  const { peers, mdns, bambuDiscovery } = LISTENERS;
+  expect(firewallVariables([peers, mdns, bambuDiscovery])).toEqual({
+    PRINTRAFT_TCP_PORTS: 'any',
+    PRINTRAFT_UDP_PORTS: '5353,2021',
   });
-  expect(read('build/package/installer.nsh').match(/!insertmacro printraftAllow .*/g)).toEqual(rules);
 });
 
 it.each(listeners.filter(({ port }) => port > 0))(

@@ -20,9 +20,9 @@
 !macro customInstall
   ; Remove existing rules first, so that an update does not duplicate them.
   !insertmacro printraftDropRules
-  ; These follow from LISTENERS in shared/contract/network.ts, whose ports are not all fixed.
-  !insertmacro printraftAllow tcp any
-  !insertmacro printraftAllow udp any
+  ; `npm run dist` sets these from the list of listeners: see firewall.ts.
+  !insertmacro printraftAllow tcp "$%PRINTRAFT_TCP_PORTS%"
+  !insertmacro printraftAllow udp "$%PRINTRAFT_UDP_PORTS%"
   ; Invitation links. The -- keeps a crafted link from being read as a command-line switch.
   WriteRegStr HKLM "${PRINTRAFT_LINK_KEY}" "" "URL:PrintRaft invitation"
   WriteRegStr HKLM "${PRINTRAFT_LINK_KEY}" "URL Protocol" ""

@@ -7,6 +7,7 @@ import { parsePublicKey } from '#electron/desktop/updates/manifest.ts';
 import manifest from '../../package.json' with { type: 'json' };
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { makeDeb } from './deb.ts';
+import { firewallVariables } from './firewall.ts';
 import { findLocalElectron } from './local-electron.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -57,6 +58,7 @@ async function dist(options: Options): Promise<void> {
   const list = (targets: Targets) => (targets === true ? [] : targets);
   // electron-builder resolves the hooks and fpm's arguments against the working directory.
   process.chdir(ROOT);
+  Object.assign(process.env, firewallVariables());
   await build({
     linux: deb ? ['dir'] : list(options.linux),
     win: list(options.win),

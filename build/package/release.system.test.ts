@@ -5,11 +5,13 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
+import { firewallVariables } from './firewall.ts';
 
 const WORKFLOWS = fileURLToPath(new URL('../../.github/workflows', import.meta.url));
 const INCLUDE = fileURLToPath(new URL('installer.nsh', import.meta.url));
 
-const run = (program: string, ...args: string[]) => spawnSync(program, args, { encoding: 'utf8' });
+const run = (program: string, ...args: string[]) =>
+  spawnSync(program, args, { encoding: 'utf8', env: { ...process.env, ...firewallVariables() } });
 const isInstalled = (program: string) => run(program, '-version').error === undefined;
 
 it.runIf(isInstalled('actionlint'))('has workflows that pass actionlint', async () => {
@@ -40,5 +42,8 @@ it.runIf(isInstalled('makensis'))('has an NSIS include that compiles without war
   );
   expect(run('makensis', '-WX', '-V2', script)).toMatchObject({ status: 0, stdout: '', stderr: '' });
   const installer = await readFile(join(directory, 'check.exe'));
-  expect(installer.includes('protocol=TCP localport=7100', 0, 'utf16le')).toBe(true);
+  for (const protocol of ['tcp', 'udp'])
+    expect(
+      installer.includes(`protocol=${protocol} localport=any profile=private,domain`, 0, 'utf16le'),
+    ).toBe(true);
 });

@@ -2,12 +2,8 @@
 import { accessSync, constants } from 'node:fs';
 import { homedir } from 'node:os';
 import { parseAddress, UsageError } from '../platform/flags.ts';
-import {
-  type Environment,
-  readAddress,
-  readOwnerToken,
-  registeredDirectories,
-} from '../platform/local-workstations.ts';
+import { readAddress, readOwnerToken, registeredDirectories } from '../platform/local-workstations.ts';
+import type { Environment } from '../platform/runtime-directory.ts';
 import { dataDirectory } from '../cluster/storage/data-directory.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';

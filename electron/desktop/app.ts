@@ -1,11 +1,14 @@
 /** The desktop app: a window, a tray icon and the workstation, which runs in the main process. */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { app, Menu, powerMonitor, powerSaveBlocker, session } from 'electron';
 import type { PageActionId } from '#shared/contract/actions.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
+import { longWaits } from '../platform/retry-locked-file.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
 import { createViolationReporter } from './violations.ts';
@@ -28,7 +31,7 @@ import { createTranslatorStore } from './settings/translator-store.ts';
 import { createSaveAs } from './save-as.ts';
 import { registerScheme } from './scheme.ts';
 import { renderErrorPage } from './error-page.ts';
-import { describeStartupError, type ErrorDescription } from './startup-error.ts';
+import { describeLockedFile, describeStartupError, type ErrorDescription } from './startup-error.ts';
 import { type RendererConnection, connectRenderer } from './ipc/renderer-connection.ts';
 import { type AppWindow, openWindow } from './window.ts';
 import type { WindowSession } from '../api/client-session.ts';
@@ -44,6 +47,8 @@ type DesktopNode = Suspendable &
     workstation: Workstation;
     windowSession: WindowSession;
     prepareRestart: PrepareRestart;
+    /** Starts the HTTP servers. If it rejects, the workstation has stopped. */
+    serve: () => Promise<void>;
     stop: () => Promise<void>;
   }>;
 
@@ -81,7 +86,7 @@ export type DesktopOptions = Readonly<{
   loginArgs: readonly string[];
   /** Receives functions to quit the app and reload the UI files, once they are available. */
   onControls: (controls: Readonly<{ quit: () => void; reload: () => void }>) => void;
-  /** Called once the window shows either the running workstation or a startup error. */
+  /** Called once the workstation serves HTTP or has failed to start, and the window, unless hidden, shows that. */
   ready: () => void;
 }>;
 
@@ -89,6 +94,9 @@ export type DesktopOptions = Readonly<{
 type ErrorFormatter = (translator: Translator) => ErrorDescription;
 
 const NO_ERROR: ErrorDescription = { message: '', help: '' };
+
+/** How long the HTTP servers wait for the window. Tablets and slicers must not depend on a page that fails to load. */
+const USABLE_WAIT_MS = 3_000;
 
 /** Deep links from macOS, which can arrive before the window exists. */
 type LinkInbox = { readonly early: string[]; open: (link: string) => void };
@@ -258,6 +266,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   let shown = Promise.resolve();
   /** Loads the error page, or loads the UI and connects it over IPC. */
   const show = () => {
+    if (appWindow.window.isDestroyed()) return;
     page?.end();
     page = null;
     if (startupError !== null || running === null) {
@@ -269,7 +278,10 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       build,
       save,
       choosePath,
-      desktop: services.handleRequest,
+      desktop: (params) =>
+        services.handleRequest(params).finally(() => {
+          if (params.type === 'startAtLogin') keepAwake.refresh();
+        }),
       log,
       reportViolation,
       onFlood: () => {
@@ -335,6 +347,11 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     appWindow.show();
   };
   const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
+  const showLockedFile = (cause: unknown) => {
+    if (quitState.quitting) return;
+    startupError = (translator) => describeLockedFile(translator, cause);
+    show();
+  };
   const start = (startOver = false) => {
     startupError = null;
     const starting = stopNode().then(() =>
@@ -349,18 +366,22 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     indicators.starting();
     menuBar.setWorkstation(null);
     show();
-    starting.then(
-      async (node) => {
-        if (running === starting) attach(node);
-        await shown;
-        options.ready();
-      },
-      async (cause: unknown) => {
-        failWith(cause);
-        await shown;
-        options.ready();
-      },
-    );
+    subscribe(longWaits.name, showLockedFile);
+    void starting
+      .finally(() => unsubscribe(longWaits.name, showLockedFile))
+      .then(async (node) => {
+        if (running !== starting) return;
+        attach(node);
+        if (startupError?.(ENGLISH).isWaiting) {
+          startupError = null;
+          show();
+        }
+        if (!appWindow.isEmpty()) await Promise.race([page?.usable, delay(USABLE_WAIT_MS)]);
+        if (running === starting) await node.serve();
+      })
+      .catch(failWith)
+      .then(() => shown)
+      .then(options.ready);
   };
   /** Resolves once the workstation has fully stopped. */
   const stopNode = async () => {

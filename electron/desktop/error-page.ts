@@ -20,12 +20,13 @@ function escapeHtml(text: string): string {
 
 export function renderErrorPage(
   { t, locale }: Pick<Translator, 't' | 'locale'>,
-  { message, help, canStartOver }: ErrorDescription,
+  { message, help, canStartOver, isWaiting }: ErrorDescription,
 ): string {
-  const links = RECOVERY_ACTIONS.filter((action) => action !== 'startOver' || canStartOver).map(
+  const isOffered = { again: !isWaiting, startOver: canStartOver, quit: true };
+  const links = RECOVERY_ACTIONS.filter((action) => isOffered[action]).map(
     (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.error.${action}`))}</a>`,
   );
-  const title = escapeHtml(t('desktop.error.title'));
+  const title = escapeHtml(t(isWaiting ? 'desktop.error.waiting' : 'desktop.error.title'));
   return `<!doctype html>
 <html lang="${escapeHtml(locale)}">
 <meta charset="utf-8">

@@ -45,6 +45,7 @@ export class KeepAwake {
   /** When there last was work, in monotonic ms. */
   #workAt = -Infinity;
   #warnings: readonly WorkstationWarning[] = [];
+  #check: (() => void) | null = null;
 
   constructor(options: KeepAwakeOptions) {
     this.#options = options;
@@ -58,6 +59,11 @@ export class KeepAwake {
   /** What keeps this computer from being always on, if it is marked so. */
   get warnings(): readonly WorkstationWarning[] {
     return this.#warnings;
+  }
+
+  /** Looks again at once, because starting at login may have changed. */
+  refresh(): void {
+    this.#check?.();
   }
 
   /** Follows a workstation until the returned function is called. */
@@ -76,8 +82,10 @@ export class KeepAwake {
     const timer = setInterval(check, CHECK_MS).unref();
     // Computers that were left at the same time fall asleep together, so the last must react at once.
     const stops = [workstation.watchHealth(decide), settings.subscribe(check)];
+    this.#check = check;
     check();
     return () => {
+      this.#check = null;
       clearInterval(timer);
       for (const stop of stops) stop();
       this.#setAwake(false);

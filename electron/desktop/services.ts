@@ -101,6 +101,7 @@ export function createDesktopServices(options: DesktopServicesOptions): DesktopS
     about: { version, build, records: directory },
     copyDiagnostics,
     openLogs,
+    openNetworkSettings: () => shell.openExternal('ms-settings:network-status'),
   });
   return { handleRequest, openLogs, startsAtLogin };
 }

@@ -1,4 +1,5 @@
 /** Translates a startup error into a message and a suggested fix. */
+import { errorMessage } from '#shared/contract/error-message.ts';
 import { thrownToReport, formatThrown, type SystemErrorCode } from '#shared/contract/system-errors.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 
@@ -8,6 +9,8 @@ export type ErrorDescription = Readonly<{
   help: string;
   /** The workstation cannot keep its identity but can start over as a new one. */
   canStartOver?: true;
+  /** The start has not failed, and continues by itself once the cause is gone. */
+  isWaiting?: true;
 }>;
 
 type HelpKey = 'diskFullHelp' | 'notWritableHelp' | 'folderLockedHelp' | 'newerHelp' | 'startOverHelp';
@@ -25,6 +28,13 @@ const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
   identityMissing: 'startOverHelp',
   identityMismatch: 'startOverHelp',
 };
+
+/** @param cause the system's error for a file that another program has open */
+export const describeLockedFile = ({ t }: Translator, cause: unknown): ErrorDescription => ({
+  message: t('desktop.error.locked', { file: (cause as NodeJS.ErrnoException).path ?? errorMessage(cause) }),
+  help: t('desktop.error.lockedHelp'),
+  isWaiting: true,
+});
 
 /** @param cause the error that stopped the workstation */
 export function describeStartupError(translator: Translator, cause: unknown): ErrorDescription {

@@ -13,7 +13,7 @@ export type WindowOptions = Readonly<{
   preload: string;
   /** File that stores the window bounds. */
   stateFile: string;
-  /** Stays hidden until requested, as when started at login. */
+  /** Stays hidden and empty until it is shown, as when started at login. Windows announces a shutdown only to windows. */
   hidden: boolean;
   /** Returns the translator for native dialogs. */
   translator: () => Translator;
@@ -39,7 +39,9 @@ export type WindowOptions = Readonly<{
 export type AppWindow = Readonly<{
   window: BrowserWindow;
   show: () => void;
-  /** Resolves once the page has loaded or the load is superseded. */
+  /** Whether the window has yet to be shown for the first time, and so has no page. */
+  isEmpty: () => boolean;
+  /** Resolves once the page has loaded, or the load is superseded or left for when the window is shown. */
   loadUi: () => Promise<void>;
   loadErrorPage: () => Promise<void>;
   /** Unlike `loadUi`, stays on the current screen. */
@@ -99,13 +101,16 @@ export function openWindow(options: WindowOptions): AppWindow {
       disableDialogs: true,
     },
   });
-  if (saved?.maximized === true) window.maximize();
+  let isEmpty = options.hidden;
+  // Maximising also shows the window.
+  if (saved?.maximized === true && !isEmpty) window.maximize();
 
   let targetUrl = UI_URL;
   let consecutiveTimeouts = 0;
   const load = async (url: string) => {
     if (window.isDestroyed()) return;
     targetUrl = url;
+    if (isEmpty) return;
     let timer: NodeJS.Timeout | undefined;
     const timeout = new Promise<true>((resolve) => {
       timer = setTimeout(() => resolve(true), LOAD_TIMEOUTS_MS[consecutiveTimeouts] ?? LOAD_TIMEOUTS_MS[0]);
@@ -129,6 +134,11 @@ export function openWindow(options: WindowOptions): AppWindow {
   };
   const show = () => {
     if (window.isDestroyed()) return;
+    if (isEmpty) {
+      isEmpty = false;
+      if (saved?.maximized === true) window.maximize();
+      void load(targetUrl);
+    }
     if (window.isMinimized()) window.restore();
     window.show();
     window.focus();
@@ -186,7 +196,8 @@ export function openWindow(options: WindowOptions): AppWindow {
     .on('destroyed', clearHangTimer);
 
   const writeState = createWindowStateWriter(options.stateFile);
-  const saveBounds = () => writeState({ bounds: window.getNormalBounds(), maximized: window.isMaximized() });
+  const isMaximized = () => (isEmpty ? saved?.maximized === true : window.isMaximized());
+  const saveBounds = () => writeState({ bounds: window.getNormalBounds(), maximized: isMaximized() });
   // Save after every move instead of only on close, to survive a power failure.
   let saveTimer: NodeJS.Timeout | undefined;
   const scheduleSave = () => {
@@ -218,10 +229,11 @@ export function openWindow(options: WindowOptions): AppWindow {
   return {
     window,
     show,
+    isEmpty: () => isEmpty,
     loadUi: () => load(UI_URL),
     loadErrorPage: () => load(ERROR_PAGE_URL),
     reload() {
-      if (!window.isDestroyed()) webContents.reload();
+      if (!window.isDestroyed() && !isEmpty) webContents.reload();
     },
     promptForSavePath: (defaultName) => promptForSavePath(options.translator(), window, defaultName),
     promptForOpenPath: (kind) => promptForOpenPath(window, kind),

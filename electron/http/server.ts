@@ -1,7 +1,5 @@
 /** The loopback HTTP server: REST, the web UI and its WebSocket. */
 import type { IncomingMessage } from 'node:http';
-import { errorMessage } from '#shared/contract/error-message.ts';
-import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { createCloser, createApp, MAX_CONNECTIONS, listeningPort } from './app.ts';
@@ -13,6 +11,7 @@ import { registerMembership } from './v2/membership.ts';
 import { registerProof } from './v2/proof.ts';
 import { rejectUnknownMethods } from './plugins/protocol.ts';
 import { HttpError } from './errors.ts';
+import { assertHttpHost, httpListenError } from './listen-errors.ts';
 import { registerV1 } from './v1/routes.ts';
 import { registerMetrics } from './plugins/metrics.ts';
 import { serveWebSockets } from './plugins/websocket.ts';
@@ -20,15 +19,6 @@ import type { ConcurrencyLimit } from './concurrency-limit.ts';
 import { registerOctoPrint } from './integrations/octoprint.ts';
 import { registerSpoolman } from './integrations/spoolman/routes.ts';
 import { registerV2 } from './v2/routes.ts';
-
-/** The server could not listen. The message is user-facing. */
-export class ListenError extends SystemError {
-  override readonly name: string = 'ListenError';
-}
-
-export class PortTakenError extends ListenError {
-  override readonly name = 'PortTakenError';
-}
 
 export type HttpOptions = Readonly<{
   workstation: Workstation;
@@ -57,14 +47,6 @@ export type HttpServer = Readonly<{
   /** Stops listening, closes WebSockets and event streams, and gives in-flight requests up to 2 s. */
   close: () => Promise<void>;
 }>;
-
-/** `localhost` can resolve to two addresses, either of which may be unavailable, so pick one. */
-const LISTEN_HOSTS: Readonly<Record<string, string>> = {
-  '127.0.0.1': '127.0.0.1',
-  localhost: '127.0.0.1',
-  '::1': '::1',
-  '[::1]': '::1',
-};
 
 /** Starts the server. Rejects with `PortTakenError` or `ListenError`. */
 export async function startHttp(options: HttpOptions): Promise<HttpServer> {
@@ -111,22 +93,4 @@ export async function startHttp(options: HttpOptions): Promise<HttpServer> {
     throw httpListenError(error, host, options.port);
   }
   return { address: { host, port: port() }, close };
-}
-
-/** Resolves a configured host to a listen address. Throws `ListenError` unless it is loopback. */
-export function assertHttpHost(host: string): string {
-  const address = Object.hasOwn(LISTEN_HOSTS, host) ? LISTEN_HOSTS[host] : undefined;
-  if (address !== undefined) return address;
-  throw new ListenError(errorDetail('notLoopback', { host }));
-}
-
-/** Converts a listen failure to a user-facing error. */
-export function httpListenError(error: unknown, host: string, port: number): ListenError {
-  const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'EADDRINUSE') {
-    return new PortTakenError(errorDetail('portInUse', { port, host }), { cause: error });
-  }
-  const message = errorMessage(error);
-  const reason = code === 'EACCES' ? errorDetail('portNotAllowed') : message;
-  return new ListenError(errorDetail('httpListenFailed', { host, port, reason }), { cause: error });
 }

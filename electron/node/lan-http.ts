@@ -14,7 +14,7 @@ import { thrownToReport } from '#shared/contract/system-errors.ts';
 import type { LanAddress } from './config/lan-address.ts';
 import { ListenAddressError, probeLanAddress } from './config/listen-addresses.ts';
 import type { LanServer } from '../http/lan/server.ts';
-import { ListenError } from '../http/server.ts';
+import { ListenError } from '../http/listen-errors.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { parseChecksummed, withChecksum } from '../cluster/storage/checksum.ts';
 import { errorCode } from '../platform/fs-errors.ts';

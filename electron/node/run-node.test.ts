@@ -2,12 +2,13 @@ import { once } from 'node:events';
 import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NotificationService } from '../notifications/service.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { PrinterService } from '../printers/service.ts';
 import { Recovery } from './recovery/recovery.ts';
-import { runNode } from './run-node.ts';
+import { runNode, startNode } from './run-node.ts';
+import { freePorts } from '../test/support/free-ports.ts';
 import { readTree, createTempDir } from '../test/support/fixtures.ts';
 
 it('refuses a data directory in a pre-release format without writing to it', async () => {
@@ -32,6 +33,56 @@ it('refuses a data directory in a pre-release format without writing to it', asy
 
   await expect(starting).rejects.toThrow('an earlier version of PrintRaft');
   expect(await state()).toEqual(before);
+});
+
+describe('servers that start after the node', () => {
+  async function start(httpOptional: boolean) {
+    const [port = 0] = await freePorts(1);
+    const directory = await createTempDir();
+    const node = await startNode({
+      directory,
+      startupMode: { kind: 'create', shop: 'Northside', name: 'Office' },
+      http: { host: '127.0.0.1', port },
+      peerAddress: { host: '127.0.0.1', port: 0 },
+      httpOptional,
+      uiDirectory: null,
+      build: 'test',
+      log: testLogger(),
+      onFatal: () => undefined,
+    });
+    onTestFinished(() => node.stop());
+    const takePort = async () => {
+      const server = createServer().listen(port, '127.0.0.1');
+      onTestFinished(() => void server.close());
+      await once(server, 'listening');
+    };
+    return { node, directory, takePort };
+  }
+
+  it('warn in the app if their port was taken meanwhile', async () => {
+    const { node, takePort } = await start(true);
+    await takePort();
+    expect(await node.serve()).toBeNull();
+    expect(node.workstation.health().warnings).toContainEqual(
+      expect.objectContaining({ code: 'httpUnavailable' }),
+    );
+  });
+
+  it('stop a headless workstation if their port was taken meanwhile', async () => {
+    const { node, directory, takePort } = await start(false);
+    await takePort();
+    await expect(node.serve()).rejects.toThrow('in use');
+    await expect(stat(join(directory, 'printraft.pid'))).rejects.toThrow('ENOENT');
+  });
+
+  it.each([
+    ['before', ['serve', 'stop']],
+    ['after', ['stop', 'serve']],
+  ] as const)('leave their port free if they are started just %s a stop', async (_, steps) => {
+    const { node, takePort } = await start(true);
+    await Promise.all(steps.map((step) => node[step]()));
+    await expect(takePort()).resolves.toBeUndefined();
+  });
 });
 
 it('stops what it has started, and frees its port, if a later service fails to start', async () => {

@@ -29,13 +29,11 @@ import {
 } from './data-dir/access.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { startMember } from './start-member.ts';
-import { startHttp } from '../http/server.ts';
+import { ListenError } from '../http/listen-errors.ts';
 import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { resolveMembership, type StartupMode } from './config/startup-mode.ts';
 import type { LanAddress } from './config/lan-address.ts';
 import { LanAccess, probeLanOverride, serverOffWarning } from './lan-http.ts';
-import { startIntegrationServer } from '../http/integrations/server.ts';
-import { startLanServer } from '../http/lan/server.ts';
 import { registerWorkstation } from '../platform/local-workstations.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { Metrics } from './metrics/metrics.ts';
@@ -103,13 +101,16 @@ export type NodeOptions = RequestedAddresses &
     onFatal: (cause: unknown) => void;
   }>;
 
-export type RunningNode = Readonly<{
+type StartedNode = Readonly<{
   workstation: Workstation;
   windowSession: WindowSession;
   /** Returns a URL that signs one browser in as the owner. Never log it. */
   signInLink: (http: Address) => string;
-  /** The HTTP address. Null if the port was unavailable and `httpOptional` is set. */
-  http: Address | null;
+  /**
+   * Loads and starts the HTTP servers, once. Resolves with the loopback address, or null if the port was unavailable and
+   * `httpOptional` is set. On failure, stops the node and rejects.
+   */
+  serve: () => Promise<Address | null>;
   /** The shop's name at startup, or null if unjoined. */
   shop: string | null;
   /** Call before the system suspends, and `wake` after it resumes. */
@@ -119,13 +120,21 @@ export type RunningNode = Readonly<{
   stop(): Promise<void>;
 }>;
 
+export type RunningNode = StartedNode & Readonly<{ http: Address | null }>;
+
 type Cleanups = (() => Promise<unknown>)[];
 
-/**
- * Resolves once HTTP is listening. On failure, releases everything and rejects with a typed error. A shop is
- * created only after all other checks have passed.
- */
+/** Like `startNode`, but resolves once HTTP is listening. */
 export async function runNode(options: NodeOptions): Promise<RunningNode> {
+  const node = await startNode(options);
+  return { ...node, http: await node.serve() };
+}
+
+/**
+ * Starts everything but the HTTP servers, which the app's window does not need. On failure, releases everything and
+ * rejects with a typed error. A shop is created only after all other checks have passed.
+ */
+export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const { directory, startupMode, noAuth = false, log } = options;
   const oldData = await checkOldData(options);
   const quotas = resolveQuotas();
@@ -135,6 +144,11 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       ? await planRestore(directory, startupMode, startupMode.askPassphrase)
       : null;
   const cleanups: Cleanups = [logLockedFiles(log)];
+  const abandon = async (cause: unknown): Promise<never> => {
+    // Report the original error, not a cleanup failure.
+    await runCleanups(cleanups).catch(() => undefined);
+    throw cause;
+  };
   try {
     await acquireDirectory(directory, cleanups);
     await restrictDataDir(directory, log);
@@ -222,48 +236,81 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
       listener: 'tablets',
       directory,
       override: prepared.override,
-      listen: (address) =>
-        startLanServer({ ...serving, ...address, names, certificate: createSelfSignedSource(directory) }),
+      listen: async (address) => {
+        const { startLanServer } = await import('../http/lan/server.ts');
+        return startLanServer({
+          ...serving,
+          ...address,
+          names,
+          certificate: createSelfSignedSource(directory),
+        });
+      },
       log,
     });
     const integrations = new LanAccess({
       listener: 'integrations',
       directory,
       override: null,
-      listen: ({ port }) => startIntegrationServer({ auth, port, names, log }),
+      listen: async ({ port }) => {
+        const { startIntegrationServer } = await import('../http/integrations/server.ts');
+        return startIntegrationServer({ auth, port, names, log });
+      },
       log,
     });
+    const startServers = async () => {
+      await lan.start();
+      await integrations.start();
+      if (http === null) return null;
+      const { startHttp } = await import('../http/server.ts');
+      cleanups.push(await registerWorkstation(directory, http, log));
+      try {
+        const server = await startHttp({ ...serving, ...http, noAuth, ownerToken });
+        cleanups.push(() => server.close());
+        return server.address;
+      } catch (cause) {
+        // Another program may have taken the port since it was checked.
+        if (!optional || !(cause instanceof ListenError)) throw cause;
+        warnings.push(serverOffWarning('httpUnavailable', cause));
+        return null;
+      }
+    };
+    cleanups.push(
+      () => lan.stop(),
+      () => integrations.stop(),
+    );
+    let served: Promise<Address | null> | null = null;
+    const serve = () => (served ??= startServers().catch(abandon));
     // The LAN server both serves the workstation and is controlled through it.
     Object.assign(workstation, {
       backups,
       request: serveRequests(
-        { lan: ({ change, listener }) => (listener === 'integrations' ? integrations : lan).control(change) },
+        {
+          lan: async ({ change, listener }) => {
+            await serve();
+            return (listener === 'integrations' ? integrations : lan).control(change);
+          },
+        },
         workstation.request,
       ),
     } satisfies Partial<Workstation>);
-    cleanups.push(() => lan.stop());
-    await lan.start();
-    cleanups.push(() => integrations.stop());
-    await integrations.start();
-    const running = {
+    return {
       workstation,
       windowSession: createWindowSession(auth, noAuth),
       signInLink: (address: Address) => auth.createSignInLink(`http://${formatAddress(address)}`).url,
       shop: lifecycle.shop,
+      serve,
       sleep: () => lifecycle.sleep(),
       wake: () => lifecycle.wake(),
       prepareRestart: lifecycle.prepareRestart.bind(lifecycle),
-      stop: () => runCleanups(cleanups),
+      stop: async () => {
+        // No server may start after this.
+        served ??= Promise.resolve(null);
+        await Promise.allSettled([served]);
+        await runCleanups(cleanups);
+      },
     };
-    if (http === null) return { ...running, http };
-    cleanups.push(await registerWorkstation(directory, http, log));
-    const server = await startHttp({ ...serving, ...http, noAuth, ownerToken });
-    cleanups.push(() => server.close());
-    return { ...running, http: server.address };
   } catch (cause) {
-    // Report the original error, not a cleanup failure.
-    await runCleanups(cleanups).catch(() => undefined);
-    throw cause;
+    return abandon(cause);
   }
 }
 
@@ -279,7 +326,7 @@ const shopHosts = ({ shop }: Workstation, discovery: Discovery) => [
 async function resolveHttp(
   requested: Address,
   optional: boolean,
-): Promise<{ http: Address | null; warnings: readonly HealthWarning[] }> {
+): Promise<{ http: Address | null; warnings: HealthWarning[] }> {
   try {
     return { http: await probeHttpAddress(requested), warnings: [] };
   } catch (cause) {

@@ -2,10 +2,14 @@
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { writeCrashReport } from './crash.ts';
 import { exitWithoutWaiting, DISK_WAIT_MS, hasPendingIo } from '../platform/pending-io.ts';
+import { isWaitingForFile } from '../platform/retry-locked-file.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { createLogger, writeToStderr } from '../platform/logging/logger.ts';
 import { type NodeOptions, type RunningNode, runNode } from './run-node.ts';
 import { die, printError, webUiDirectory } from './process.ts';
+
+/** Long enough to hand over. */
+const LOCKED_FILE_WAIT_MS = 2_000;
 
 /** Runs a node until a signal or failure ends the process. Resolves once HTTP is listening. */
 export async function runProcess(
@@ -23,6 +27,13 @@ export async function runProcess(
     if (stopping) return;
     stopping = true;
     setTimeout(() => (hasPendingIo() ? exitWithoutWaiting(log) : process.exit(code)), DISK_WAIT_MS).unref();
+    // The lock may never be released. A write that has not finished was not acknowledged, so nothing is lost.
+    const leaveLockedFile = () => {
+      if (!isWaitingForFile()) return;
+      log.warn('Exiting without waiting for another program to close a file.');
+      process.exit(code);
+    };
+    setInterval(leaveLockedFile, LOCKED_FILE_WAIT_MS).unref();
     void starting
       .then((running) => running.stop())
       .then(

@@ -6,15 +6,14 @@
 import { createHash, createHmac } from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
 import { formatAddress } from '#shared/contract/address.ts';
 import type { Logger } from './logging/logger.ts';
 import { parseAddress } from './flags.ts';
+import { type Environment, runtimeDirectory } from './runtime-directory.ts';
 
 type Address = Readonly<{ host: string; port: number }>;
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** `GET ?challenge=TEXT` returns `{ proof }`. Needs no credential, and exists on loopback only. */
 export const PROOF_PATH = '/api/v2/proof';
@@ -29,15 +28,6 @@ export const ownerProof = (token: string, challenge: string, server: Address): s
   createHmac('sha256', token)
     .update(`${formatAddress(server)}\n${challenge}`)
     .digest('base64url');
-
-/** Ignores XDG_RUNTIME_DIR, which is set in a login session but not for the same user's services and cron jobs. */
-export function runtimeDirectory(env: Environment = process.env): string {
-  const override = env['PRINTRAFT_RUNTIME_DIR'];
-  if (override) return override;
-  if (process.platform === 'win32') return join(homedir(), 'AppData', 'Local', 'PrintRaft-runtime');
-  if (process.platform === 'darwin') return join(homedir(), 'Library', 'Caches', 'PrintRaft-runtime');
-  return join(homedir(), '.local', 'state', 'printraft');
-}
 
 const registryDirectory = (env?: Environment) => join(runtimeDirectory(env), 'workstations');
 

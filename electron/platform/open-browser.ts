@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Environment, runtimeDirectory } from './local-workstations.ts';
+import { type Environment, runtimeDirectory } from './runtime-directory.ts';
 
 /**
  * Other users can read a command line, so the browser is given a private file that redirects to the link, as in

@@ -10,6 +10,11 @@ const REPORT_AFTER_MS = 3_000;
 /** Publishes the error of each operation that has waited for a few seconds. */
 export const longWaits = channel('printraft:locked-file');
 
+let waiting = 0;
+
+/** Whether an operation is between two attempts. */
+export const isWaitingForFile = (): boolean => waiting > 0;
+
 type Patience = Readonly<{ limitMs?: number; signal?: AbortSignal | undefined }>;
 
 /**
@@ -28,7 +33,9 @@ export async function retryWhileLocked<T>(
       signal?.throwIfAborted();
       const pauseMs = Math.min(20 + waitedMs, MAX_PAUSE_MS);
       if (waitedMs < REPORT_AFTER_MS && waitedMs + pauseMs >= REPORT_AFTER_MS) longWaits.publish(error);
+      waiting += 1;
       await pause(pauseMs);
+      waiting -= 1;
       waitedMs += pauseMs;
     }
   }

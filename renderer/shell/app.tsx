@@ -13,6 +13,7 @@ import { PrintsScreen } from '../features/history/prints-screen.tsx';
 import { ReportsScreen } from '../features/reports/reports-screen.tsx';
 import { TodayScreen } from '../features/today/today-screen.tsx';
 import { SettingsScreen } from '../features/settings/settings-screen.tsx';
+import { useClients } from '../store/clients.ts';
 import { closeDialog, showMessage } from '../store/ui-store.ts';
 import { useShownPart } from '../features/files/parts.ts';
 import { useTranslator } from '../store/preferences/language-store.ts';
@@ -58,6 +59,7 @@ const SCREENS: Readonly<Record<Screen, () => React.ReactNode>> = {
 export function App() {
   const address = useHash();
   useFocusRecovery();
+  useReportUsable();
   useEffect(() => {
     const moved = movedTo(address);
     if (moved !== undefined) location.replace(moved);
@@ -67,6 +69,18 @@ export function App() {
       <Page />
     </PageBoundary>
   );
+}
+
+/** Tells the desktop app that the first screen is shown. It holds back menu actions and its servers until then. */
+function useReportUsable(): void {
+  const { desktop } = useClients();
+  const isLocked = useAuth(({ session }) => session?.identity === null);
+  const isLive = useReplica(({ live, health }) => live && health !== null);
+  useEffect(() => {
+    if (desktop === null || !(isLocked || isLive)) return;
+    // Today's rows follow the records by a moment.
+    requestIdleCallback(() => void desktop.request({ type: 'usable' }), { timeout: 1_000 });
+  }, [desktop, isLocked, isLive]);
 }
 
 function Page() {

@@ -53,11 +53,15 @@ export type SettingsChange = z.output<typeof SettingsChange>;
 /** Requests from the window to the desktop app. Each returns the resulting `DesktopStatus`. */
 export const DesktopParams = z.discriminatedUnion('type', [
   z.object({ type: z.literal('status') }),
+  /** Says that the page shows its first screen, and handles menu actions. */
+  z.object({ type: z.literal('usable') }),
   z.object({ type: z.literal('change'), change: SettingsChange }),
   z.object({ type: z.literal('startAtLogin'), on: z.boolean() }),
   /** Copies a diagnostic report to the clipboard. */
   z.object({ type: z.literal('copyDiagnostics') }),
   z.object({ type: z.literal('openLogs') }),
+  /** Opens the page of Windows' settings on which a network is made private. */
+  z.object({ type: z.literal('openNetworkSettings') }),
   z.object({ type: z.literal('configureUpdates'), settings: UpdateSettings }),
   z.object({ type: z.literal('update'), action: UpdateAction }),
   /** Answers with `slicers`, like the next three. */

@@ -17,15 +17,26 @@ export const MembershipResponse = Health.pick({
   unjoined: true,
   warnings: true,
   onlyCopy: true,
+  system: true,
 }).extend({ membership: RestMembership.nullable() });
 export type MembershipResponse = z.infer<typeof MembershipResponse>;
 
 /** Extracts the membership fields from a health report. */
 export function toMembershipResponse(health: Health): MembershipResponse {
-  const { mode, shop, members, waitingFor, membership, unjoined, warnings, onlyCopy } = health;
+  const { mode, shop, members, waitingFor, membership, unjoined, warnings, onlyCopy, system } = health;
   const restMembership = membership && {
     ...membership,
     reasons: membership.reasons.map(({ message }) => message),
   };
-  return { mode, shop, members, waitingFor, membership: restMembership, unjoined, warnings, onlyCopy };
+  return {
+    mode,
+    shop,
+    members,
+    waitingFor,
+    membership: restMembership,
+    unjoined,
+    warnings,
+    onlyCopy,
+    system,
+  };
 }

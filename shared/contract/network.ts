@@ -5,7 +5,7 @@ import type { Translator } from '../i18n/translator.ts';
 /** `port` is the default, or 0 if the system picks one. Unless it `isFixed`, another may be in use. */
 export type Listener = Readonly<{ protocol: 'tcp' | 'udp'; port: number; isFixed?: true }>;
 
-/** `build/package/firewall.test.ts` holds the sockets, the installer's firewall rules and the guide to this list. */
+/** Feeds the installer's firewall rules. `build/package/firewall.test.ts` holds the sockets and the guide to this list. */
 export const LISTENERS = {
   peers: { protocol: 'tcp', port: 7100 },
   tablets: { protocol: 'tcp', port: 5443 },

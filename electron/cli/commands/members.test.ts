@@ -150,8 +150,18 @@ describe('not in a shop', () => {
     expect(await cli('join', comparing(false))).toMatchObject({ code: 2, actions: [] });
   });
 
+  it.each([
+    ['windows', 'make the network private'],
+    ['macos', 'Privacy & Security > Local Network'],
+    ['linux', 'sudo ufw allow 7100/tcp'],
+  ] as const)('names the firewall at both ends when it finds no shop from %s', async (system, advice) => {
+    const { stdout } = await cli('shops', stateWith({ unjoined, system }));
+    expect(stdout).toMatch(
+      new RegExp(`^No shops found on this network.\\n.*${advice}.*\\nThe other computer’s firewall`),
+    );
+  });
+
   it('shows the next step of joining', async () => {
-    expect((await cli('shops', stateWith({ unjoined }))).stdout).toBe('No shops found on this network.\n');
     expect((await cli('shops', comparing(false))).stdout).toContain('printraft shops confirm 012345');
     expect((await cli('shops', comparing(true))).stdout).toContain('to approve code 012345');
   });

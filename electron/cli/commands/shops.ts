@@ -7,6 +7,9 @@ import {
   parsePeerAddress as tryParsePeerAddress,
 } from '#shared/contract/address.ts';
 import type { MembershipAction, UnjoinedState } from '#shared/contract/membership.ts';
+import { formatNetworkAdvice, type OperatingSystem } from '#shared/contract/network.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { CliError } from '../errors.ts';
@@ -18,6 +21,8 @@ const POLL_INTERVAL_MS = 200;
 const JOIN_TIMEOUT_MS = 60_000;
 const PIN_TIMEOUT_MS = 30_000;
 
+/** `system` is the workstation's. */
+type JoinState = UnjoinedState & Readonly<{ system: OperatingSystem | null }>;
 type NameOptions = Readonly<{ name?: string }>;
 const nameOption = () => new Option('--name <name>', 'name for this workstation (default: its current name)');
 
@@ -146,9 +151,9 @@ export function parsePeerAddress(text: string): Address {
 }
 
 /** Rejects with CliError if the workstation is already in a shop. */
-async function fetchJoinState(api: ShopApi): Promise<UnjoinedState> {
-  const { unjoined, shop } = await api.membership();
-  if (unjoined !== null) return unjoined;
+async function fetchJoinState(api: ShopApi): Promise<JoinState> {
+  const { unjoined, shop, system } = await api.membership();
+  if (unjoined !== null) return { ...unjoined, system };
   throw new CliError('refused', `This workstation is already in the shop "${shop}".`);
 }
 
@@ -185,13 +190,17 @@ export async function waitForJoin({ api, print, printSuccess }: CliContext, alwa
   );
 }
 
-function formatJoinState({ shops, joining, former }: UnjoinedState): string {
+function formatJoinState({ shops, joining, former, system }: JoinState): string {
   const notice = former === null ? '' : `${escapeText(`${former.shop}: ${former.message}`)}\n`;
-  return notice + formatShops(shops) + formatProgress(joining);
+  return notice + formatShops(shops, system) + formatProgress(joining);
 }
 
-function formatShops(shops: UnjoinedState['shops']): string {
-  if (shops.length === 0) return 'No shops found on this network.\n';
+function formatShops(shops: UnjoinedState['shops'], system: OperatingSystem | null): string {
+  if (shops.length === 0) {
+    // Either end may be blocked.
+    const advice = distinct([system, null]).map((end) => formatNetworkAdvice(ENGLISH, end));
+    return `No shops found on this network.\n${advice.join('\n')}\n`;
+  }
   return formatTable(shops, {
     SHOP: 'shop',
     WORKSTATIONS: ({ workstations }) => workstations.map(({ name }) => name).join(', '),

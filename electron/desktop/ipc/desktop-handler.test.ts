@@ -17,6 +17,7 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     set: vi.fn(() => Promise.resolve()),
     copyDiagnostics: vi.fn(() => Promise.resolve()),
     openLogs: vi.fn(() => Promise.resolve()),
+    openNetworkSettings: vi.fn(() => Promise.resolve()),
   };
   const request = createDesktopHandler({
     settings: { get: () => DEFAULT_SETTINGS, update: mocks.change, subscribe: () => () => undefined },
@@ -28,12 +29,25 @@ function setup(translator = ENGLISH, now = () => 0, can: (permission: string) =>
     about,
     copyDiagnostics: mocks.copyDiagnostics,
     openLogs: mocks.openLogs,
+    openNetworkSettings: mocks.openNetworkSettings,
     log: testLogger(),
     now,
     can,
   });
   return { ask: request, ...mocks };
 }
+
+it('opens the network settings only for someone who manages the app', async () => {
+  for (const isAllowed of [true, false]) {
+    const { ask, openNetworkSettings } = setup(
+      ENGLISH,
+      () => 0,
+      () => isAllowed,
+    );
+    await ask({ type: 'openNetworkSettings' });
+    expect(openNetworkSettings).toHaveBeenCalledTimes(Number(isAllowed));
+  }
+});
 
 it('returns the current state', async () => {
   expect(await setup().ask({ type: 'status' })).toEqual({

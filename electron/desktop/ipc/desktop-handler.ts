@@ -26,6 +26,7 @@ export type DesktopHandlerOptions = Readonly<{
   copyDiagnostics: () => Promise<void>;
   /** Opens the log folder. */
   openLogs: () => Promise<void>;
+  openNetworkSettings: () => Promise<void>;
   /** Whether the window's user has a permission. */
   can: (permission: Permission) => boolean;
   log: Logger;
@@ -36,7 +37,7 @@ export type DesktopHandlerOptions = Readonly<{
 /** Above normal use, but low enough that the user can still reach the menu during abuse. */
 const MAX_ACTIONS_PER_MINUTE = 30;
 
-type ActionKind = 'kept' | 'login' | 'copy' | 'open' | 'slicer';
+type ActionKind = 'kept' | 'login' | 'copy' | 'open' | 'network' | 'slicer';
 
 /** An error whose message comes from the OS and is shown verbatim. */
 export class OsError extends Error {
@@ -45,7 +46,7 @@ export class OsError extends Error {
 
 /** The lock screen needs the status and the language. */
 function permissionFor(params: DesktopParams): Permission | null {
-  if (params.type === 'status') return null;
+  if (params.type === 'status' || params.type === 'usable') return null;
   if (params.type === 'findSlicers') return 'shop.view';
   if (params.type === 'openInSlicer') return 'files.download';
   if (params.type !== 'change' || 'keepAwake' in params.change) return 'settings.manage';
@@ -72,6 +73,7 @@ export function createDesktopHandler(
     switch (params.type) {
       case 'status':
       case 'findSlicers':
+      case 'usable':
         return null;
       case 'change':
         return ['kept', () => settings.update(params.change)];
@@ -81,6 +83,8 @@ export function createDesktopHandler(
         return ['copy', options.copyDiagnostics];
       case 'openLogs':
         return ['open', options.openLogs];
+      case 'openNetworkSettings':
+        return ['network', options.openNetworkSettings];
       case 'configureUpdates':
         return ['kept', () => updates.configure(params.settings)];
       case 'update':

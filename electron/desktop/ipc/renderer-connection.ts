@@ -37,7 +37,9 @@ export type RendererConnectionOptions = Readonly<{
   IpcGuardCallbacks;
 
 export type RendererConnection = Readonly<{
-  /** Dispatches an action to the page. Does nothing if no page is connected. */
+  /** Resolves once a page has shown its first screen. */
+  usable: Promise<void>;
+  /** Dispatches an action to the page. Until a page is usable, only the latest action is kept. */
   dispatch: (id: PageActionId) => void;
   /** Navigates to a route, waiting for the page to load if necessary. */
   navigate: (route: string) => void;
@@ -65,7 +67,20 @@ export function connectRenderer(
   /** Set by the session's first desktop request, after which the page handles navigation pushes. */
   let canNavigate = false;
   let pendingRoute: string | null = null;
+  let isUsable = false;
+  let pendingAction: PageActionId | null = null;
+  let onUsable: () => void;
+  const usable = new Promise<void>((resolve) => (onUsable = resolve));
 
+  const flushAction = () => {
+    const id = pendingAction;
+    if (!isUsable || id === null) return;
+    pendingAction = null;
+    const push = () => current?.push({ push: 'action', body: { id } });
+    // A click in the menu is not a gesture in the page. Running an empty script as one passes it on.
+    if (picksFiles(id)) contents.executeJavaScript('', true).then(push, push);
+    else push();
+  };
   const flushRoute = () => {
     if (!canNavigate || pendingRoute === null) return;
     current?.push({ push: 'go', body: { address: pendingRoute } });
@@ -75,6 +90,7 @@ export function connectRenderer(
     current?.end();
     current = null;
     canNavigate = false;
+    isUsable = false;
   };
   const open = (session: string) => {
     end();
@@ -83,7 +99,10 @@ export function connectRenderer(
       desktop: async (params) => {
         const response = await options.desktop(params);
         canNavigate = current?.session === session;
+        isUsable ||= canNavigate && params.type === 'usable';
+        if (isUsable) onUsable();
         flushRoute();
+        flushAction();
         return response;
       },
     });
@@ -104,11 +123,10 @@ export function connectRenderer(
   contents.on('render-process-gone', end);
   contents.on('destroyed', end);
   return {
+    usable,
     dispatch: (id) => {
-      const push = () => current?.push({ push: 'action', body: { id } });
-      // A click in the menu is not a gesture in the page. Running an empty script as one passes it on.
-      if (picksFiles(id)) contents.executeJavaScript('', true).then(push, push);
-      else push();
+      pendingAction = id;
+      flushAction();
     },
     navigate: (route) => {
       pendingRoute = route;

@@ -10,7 +10,7 @@ import { formatHost, type LanServer, listenOn } from '../lan/server.ts';
 import { limitConnections, LIMITS } from '../lan/tls-listener.ts';
 import { rejectUnknownMethods } from '../plugins/protocol.ts';
 import { securityHeaders } from '../plugins/security.ts';
-import { httpListenError } from '../server.ts';
+import { httpListenError } from '../listen-errors.ts';
 import { registerOctoPrint } from './octoprint.ts';
 import { registerSpoolman } from './spoolman/routes.ts';
 

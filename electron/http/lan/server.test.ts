@@ -17,7 +17,7 @@ import { spyOnRootCerts } from '../../test/support/root-certs-spy.ts';
 import { until } from '../../test/support/until.ts';
 import type { LanOptions } from './server.ts';
 import { createSelfSignedSource } from './certificate.ts';
-import { PortTakenError } from '../server.ts';
+import { PortTakenError } from '../listen-errors.ts';
 import { addToken } from '../auth/testing/sessions.ts';
 
 async function serve(options: Partial<LanOptions> = {}) {

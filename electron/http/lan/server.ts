@@ -25,7 +25,7 @@ import { registerMetrics } from '../plugins/metrics.ts';
 import { rejectUnknownMethods } from '../plugins/protocol.ts';
 import { HttpError } from '../errors.ts';
 import { registerV1 } from '../v1/routes.ts';
-import { httpListenError } from '../server.ts';
+import { httpListenError } from '../listen-errors.ts';
 import { serveWebSockets } from '../plugins/websocket.ts';
 import type { ConcurrencyLimit } from '../concurrency-limit.ts';
 import { registerV2 } from '../v2/routes.ts';

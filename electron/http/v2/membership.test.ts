@@ -58,6 +58,7 @@ describe('GET', () => {
       'mode',
       'onlyCopy',
       'shop',
+      'system',
       'unjoined',
       'waitingFor',
       'warnings',

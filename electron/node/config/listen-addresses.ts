@@ -8,7 +8,7 @@ import {
 import { LISTENERS } from '#shared/contract/network.ts';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
-import { assertHttpHost, httpListenError } from '../../http/server.ts';
+import { assertHttpHost, httpListenError } from '../../http/listen-errors.ts';
 import type { LanAddress } from './lan-address.ts';
 import { assertTransportAddress, listenError } from '../../cluster/transport/address.ts';
 import type { Address } from '../../cluster/transport/types.ts';

@@ -1,12 +1,17 @@
 /** Startup and storage errors are never silent: the window shows the cause and the recovery options. */
-import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { execFileSync } from 'node:child_process';
+import { open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { goTo, noticeOf, printerOf, expectText } from '#renderer/test/support/pages.ts';
+import { OWNER_TOKEN_FILE } from '#shared/contract/access.ts';
+import { longWaits } from '../../platform/retry-locked-file.ts';
+import { runApp } from '../support/app-process.ts';
 import { addPrinter, addPrinterWithRetry } from '../support/add-printer.ts';
 import { fillDisk, freeDisk, canMount, mount } from '../support/disks.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
-import { isWindowVisible } from '../../desktop/testing/main-process.ts';
+import { connectToPage } from '../../desktop/testing/app-page.ts';
+import { evalInMain, INSPECT_FLAG, isWindowVisible } from '../../desktop/testing/main-process.ts';
 import {
   clickRecoveryAction,
   showPrinters,
@@ -30,6 +35,31 @@ describe('default ports taken by another user', () => {
       bootstrap: { members: { peerAddress: { port: number } }[] };
     };
     expect(bootstrap.members[0]!.peerAddress.port).toBe(7101);
+  });
+});
+
+describe('a file that another program has open', () => {
+  it('is named while the start waits for it', async () => {
+    const data = await createTempDir();
+    // Only Windows locks files. Reading a named pipe waits in the same way, and the test reports the wait.
+    const pipe = join(data, OWNER_TOKEN_FILE);
+    execFileSync('mkfifo', [pipe]);
+    const app = runApp({ args: [INSPECT_FLAG, '--data', data, '--create', 'A'] });
+    onTestFinished(async () => {
+      await app.kill();
+    });
+    const writer = await open(pipe, 'w');
+    const error = `{ code: 'EBUSY', path: 'log/1.db' }`;
+    await evalInMain(
+      app,
+      `require('node:diagnostics_channel').channel('${longWaits.name.toString()}').publish(${error})`,
+    );
+    const page = await connectToPage(app);
+    await page.getByRole('heading', { name: 'PrintRaft is waiting for a file' }).waitFor();
+    await expectText(page.getByRole('alert'), /Another program is using log\/1\.db/);
+    expect(await page.getByRole('link').allInnerTexts()).toEqual(['Quit']);
+    await writer.close();
+    await waitForShopUi(page);
   });
 });
 

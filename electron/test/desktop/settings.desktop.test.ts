@@ -7,7 +7,9 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RunningApp } from '../support/app-process.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { createTempDir } from '../support/fixtures.ts';
-import { openSettings } from '#renderer/test/support/pages.ts';
+import { fetchAsOwner } from '../support/owner.ts';
+import { MembershipResponse } from '#shared/contract/membership-rest.ts';
+import { goTo, openSettings } from '#renderer/test/support/pages.ts';
 import { until } from '../support/until.ts';
 import { connectToPage } from '../../desktop/testing/app-page.ts';
 import { closeWindow, evalInMain } from '../../desktop/testing/main-process.ts';
@@ -130,6 +132,26 @@ it('toggles the autostart entry', async () => {
   await toggle.click();
   await until('no entry', () => Promise.resolve(!existsSync(entry)));
   expect(await readdir(join(config, 'autostart'))).toEqual([]);
+});
+
+it('ends each warning about “Always on” with one click', async () => {
+  const env = { XDG_CONFIG_HOME: await createTempDir(), XDG_CONFIG_DIRS: await createTempDir() };
+  const { app, url } = await startSolo(await createTempDir(), env);
+  const page = await showSettings(app);
+  await page.getByRole('switch', { name: 'Stay awake' }).click();
+  const membership = `${url}/api/v2/membership`;
+  const { members } = MembershipResponse.parse(await (await fetchAsOwner(membership)).json());
+  const body = JSON.stringify({ action: 'pin', id: members[0]?.id, pinned: true });
+  await fetchAsOwner(membership, { method: 'POST', body, headers: { 'content-type': 'application/json' } });
+  const cure = async (name: string) => {
+    await page.getByRole('button', { name }).click();
+    await page.getByRole('button', { name }).waitFor({ state: 'detached', timeout: 3_000 });
+  };
+  await goTo(page, 'Today');
+  await cure('Stay awake');
+  await goTo(page, 'Computers');
+  await cure('Start at login');
+  expect(await readdir(join(env.XDG_CONFIG_HOME, 'autostart'))).toEqual(['printraft.desktop']);
 });
 
 it('copies diagnostics without addresses or keys', async () => {

@@ -592,3 +592,26 @@ describe('shutdown', () => {
     expect(existsSync(join(data, 'printraft.pid'))).toBe(false);
   });
 });
+
+it('stops a headless workstation without waiting for a file that another program has open', async () => {
+  const directory = await createTempDir();
+  const preload = join(directory, 'locked.cjs');
+  await writeFile(
+    preload,
+    `const fs = require('node:fs/promises');
+    const { readFile } = fs;
+    fs.readFile = (path, ...rest) => {
+      if (!String(path).endsWith('shop.json')) return readFile(path, ...rest);
+      Object.defineProperty(process, 'platform', { value: 'win32' });
+      return Promise.reject(Object.assign(new Error('EBUSY: ' + path), { code: 'EBUSY' }));
+    };`,
+  );
+  const node = startEntry('headless', ['--data', join(directory, 'data')], {
+    env: { NODE_OPTIONS: `-r ${preload}` },
+  });
+  await node.waitForOutput(/Waiting for another program to close a file .*shop\.json/);
+  const stoppedAt = performance.now();
+  expect(await node.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+  expect(performance.now() - stoppedAt).toBeLessThan(4_000);
+  expect(node.stderr).toContain('Exiting without waiting for another program');
+});

@@ -27,6 +27,7 @@ import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
+import { WarningCure } from '../shop/warning-cure.tsx';
 import { allOf } from './direct-start.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
@@ -278,7 +279,8 @@ function OpenWarning({ item: { warning, subject } }: Readonly<{ item: ItemOf<'wa
   const isOwn = useReplica(({ health }) => health?.members.find(({ self }) => self)?.id === subject.id);
   if (warning.code === 'channelFailing') return <Open href={settingsHref('notifications')} />;
   const isBackup = warning.code === 'backupFailed' && isOwn && allows('backups.manage');
-  return <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
+  const open = <Open href={settingsHref(isBackup ? 'backups' : 'computers')} />;
+  return isOwn ? <WarningCure warning={warning} fallback={open} /> : open;
 }
 
 /** Many printers pause for a run-out without saying so, so the spool can be changed too. */

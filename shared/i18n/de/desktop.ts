@@ -31,6 +31,10 @@ export const desktop: Translation<typeof english> = {
   },
   error: {
     title: 'PrintRaft wurde angehalten',
+    waiting: 'PrintRaft wartet auf eine Datei',
+    locked: 'Ein anderes Programm verwendet {{file}}.',
+    lockedHelp:
+      'Oft ist es ein Sicherungsprogramm oder ein Virenscanner. PrintRaft startet, sobald es fertig ist oder beendet wird.',
     safe: 'Die gespeicherten Daten liegen sicher auf diesem Computer und auf den anderen.',
     onlyWorkstation:
       'Ist dies der einzige Computer der Werkstatt, hat niemand sonst ihre Daten: dann neu anfangen und aus einer Sicherung wiederherstellen.',

@@ -48,6 +48,11 @@ export const health: Translation<typeof english> = {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
     temporary: 'Es geht gleich von selbst weiter.',
   },
+  cures: {
+    awake: 'Wach bleiben',
+    login: 'Beim Anmelden starten',
+    network: 'Netzwerk als privat einstufen …',
+  },
   network: {
     question: 'Ist eine Firewall im Weg?',
     windows:

@@ -109,6 +109,7 @@ export const settings: Translation<typeof english> = {
     slicer: 'Der Slicer ließ sich nicht starten: {{reason}}.',
     noSlicer: 'Dieser Slicer ist auf diesem Computer nicht mehr installiert.',
     notProgram: 'Diese Datei ist kein Programm. Bitte PrusaSlicer selbst wählen.',
+    network: 'Die Netzwerkeinstellungen ließen sich nicht öffnen: {{reason}}.',
     unreached: 'Nicht ausgeführt: Die App antwortet nicht.',
     tooOften: 'Zu viele Anfragen. In einer Minute noch einmal versuchen.',
   },

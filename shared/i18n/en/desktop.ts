@@ -28,6 +28,10 @@ export const desktop = {
   },
   error: {
     title: 'PrintRaft has stopped',
+    waiting: 'PrintRaft is waiting for a file',
+    locked: 'Another program is using {{file}}.',
+    lockedHelp:
+      'It is often a backup program or a virus scanner. PrintRaft starts as soon as that finishes, or you close it.',
     safe: 'Your saved data is safe on this computer and on the other computers.',
     onlyWorkstation:
       'If this is the shop’s only computer, there is no other copy of the data. Start over, then restore from a backup.',
