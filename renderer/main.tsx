@@ -97,7 +97,7 @@ const library = bridge === null ? httpLibraryClient : createDesktopLibraryClient
 const uploader = createUploader({
   upload: (file, options) => library.upload(file, { ...options, operator: getOperator() || undefined }),
   replica: useReplica,
-  mayEditPrinters: () => allowsFor(useAuth.getState().session?.identity ?? null)('printer.edit'),
+  allows: (needs) => allowsFor(useAuth.getState().session?.identity ?? null)(needs),
   async run(command) {
     const { translator } = useLanguage.getState();
     const deps = { commandClient, translator, unconfirmedStorage: unconfirmedCommands };

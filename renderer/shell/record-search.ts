@@ -1,12 +1,12 @@
 /** Searches records by id, name or note. The command palette runs this on every keystroke. */
 import type { Filament, Job, Printer, Shop, Spool } from '#shared/domain/model.ts';
 import type { Order } from '#shared/domain/orders/schema.ts';
-import { platesOf } from '#shared/domain/parts/plates.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
 import { isListed } from '#shared/domain/parts/schema.ts';
 import { keywordsOf } from '#shared/domain/orders/search.ts';
 import { sortedOrders } from '../features/orders/selectors.ts';
 import { byName, weakMemo } from '../lib/collections.ts';
+import { rowOf } from '../features/files/selectors.ts';
 
 export type RecordKind = 'printer' | 'order' | 'job' | 'spool' | 'filament' | 'part';
 export type RecordMatch = Readonly<{
@@ -72,7 +72,7 @@ const orders = weakMemo((table: Shop['orders']) => sortedOrders(table).map(order
 const partsOf = weakMemo((files: Shop['files']) =>
   weakMemo((parts: Shop['parts']) =>
     [...parts.values()].filter(isListed).map((part) => {
-      const keywords = platesOf({ files, parts }, part).flatMap(({ file }) => [file.name, ...file.tags]);
+      const keywords = rowOf({ files, parts }, part).files.flatMap(({ name, tags }) => [name, ...tags]);
       return { ...toSearchEntry('part', '', part.name, keywords), id: part.id };
     }),
   ),

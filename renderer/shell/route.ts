@@ -24,6 +24,7 @@ export const SETTINGS_SECTIONS = [
   'people',
   'notifications',
   'integrations',
+  'slicing',
   'computers',
   'backups',
   'about',

@@ -5,7 +5,7 @@ const SHOWN: Readonly<Partial<Record<string, RegExp>>> = {
   filament: /^(spool|filament)\.(create|edit|move|restore)$/,
   orders: /^order\.(create|edit|requeue)$/,
   products: /^product\.(create|edit|restore)$/,
-  files: /^(file|part)\.(edit|count)$/,
+  files: /^(file|part)\.(edit|count|slice|approve)$/,
 };
 
 /** Whether a message about the action would only repeat the screen. */

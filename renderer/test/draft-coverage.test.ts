@@ -24,6 +24,7 @@ const EXEMPT = [
   'features/files/uploads/file-picker.tsx',
   'features/jobs/job-toolbar.tsx',
   'features/labels/print-labels.tsx',
+  'features/models/slice-settings.tsx',
   'features/printers/printer-filters.tsx',
   'features/reports/reports-screen.tsx',
   'features/settings/settings-controls.tsx',

@@ -5,10 +5,12 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { DeleteFiles, MoveFiles, TagFiles } from './bulk-file-forms.tsx';
 import { DeleteFile, EditFile, QueueFile } from './file-forms.tsx';
 import { MergePart, RenamePart } from './part-forms.tsx';
+import { CheckSlice } from '../models/model-panel.tsx';
 
 export const FILE_DIALOGS = {
   'part.edit': recordDialog('part', RenamePart),
   'part.merge': recordDialog('part', MergePart),
+  'part.approve': recordDialog('part', CheckSlice),
   'file.edit': recordDialog('file', EditFile),
   'file.queue': recordDialog('file', QueueFile, {
     plateIndex: z.int().optional(),

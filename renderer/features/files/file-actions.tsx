@@ -30,6 +30,8 @@ import { trackSlowTask } from '../../store/slow-tasks-store.ts';
 import { clearMessage, type OpenDialog, openDialog, showMessage } from '../../store/ui-store.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
 import type { PartRow } from './selectors.ts';
+import { useProfileActions } from '../models/profiles.tsx';
+import { orderModels } from './uploads/upload-context.ts';
 
 type QueueButtonProps = Readonly<{
   row: PartRow;
@@ -37,10 +39,11 @@ type QueueButtonProps = Readonly<{
   kind?: 'primary' | 'plain' | 'quiet';
 }>;
 
-/** Creates a job with one click, or asks first for what the part's first plate does not state. */
+/** Creates a job with one click, or asks first for what the part's first plate does not state. A model is ordered. */
 export function QueueButton({
   row: {
     id,
+    part,
     plates: [first],
   },
   kind,
@@ -49,9 +52,13 @@ export function QueueButton({
   const runCommand = useRunCommand();
   const [sentKey, setSentKey] = useState('');
   const busy = usePendingCommands(({ byKey }) => byKey.has(sentKey));
-  if (first === undefined) return null;
-  const { fileId, plateIndex, plate } = first;
+  if (first === undefined && part.model === null) return null;
   const queue = () => {
+    if (first === undefined) {
+      orderModels([id]);
+      return;
+    }
+    const { fileId, plateIndex, plate } = first;
     if (!isComplete([plate])) {
       openDialog({ form: 'file.queue', id: fileId, plateIndex });
       return;
@@ -107,19 +114,27 @@ const opens = (
   run: () => openDialog(dialog),
 });
 
-/** Returns a function that gives the menu entries for one file. A failed download is shown at `scope`. */
-function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
+/** Returns a function that downloads a file, and shows a failure at `scope`. */
+export function useDownload(scope: string): (file: LibraryFile) => void {
   const translator = useTranslator();
-  const { t } = translator;
   const { library } = useClients();
   const download = async (file: LibraryFile) => {
     clearMessage(scope);
     const text = await trackSlowTask('files', library.download(file, translator));
     if (text !== null) showMessage(scope, text);
   };
+  return (file) => void download(file);
+}
+
+/** Returns a function that gives the menu entries for one file. Failures are shown at `scope`. */
+function useFileActions(scope: string): (file: LibraryFile) => MenuAction[] {
+  const { t } = useTranslator();
+  const download = useDownload(scope);
+  const profileActions = useProfileActions(scope);
   return (file) => [
+    ...profileActions(file),
     opens(t('files.edit.title'), Tag, 'file.edit', { form: 'file.edit', id: file.id }),
-    { label: t('files.download'), icon: <Download size={15} />, run: () => void download(file) },
+    { label: t('files.download'), icon: <Download size={15} />, run: () => download(file) },
     opens(t('files.delete.action'), Trash2, 'file.delete', { form: 'file.delete', id: file.id }),
   ];
 }
@@ -129,7 +144,7 @@ export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: P
   const fileActions = useFileActions(`part:${id}`);
   const mayChange = useAllows()('part.edit');
   const ids = files.map(idOf);
-  const [first] = plates;
+  const [first] = files;
   const changes = () => [
     opens(t('files.rename'), Pencil, 'part.edit', { form: 'part.edit', id }),
     opens(t('files.merge.action'), Merge, 'part.merge', { form: 'part.merge', id }),
@@ -138,8 +153,10 @@ export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: P
     opens(t('files.bulk.tag'), Tag, 'file.edit', { form: 'files.tag', ids }),
     opens(t('files.bulk.delete'), Trash2, 'file.delete', { form: 'files.delete', ids }),
   ];
-  const forPlates = ({ file }: LibraryPlate) => [
-    opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', part: id }),
+  const forFiles = (file: LibraryFile) => [
+    plates.length > 0
+      ? opens(t('components.newJob'), Plus, 'job.create', { form: 'job.create', part: id })
+      : opens(t('orderScreens.new'), Plus, 'order.create', { form: 'order.create', parts: [id] }),
     opens(t('products.fromFiles'), Boxes, 'product.create', { form: 'product.create', parts: [id] }),
     opens(t('files.move.action'), FolderInput, 'file.edit', { form: 'files.move', ids }),
     ...(files.length === 1 ? fileActions(file) : forAllFiles()),
@@ -148,7 +165,7 @@ export function PartMenu({ row: { id, name, plates, files } }: Readonly<{ row: P
     <Allowed needs="files.download">
       <ActionMenu
         label={t('files.more', { name })}
-        actions={() => [...(mayChange ? changes() : []), ...(first ? forPlates(first) : [])]}
+        actions={() => [...(mayChange ? changes() : []), ...(first ? forFiles(first) : [])]}
       />
     </Allowed>
   );

@@ -26,7 +26,7 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
         <h2>
           <a href={partHref(id)}>{name}</a>
         </h2>
-        <Models plates={plates} />
+        <Models {...row} />
         <Filament row={row} />
         <p className="muted">
           {joinFacts(
@@ -47,7 +47,7 @@ export const PartCard = memo(function PartCard({ row }: RowProps) {
 });
 
 /** The shop's printer models that can print the plates. A plate for a model that the shop lacks shows that model. */
-export function Models({ plates }: Pick<PartRow, 'plates'>) {
+export function Models({ plates, part }: Pick<PartRow, 'plates' | 'part'>) {
   const { t, modelName } = useTranslator();
   const printers = useTable('printers');
   const names = plates.flatMap((plate) => {
@@ -57,7 +57,9 @@ export function Models({ plates }: Pick<PartRow, 'plates'>) {
     if (printerModel === null) return usable.length === models.length ? t('files.anyPrinter') : usable;
     return models.length > 0 ? usable : modelName(printerModel);
   });
-  const text = distinct(names).join(', ') || t('files.noPrinter');
+  const text =
+    distinct(names).join(', ') ||
+    t(part.model && plates.length === 0 ? 'slicing.notSliced' : 'files.noPrinter');
   return (
     <span className="wrap" title={text}>
       {text}

@@ -4,8 +4,9 @@ import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { formatPlateRef } from '#shared/domain/jobs/files.ts';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { withFile } from '#shared/domain/parts/plates.ts';
-import type { Part } from '#shared/domain/parts/schema.ts';
+import { isOutdated, type Part } from '#shared/domain/parts/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
+import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { EmptyState } from '../../components/empty-state.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -29,6 +30,7 @@ import { historyOf, modelsFor, modelsOf, type PartRow, rowOf } from './selectors
 import { Suggestions } from './suggestions.tsx';
 import { PartThumbnail } from './thumbnail.tsx';
 import { PickFilesButton } from './uploads/file-picker.tsx';
+import { ModelPanel } from '../models/model-panel.tsx';
 
 type PartProps = Readonly<{ part: Part }>;
 
@@ -56,7 +58,9 @@ export function PartPage() {
       </EmptyState>
     );
   const row = rowOf(library, part);
-  const revisions = part.plates.flatMap((entry) => (entry.replacedBy && withFile(library, entry)) ?? []);
+  const revisions = part.plates
+    .filter((entry) => entry.replacedBy !== null || isOutdated(part, entry))
+    .flatMap((entry) => withFile(library, entry) ?? []);
   return (
     <div className="file-page">
       {back}
@@ -82,6 +86,11 @@ export function PartPage() {
       </header>
       <InlineNotice scope={`part:${part.id}`} />
       <Suggestions about={[part.id]} />
+      {hasModel(part) && (
+        <section className="card page-part" aria-label={t('slicing.model')}>
+          <ModelPanel key={part.id} part={part} />
+        </section>
+      )}
       <div className="file-columns">
         <section className="card page-part" aria-label={t('parts.plates')}>
           <h2>{t('parts.plates')}</h2>
@@ -120,13 +129,13 @@ function LackingModels({ row: { plates } }: Readonly<{ row: PartRow }>) {
   );
 }
 
-function Stock({ part: { id, stock } }: PartProps) {
+function Stock({ part: { id, stock, model } }: PartProps) {
   const translator = useTranslator();
   const { t, number } = translator;
   const title = t('files.columns.stock');
   return (
     <section className="card page-part part-stock" aria-label={title}>
-      <PartThumbnail part={id} />
+      {model === null && <PartThumbnail part={id} />}
       <h2>{title}</h2>
       {stock.length === 0 && <p className="muted">{t('files.page.noStock')}</p>}
       {stock.map((entry) => (

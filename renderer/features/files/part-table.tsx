@@ -63,7 +63,7 @@ function partColumns(translator: Translator, showsFolder: boolean): Column<PartR
       isRowHeader: true,
       cell: (row) => <Name row={row} showsFolder={showsFolder} />,
     },
-    { ...header('printer'), width: '1fr', cell: ({ plates }) => <Models plates={plates} /> },
+    { ...header('printer'), width: '1fr', cell: (row) => <Models {...row} /> },
     { ...header('filament'), width: '7.8rem', priority: 'medium', cell: (row) => <Filament row={row} /> },
     {
       ...header('time'),

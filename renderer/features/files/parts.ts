@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Shop } from '#shared/domain/model.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
-import type { Part, PlateRef } from '#shared/domain/parts/schema.ts';
+import { fileIdsIn, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
 import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { routeHref, useRoute } from '../../shell/route.ts';
@@ -16,7 +16,7 @@ export const partHref = (id: string) => routeHref('files', id);
 
 const partsByFile = weakMemo((parts: Shop['parts']) =>
   groupBy(
-    [...parts.values()].flatMap((part) => part.plates.map(({ fileId }) => ({ fileId, part }))),
+    [...parts.values()].flatMap((part) => fileIdsIn(part).map((fileId) => ({ fileId, part }))),
     ({ fileId }) => fileId,
   ),
 );

@@ -22,6 +22,7 @@ import { Holders, Tags } from './part-card.tsx';
 import { PlateQuantity } from './plate-quantity.tsx';
 import { modelsFor, type PartRow } from './selectors.ts';
 import { Thumbnail } from './thumbnail.tsx';
+import { Warning } from '../models/model-facts.tsx';
 
 type FileProps = Readonly<{ file: LibraryFile }>;
 type PlateProps = Readonly<{ row: PartRow; plate: LibraryPlate }>;
@@ -57,6 +58,10 @@ export function PlateDetails({ row, plate }: PlateProps) {
           <summary className="muted wrap">{name}</summary>
           <FileDetails file={file} />
         </details>
+        {file.profile !== null && <p className="muted">{t('slicing.profiles.inUse')}</p>}
+        {plate.slice?.warnings.map((text) => (
+          <Warning key={text} text={text} />
+        ))}
         {plate.replacedBy === null && <PlateBlockers plate={plate} name={row.name} />}
         {!file.acceptedAsWhole && mayBeCut(file) && <AcceptFile file={file} />}
         <InlineNotice scope={`file:${file.id}`} />
@@ -101,7 +106,7 @@ function Replace({ row: { part, plates }, plate }: PlateProps) {
   const old = plate.replacedBy
     ? latestRevision(part, plate)
     : plates.findLast((other) => other.file.createdAt < plate.file.createdAt && isSameSetup(other, plate));
-  if (!useAllows()('part.edit') || !old?.fileId) return null;
+  if (!useAllows()('part.edit') || !old?.fileId || (plate.slice && !plate.replacedBy)) return null;
   const replaces = { fileId: old.fileId, plate: old.plateIndex };
   return (
     <Runs

@@ -13,6 +13,7 @@ import { openDialog, showMessage } from '../../store/ui-store.ts';
 import { updateSelection, useFileSelection } from './library-store.ts';
 import { asOneCommand, isComplete, jobsFor } from './queue-plates.ts';
 import type { PartRow } from './selectors.ts';
+import { orderModels } from './uploads/upload-context.ts';
 
 /** Bulk actions. They leave out selected parts that are not among those `shown`. */
 export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>) {
@@ -29,9 +30,13 @@ export function SelectionBar({ shown }: Readonly<{ shown: readonly PartRow[] }>)
     const jobs = firsts.flatMap(({ fileId, plate }) => (isComplete([plate]) ? jobsFor(fileId, [plate]) : []));
     const rest = firsts.filter(({ plate }) => !isComplete([plate]));
     if (jobs.length > 0) runCommand(asOneCommand(jobs), 'page');
-    updateSelection(() => withAll(EMPTY_SELECTION, rest.length > 1 ? rest.map(idOf) : []));
+    const models = rows.filter(({ part, plates }) => part.model !== null && plates.length === 0);
+    // Only one dialog can open.
+    const isLeft = rest.length > (models.length > 0 ? 0 : 1);
+    updateSelection(() => withAll(EMPTY_SELECTION, isLeft ? rest.map(idOf) : []));
     const [only] = rest;
-    if (rest.length > 1) showMessage('page', t('files.bulk.incomplete', { number: number(rest.length) }));
+    if (models.length > 0) orderModels(models.map(idOf));
+    if (isLeft) showMessage('page', t('files.bulk.incomplete', { number: number(rest.length) }));
     else if (only) openDialog({ form: 'file.queue', id: only.fileId, plateIndex: only.plateIndex });
   };
   const merge = () => {

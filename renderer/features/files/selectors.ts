@@ -9,7 +9,7 @@ import { UNKNOWN_MACHINE } from '#shared/domain/machines/schema.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
 import type { Job, LibraryFile, Printer, Shop } from '#shared/domain/model.ts';
 import { type Library, type LibraryPlate, mainMaterial, platesOf } from '#shared/domain/parts/plates.ts';
-import { isListed, type Part } from '#shared/domain/parts/schema.ts';
+import { fileIdsIn, isListed, type Part } from '#shared/domain/parts/schema.ts';
 import { countOf } from '#shared/domain/parts/stock.ts';
 import { needsSlicing } from '#shared/domain/preflight/blockers.ts';
 import { compatibilityBlockers } from '#shared/domain/preflight/compatibility.ts';
@@ -39,7 +39,7 @@ export type PartRow = Readonly<{
   part: Part;
   /** Those that can be printed. */
   plates: readonly LibraryPlate[];
-  /** Including those of earlier revisions. */
+  /** Including its model and earlier revisions. */
   files: readonly LibraryFile[];
   folders: readonly string[];
   tags: readonly string[];
@@ -49,7 +49,7 @@ export type PartRow = Readonly<{
 }>;
 
 export function rowOf(library: Library, part: Part): PartRow {
-  const files = distinct(part.plates.flatMap(({ fileId }) => library.files.get(fileId) ?? []));
+  const files = fileIdsIn(part).flatMap((id) => library.files.get(id) ?? []);
   return {
     id: part.id,
     name: part.name,
@@ -63,7 +63,7 @@ export function rowOf(library: Library, part: Part): PartRow {
   };
 }
 
-/** The parts that have plates or stock, in the order of their names, which breaks ties in every column. */
+/** The parts that have files or stock, in the order of their names, which breaks ties in every column. */
 export const rowsOf = weakMemo((library: Pick<Shop, 'parts' | 'files'>): readonly PartRow[] =>
   [...library.parts.values()]
     .filter(isListed)

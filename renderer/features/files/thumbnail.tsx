@@ -4,7 +4,7 @@ import { thumbnailPath } from '#shared/contract/uploads.ts';
 import type { Job, LibraryFile } from '#shared/domain/model.ts';
 import { findPart, platesOf } from '#shared/domain/parts/plates.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
-import { useLibrary } from './parts.ts';
+import { partOfPlate, useLibrary } from './parts.ts';
 
 type ThumbnailProps = Readonly<{
   file: LibraryFile | undefined;
@@ -12,14 +12,19 @@ type ThumbnailProps = Readonly<{
   plateIndex?: number | null | undefined;
 }>;
 
-/** The picture of a plate, or an icon if there is none. Decorative: pair it with the file's name. */
-export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
-  const plate = file?.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
+/** The picture of a plate, or else of its part's model, or an icon. Decorative: pair it with the file's name. */
+export function Thumbnail({ file: given, plateIndex = null }: ThumbnailProps) {
+  const plate = given?.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
+  const file = useReplica(({ tables: { parts, files } }) => {
+    if (plate !== undefined || given === undefined) return given;
+    const mesh = files.get(partOfPlate(parts, { fileId: given.id, plateIndex })?.model?.meshId ?? '');
+    return mesh?.thumbnails.length ? mesh : undefined;
+  });
   // The record changes when another computer gets a copy, which is a reason to try again.
   const [failedFor, setFailedFor] = useState<LibraryFile | null>(null);
   return (
     <span className="thumbnail" aria-hidden>
-      {file === undefined || plate === undefined || failedFor === file ? (
+      {file === undefined || failedFor === file ? (
         <Box strokeWidth={1.25} />
       ) : (
         <img
@@ -27,7 +32,7 @@ export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
           loading="lazy"
           decoding="async"
           draggable={false}
-          src={thumbnailPath(file.id, plate.index)}
+          src={thumbnailPath(file.id, plate?.index ?? 1)}
           onError={() => setFailedFor(file)}
         />
       )}
@@ -35,11 +40,17 @@ export function Thumbnail({ file, plateIndex = null }: ThumbnailProps) {
   );
 }
 
-/** A part's picture, which is that of its first plate that has one. */
+/** A part's picture, which is that of its first plate that has one, or else its model's. */
 export function PartThumbnail({ part }: Readonly<{ part: string | null | undefined }>) {
   const library = useLibrary();
-  const shown = platesOf(library, findPart(library, part)).find(({ plate }) => plate.thumbnail);
-  return <Thumbnail file={shown?.file} plateIndex={shown?.plateIndex} />;
+  const found = findPart(library, part);
+  const shown = platesOf(library, found).find(({ plate }) => plate.thumbnail);
+  return (
+    <Thumbnail
+      file={shown?.file ?? library.files.get(found?.model?.fileId ?? '')}
+      plateIndex={shown?.plateIndex}
+    />
+  );
 }
 
 /** The picture for a job. Renders nothing unless its file is in the library. */

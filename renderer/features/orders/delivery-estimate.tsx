@@ -5,23 +5,18 @@ import { formatRefusal } from '#shared/contract/refusal-messages.ts';
 import { formatLateness, formatNoFinish, formatOrderObstacle } from '#shared/dispatch/messages.ts';
 import type { Delay, OrderEstimate } from '#shared/dispatch/order-estimate.ts';
 import type { OrderOutlook } from '#shared/dispatch/order-outlook.ts';
-import type { CommandInput } from '#shared/domain/commands.ts';
 import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
 import { useReportFormats } from '../reports/formats.ts';
 import { PlateAdvice } from './plate-advice.tsx';
-import { useEstimate } from './use-estimate.ts';
+import type { EstimateState } from './use-estimate.ts';
 
 const MAX_DELAYS = 5;
 
-/** Renders nothing unless `command` is a valid `order.create` or `order.edit`. Its customer may be blank. */
-export function DeliveryEstimate({ command }: Readonly<{ command: CommandInput | null }>) {
+export function DeliveryEstimate({ result, isStale }: EstimateState) {
   const translator = useTranslator();
-  const state = useEstimate(command);
-  if (state === null) return null;
-  const { result, isStale } = state;
   return (
     <section
       className="delivery-estimate"
@@ -61,7 +56,7 @@ function Figures({ estimate, now }: EstimateProps) {
   const { t, number, roundedWeight } = translator;
   const { cost, money } = useReportFormats(useShopSetting('currency'));
   const { summary, toBuy, makesLate } = estimate;
-  const { margin, fromStock } = summary;
+  const { margin, fromStock, suggestedPrice } = summary;
   const hasSpools = useReplica(({ tables }) => keepsSpools(tables));
   return (
     <dl>
@@ -71,6 +66,9 @@ function Figures({ estimate, now }: EstimateProps) {
       </Figure>
       <Figure label={t('estimate.cost')}>
         <p>{cost(summary.expectedCost)}</p>
+        {margin.cents === null && suggestedPrice.cents !== null && (
+          <p className="muted">{t('estimate.suggested', { amount: cost(suggestedPrice) })}</p>
+        )}
         {margin.cents !== null && (
           <p className="job-tone" data-tone={margin.cents < 0 ? 'trouble' : 'quiet'}>
             {t('estimate.margin', { amount: `${margin.complete ? '' : '≤\u00a0'}${money(margin.cents)}` })}

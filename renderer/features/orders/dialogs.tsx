@@ -1,4 +1,5 @@
 import type { FunctionComponent } from 'react';
+import { z } from 'zod';
 import type { Order } from '#shared/domain/orders/schema.ts';
 import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
@@ -18,7 +19,7 @@ function orderDialog(Form: FunctionComponent<{ order: Order }>) {
 }
 
 export const ORDER_DIALOGS = {
-  'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional() }),
+  'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional(), customer: z.string().optional() }),
   'order.edit': orderDialog(OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
   'order.slip': orderDialog(PrintPackingSlip),

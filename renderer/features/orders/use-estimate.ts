@@ -11,6 +11,7 @@ import { forecastStore } from '../dispatch/plan-store.ts';
 const DEBOUNCE_MS = 150;
 
 type Result = Readonly<{ estimated: Estimated; now: number }>;
+export type EstimateState = Readonly<{ result: Result | null; isStale: boolean }>;
 
 /** Leaves out the customer and the note, which may still be blank and do not change the estimate. */
 function toChange(command: CommandInput | null) {
@@ -35,9 +36,7 @@ function* estimate(change: OrderChange): Generator<undefined, Result | null> {
  * Estimates an unsaved order, and again whenever the shop changes. A new command cancels the work on the last one.
  * @returns null if the command is not a valid order. While `isStale`, `result` is an earlier command's, or null.
  */
-export function useEstimate(
-  command: CommandInput | null,
-): Readonly<{ result: Result | null; isStale: boolean }> | null {
+export function useEstimate(command: CommandInput | null): EstimateState | null {
   const key = JSON.stringify(toChange(command) ?? null);
   const [last, setLast] = useState<Readonly<{ key: string; result: Result | null }> | null>(null);
   // The forecast is then ready by the time that the form has a line.

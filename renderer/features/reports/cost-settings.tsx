@@ -54,6 +54,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
           hourlyRateCents: price,
           powerWatts: blankAsNull(amount(Watts, WHOLE, decimal)),
           electricityCentsPerMwh: blankAsNull(amount(Price, PER_KWH, decimal)),
+          markupPercent: amount(settingsFields.markupPercent.schema.unwrap(), WHOLE, decimal),
         })
         .catchall(price)}
       defaults={{
@@ -61,6 +62,7 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         hourlyRateCents: text(settings.hourlyRateCents, MONEY),
         powerWatts: text(settings.powerWatts, WHOLE),
         electricityCentsPerMwh: text(settings.electricityCentsPerMwh, PER_KWH),
+        markupPercent: text(settings.markupPercent, WHOLE),
         ...Object.fromEntries(priced.map(({ filament, name }) => [name, text(filament.priceCents, MONEY)])),
       }}
       command={(body, changed) =>
@@ -109,6 +111,13 @@ export function CostSettingsForm({ filaments = [] }: Readonly<{ filaments?: read
         hint={t('reports.settings.powerHint')}
       />
       <TextField {...rate} name="electricityCentsPerMwh" label={t('reports.settings.electricity')} />
+      <TextField
+        name="markupPercent"
+        label={t('reports.settings.markup')}
+        hint={t('reports.settings.markupHint')}
+        width={3}
+        numeric
+      />
     </CommandForm>
   );
 }

@@ -29,6 +29,7 @@ import { BackupsSection } from '../backups/backups-section.tsx';
 import { ChannelsSection } from '../channels/channels-section.tsx';
 import { FolderSettings } from '../files/folder-settings.tsx';
 import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
+import { SlicingSettings } from '../models/profiles.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { ComputerSettings } from '../shop/computer-settings.tsx';
 import { About, BrowserAbout } from './about.tsx';
@@ -112,6 +113,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
         <TokenSettings />
       </>
     ),
+    slicing: loaded && allows('file.edit') && <SlicingSettings />,
     computers: loaded && <ComputerSettings />,
     backups: loaded && allows('data.export') && (
       <>

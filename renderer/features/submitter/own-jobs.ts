@@ -1,8 +1,10 @@
 /** A submitter's own jobs, and where each stands. */
 import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
-import type { Job, Shop } from '#shared/domain/model.ts';
+import type { Job, Order, Shop } from '#shared/domain/model.ts';
+import { partsToSlice } from '#shared/domain/orders/schema.ts';
 
-export type Stage = 'pending' | 'held' | 'queued' | 'printing' | 'ready' | 'declined' | 'cancelled';
+export type Stage =
+  'toSlice' | 'pending' | 'held' | 'queued' | 'printing' | 'ready' | 'declined' | 'cancelled';
 
 export function stageOf(job: Job): Stage {
   if (job.status === 'Done') return 'ready';
@@ -12,6 +14,18 @@ export function stageOf(job: Job): Stage {
   return isOnHold(job) ? 'held' : 'queued';
 }
 
-/** Newest first, so that a job appears next to the button that sent it. */
-export const ownJobs = (jobs: Shop['jobs'], person: string): Job[] =>
-  [...jobs.values()].filter((job) => job.submittedBy === person).sort((a, b) => b.createdAt - a.createdAt);
+export const ORDER_STAGES = {
+  open: 'toSlice',
+  ready: 'ready',
+  delivered: 'ready',
+  cancelled: 'cancelled',
+} as const;
+
+const hasNoJob = (order: Order) =>
+  order.items.some((item) => item.jobs.length === 0 || partsToSlice(order, item) > 0);
+
+/** Their jobs, and their orders that have none. Newest first, so that each appears next to the button that sent it. */
+export const ownWork = ({ jobs, orders }: Pick<Shop, 'jobs' | 'orders'>, person: string): (Job | Order)[] =>
+  [...jobs.values(), ...[...orders.values()].filter(hasNoJob)]
+    .filter(({ submittedBy }) => submittedBy === person)
+    .sort((a, b) => b.createdAt - a.createdAt);

@@ -1,7 +1,8 @@
 import { FileUp } from 'lucide-react';
-import { useEffect } from 'react';
-import type { Job } from '#shared/domain/model.ts';
+import { type ReactNode, useEffect } from 'react';
+import type { Job, Order } from '#shared/domain/model.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { canCancelOrder } from '#shared/domain/orders/handlers.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
 import { ErrorAlert } from '../../components/error-alert.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
@@ -16,14 +17,22 @@ import { useRunCommand } from '../../store/commands/command-context.ts';
 import { pendingFor, usePendingCommands } from '../../store/commands/pending-store.ts';
 import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
-import { selectHasRecords, useReplica, useShopName, useTable } from '../../store/replica/replica-store.ts';
+import {
+  selectHasRecords,
+  useRecord,
+  useReplica,
+  useShopName,
+  useTable,
+} from '../../store/replica/replica-store.ts';
 import { PersonMenu } from '../access/person-menu.tsx';
 import { useOutlook } from '../dispatch/plan-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { addFiles } from '../files/uploads/upload-context.ts';
 import { UploadPanel } from '../files/uploads/upload-panel.tsx';
-import { ownJobs, stageOf } from './own-jobs.ts';
+import { ORDER_STAGES, ownWork, type Stage, stageOf } from './own-jobs.ts';
+import { currentPrincipal, useIdentity } from '../../store/access/auth-store.ts';
+import { Runs } from '../today/buttons.tsx';
 
 /** All that a submitter sees, at any address: a way to send a print, and their own jobs. */
 export function SubmitterPage({ person }: Readonly<{ person: string }>) {
@@ -32,10 +41,11 @@ export function SubmitterPage({ person }: Readonly<{ person: string }>) {
   const { request } = useDesktopRequest();
   const { uploader } = useClients();
   const pickFiles = usePickFiles();
-  const over = useWindowDrop(true, (files) => void addFiles(uploader, files, 'queue', ''));
+  const target = { customer: useIdentity()?.name ?? '' };
+  const over = useWindowDrop(true, (files) => void addFiles(uploader, files, target, ''));
   const { urgent } = useHealthSummary();
   const loaded = useReplica(selectHasRecords);
-  const jobs = ownJobs(useTable('jobs'), person);
+  const work = ownWork({ jobs: useTable('jobs'), orders: useTable('orders') }, person);
   useEffect(() => {
     document.title = shop;
   }, [shop]);
@@ -48,7 +58,7 @@ export function SubmitterPage({ person }: Readonly<{ person: string }>) {
       </header>
       <ErrorAlert message={urgent ? t('submitter.unavailable') : null} />
       <div className="submitter-send" data-over={over !== undefined}>
-        <button type="button" className="button primary" onClick={() => pickFiles('queue')}>
+        <button type="button" className="button primary" onClick={() => pickFiles(target)}>
           <FileUp size={18} />
           {t('submitter.send')}
         </button>
@@ -57,13 +67,17 @@ export function SubmitterPage({ person }: Readonly<{ person: string }>) {
       <UploadPanel showsQueued={false} />
       <InlineNotice scope="page" />
       <h2 className="section-title">{t('submitter.jobs')}</h2>
-      {jobs.length === 0 ? (
+      {work.length === 0 ? (
         <p className="muted">{t(loaded ? 'submitter.none' : 'shell.loading')}</p>
       ) : (
         <ul className="card" aria-label={t('submitter.jobs')}>
-          {jobs.map((job) => (
-            <OwnJob key={job.id} job={job} />
-          ))}
+          {work.map((one) =>
+            'lines' in one ? (
+              <OwnOrder key={`order ${one.id}`} order={one} />
+            ) : (
+              <OwnJob key={one.id} job={one} />
+            ),
+          )}
         </ul>
       )}
     </main>
@@ -71,6 +85,7 @@ export function SubmitterPage({ person }: Readonly<{ person: string }>) {
 }
 
 const BADGES = {
+  toSlice: 'starting',
   pending: 'starting',
   held: 'paused',
   queued: 'Queued',
@@ -79,6 +94,53 @@ const BADGES = {
   declined: 'failed',
   cancelled: 'Cancelled',
 } as const;
+
+type RowProps = Readonly<{
+  name: string;
+  part: string | null | undefined;
+  stage: Stage;
+  detail: string;
+  children: ReactNode;
+}>;
+
+function Row({ name, part, stage, detail, children }: RowProps) {
+  const { t } = useTranslator();
+  return (
+    <li aria-label={name} data-stage={stage}>
+      <PartThumbnail part={part} />
+      <div>
+        <h3>{name}</h3>
+        <p role="status">
+          <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
+        </p>
+        <p className="muted">{detail}</p>
+      </div>
+      {children}
+    </li>
+  );
+}
+
+/** A model that has no job, as yet or at all. */
+function OwnOrder({ order }: Readonly<{ order: Order }>) {
+  const { t, dateAndTime } = useTranslator();
+  const { id, state, lines, items, createdAt } = order;
+  const mayCancel = useReplica(({ tables }) => canCancelOrder(tables, currentPrincipal(), order, []));
+  const detail = state === 'open' ? t('submitter.noTime') : dateAndTime(createdAt);
+  return (
+    <Row
+      name={lines.map(({ name }) => name).join(', ')}
+      part={items[0]?.part}
+      stage={ORDER_STAGES[state]}
+      detail={detail}
+    >
+      {state === 'open' && mayCancel && (
+        <Runs needs="order.cancel" command={{ type: 'order.cancel', id }}>
+          {t('submitter.withdraw')}
+        </Runs>
+      )}
+    </Row>
+  );
+}
 
 function OwnJob({ job }: Readonly<{ job: Job }>) {
   const translator = useTranslator();
@@ -89,22 +151,24 @@ function OwnJob({ job }: Readonly<{ job: Job }>) {
   const busy = usePendingCommands((pending) => pendingFor(pending, 'job', id) !== undefined);
   const finishAt = useOutlook(id)?.finishAt ?? null;
   const stage = stageOf(job);
+  // An order would go on lacking the parts of a cancelled job.
+  const isWholeOrder = useRecord('orders', job.order ?? '')?.items.length === 1;
+  const withdrawal = isWholeOrder
+    ? ({ type: 'order.cancel', id: job.order ?? '' } as const)
+    : ({ type: 'job.cancel', id } as const);
   const expected =
     finishAt === null ? t('submitter.noTime') : t('submitter.readyAt', { time: upcoming(finishAt, now) });
   const when = completedAt === null ? expected : dateAndTime(completedAt);
   return (
-    <li aria-label={name} data-stage={stage}>
-      <PartThumbnail part={job.part} />
-      <div>
-        <h3>{name}</h3>
-        <p role="status">
-          <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
-        </p>
-        <p className="muted">{job.declineReason || joinFacts(when, formatJobProgress(translator, job))}</p>
-      </div>
+    <Row
+      name={name}
+      part={job.part}
+      stage={stage}
+      detail={job.declineReason || joinFacts(when, formatJobProgress(translator, job))}
+    >
       {/* Only an operator may stop a printer. */}
       {completedAt === null && stage !== 'printing' && (
-        <BusyButton busy={busy} onClick={() => run({ type: 'job.cancel', id }, 'page')}>
+        <BusyButton busy={busy} onClick={() => run(withdrawal, 'page')}>
           {t('submitter.withdraw')}
         </BusyButton>
       )}
@@ -113,6 +177,6 @@ function OwnJob({ job }: Readonly<{ job: Job }>) {
           {t('submitter.sendAgain')}
         </BusyButton>
       )}
-    </li>
+    </Row>
   );
 }

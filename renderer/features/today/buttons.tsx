@@ -30,6 +30,7 @@ type RunsProps = Readonly<{
   command: CommandInput;
   printer?: string;
   icon?: ReactNode;
+  kind?: 'primary';
   /** The job that the command starts. */
   job?: string | undefined;
   /** Whether the command is not known in full yet. */
@@ -37,7 +38,7 @@ type RunsProps = Readonly<{
   children: ReactNode;
 }>;
 
-export function Runs({ needs, command, printer, icon, job = '', waits = false, children }: RunsProps) {
+export function Runs({ needs, command, printer, icon, kind, job = '', waits = false, children }: RunsProps) {
   const runCommand = useRunCommand();
   const text = JSON.stringify(command);
   const busy = usePendingCommands(({ byKey }) =>
@@ -48,6 +49,7 @@ export function Runs({ needs, command, printer, icon, job = '', waits = false, c
       <BusyButton
         busy={busy || waits}
         icon={icon}
+        kind={kind}
         data-job={job}
         // By the second click of a double click, another button may have moved here.
         onClick={({ detail }) =>

@@ -15,6 +15,7 @@ import { byName } from '../../lib/collections.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
+import { rowOf } from '../files/selectors.ts';
 
 type SpoolPickerProps = Omit<PickerProps, 'describe'> &
   Readonly<{
@@ -71,10 +72,10 @@ export const productOption = ({ id, name, sku, aliases, colours, parts }: Produc
   terms: aliases.join(' '),
 });
 
-/** The ids of the parts that have a plate to print, the newest first. */
+/** The ids of the parts that have a plate to print or a model, the newest first. */
 export const printableParts = (shop: Pick<Shop, 'parts' | 'files'>): string[] =>
   [...shop.parts.values()]
-    .filter((part) => platesOf(shop, part).length > 0)
+    .filter((part) => part.model !== null || platesOf(shop, part).length > 0)
     .sort((a, b) => b.createdAt - a.createdAt)
     .map(({ id }) => id);
 
@@ -85,8 +86,11 @@ export function partOption({ t, modelName }: Translator, library: Library, id: s
   return {
     value: id,
     title: part?.name ?? t('jobFiles.deleted'),
-    detail: joinFacts(...distinct(files.map(({ printerModel }) => printerModel && modelName(printerModel)))),
+    detail: joinFacts(
+      files.length === 0 && part?.model && t('slicing.notSliced'),
+      ...distinct(files.map(({ printerModel }) => printerModel && modelName(printerModel))),
+    ),
     icon: <PartThumbnail part={id} />,
-    terms: files.flatMap(({ name, tags }) => [name, ...tags]).join(' '),
+    terms: (part ? rowOf(library, part).files : []).flatMap(({ name, tags }) => [name, ...tags]).join(' '),
   };
 }

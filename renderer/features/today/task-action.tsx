@@ -25,6 +25,7 @@ import { ApprovalButtons } from '../jobs/approval.tsx';
 import type { JobSubset } from '../jobs/list-selectors.ts';
 import { clearJobFilters, filterJobsBy } from '../jobs/view-store.ts';
 import { CompleteButton } from '../maintenance/tasks.tsx';
+import { ToSliceAction } from '../models/slice-actions.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { WarningCure } from '../shop/warning-cure.tsx';
@@ -189,7 +190,7 @@ function Action({ item, roomy = false }: Props): ReactNode {
     case 'unknownSku':
       return <UnknownSkuMenu item={item} />;
     case 'toSlice':
-      return <Open href={routeHref('files', id)} />;
+      return <ToSliceAction item={item} />;
     case 'samePart':
       return <SuggestionButtons item={item} />;
     case 'quantity':

@@ -21,9 +21,10 @@ const isAboutComputers = ({ action }: AttentionItem) => action === 'openShop' ||
 /** The screen on which an item belongs, if it is not about one printer. */
 function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
+  if (item.subject.type === 'part') return 'files';
   if (item.subject.type === 'order' || 'orders' in item) return 'orders';
   if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
-  if (item.subject.type === 'part' || 'source' in item) return 'files';
+  if ('source' in item) return 'files';
   if (kind === 'stock') return 'filament';
   if (kind === 'unreachable' || kind === 'controlOff') return 'printers';
   return 'jobs';

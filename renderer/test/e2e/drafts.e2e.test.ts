@@ -232,7 +232,7 @@ type FormsWithoutInput =
   | 'printer.record'
   | `${string}.retire`
   | `sku.${'choose' | 'remove'}`
-  | 'part.merge'
+  | `part.${'merge' | 'approve'}`
   | 'spool.scan'
   | 'spools.label'
   | `order.${'cancel' | 'slip'}`

@@ -76,12 +76,16 @@ export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
 
 type Wanted = Pick<Demand, 'part' | 'material'>;
 
-/** The profiles for a demand: those for the shop's printers, if any. Without a material, the part's plates decide, or the first profile. */
-function profilesFor(shop: Shop, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
-  const [first] = all;
+/** The material for a model if nobody names one: that of its plates, or else of the first profile. Null without either. */
+export function usualMaterial(shop: Pick<Shop, 'parts' | 'files'>, part: Part, [first] = profilesOf(shop)): string | null {
   const usual =
     defaultPlate(shop, { part: part.id }) ?? slicesToReview(shop, part)[0] ?? (first && setupOf(first));
-  const chosen = material ?? mainMaterial(usual?.filaments ?? []);
+  return mainMaterial(usual?.filaments ?? []);
+}
+
+/** The profiles for a demand: those for the shop's printers, if any. */
+function profilesFor(shop: Shop, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
+  const chosen = material ?? usualMaterial(shop, part, all);
   const profiles = all.filter((file) => isInMaterial(setupOf(file), chosen));
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
   const fitting = profiles.filter((file) => printers.some((printer) => fitsFile(file, printer)));

@@ -49,8 +49,8 @@ export const files: Translation<typeof english> = {
       '{{count}} ausgewählte Dateien bleiben, weil Aufträge, Bestellungen oder Produkte sie brauchen.',
   },
   empty: {
-    title: 'Geslicte Dateien hier ablegen',
-    text: 'PrintRaft liest Druckzeit, Filament und Vorschaubild aus G-Code, .bgcode, .gcode.3mf und .ufp und verteilt die Dateien an die anderen Computer.',
+    title: 'Geslicte Dateien oder Modelle hier ablegen',
+    text: 'PrintRaft liest Druckzeit, Filament und Vorschaubild aus G-Code, .bgcode, .gcode.3mf und .ufp und verteilt die Dateien an die anderen Computer. Modelle können STL, 3MF, OBJ oder STEP sein.',
   },
   notFound: {
     everywhere: 'Alles durchsuchen',
@@ -142,7 +142,8 @@ export const files: Translation<typeof english> = {
     order: 'Ablegen, um sie zur Bestellung hinzuzufügen',
     product: 'Ablegen, um sie zum Produkt hinzuzufügen',
     printer: 'Ablegen, um für {{printer}} einzureihen',
-    formats: 'G-Code, .bgcode, .gcode.3mf oder .ufp. CSV- und JSON-Dateien öffnen den Import.',
+    formats:
+      'Geslicte Dateien oder Modelle als STL, 3MF, OBJ oder STEP. CSV- und JSON-Dateien öffnen den Import.',
     notImported:
       'Nicht importiert: {{names}}. Offene Dialoge schließen und CSV- oder JSON-Dateien einzeln ablegen.',
   },
@@ -158,6 +159,10 @@ export const files: Translation<typeof english> = {
     queued_other: '{{count}} Aufträge eingereiht, einer je Platte',
     notQueued: 'Datei hinzugefügt, aber kein Auftrag bestätigt.',
     incomplete: 'Noch nicht eingereiht: Material oder Gewicht fehlt.',
+    model: 'Noch nicht eingereiht: Ein Modell braucht eine Bestellung.',
+    offered: 'Ist das das Modell, das noch zu slicen war?',
+    useFor: 'Ja, für {{name}} verwenden',
+    ownPart: 'Nein, einreihen',
     learnt: 'Das Modell von {{printer}} ist jetzt {{model}}, wie in dieser Datei.',
     addDetails: 'Angaben ergänzen',
     cancel: 'Übertragung von {{name}} abbrechen',

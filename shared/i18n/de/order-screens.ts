@@ -32,7 +32,7 @@ export const orderScreens: Translation<typeof english> = {
   },
   empty: {
     title: 'Noch keine Bestellungen',
-    text: 'Geslicte Dateien hier ablegen, um eine anzulegen.',
+    text: 'Modelle oder geslicte Dateien hier ablegen, um eine anzulegen.',
     found: 'Keine Bestellungen gefunden',
     filtered: 'Eine andere Suche oder einen anderen Status versuchen.',
   },
@@ -43,7 +43,7 @@ export const orderScreens: Translation<typeof english> = {
     lines: 'Positionen',
     pick: 'Produkt oder Teil hinzufügen …',
     upload: 'Hochladen …',
-    drop: 'Geslicte Dateien hier ablegen',
+    drop: 'Modelle oder geslicte Dateien hier ablegen',
     remove: '{{name}} entfernen',
     perPlate: '{{number}} pro Platte',
     plates_one: '{{number}} Platte',

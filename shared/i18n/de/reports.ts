@@ -90,7 +90,7 @@ export const reports: Translation<typeof english> = {
   truncated: '{{shown}} von {{all}} Zeilen. Die Summe und der CSV-Export enthalten alle.',
   settings: {
     title: 'Kostensätze',
-    summary: 'Währung, Stundensatz und Strompreis für Berichte.',
+    summary: 'Währung, Stundensatz, Strompreis und Aufschlag.',
     description:
       'Frühere Drucke behalten ihre Preise. Jeder Drucker kann eigene Werte für Stundensatz und Leistung haben.',
     currency: 'Währung',
@@ -98,6 +98,8 @@ export const reports: Translation<typeof english> = {
     rateHint: 'Mit 0 kostet die Druckzeit nichts.',
     powerHint: 'Der Durchschnitt beim Drucken.',
     electricity: 'Strompreis pro kWh',
+    markup: 'Aufschlag (%)',
+    markupHint: 'Für Preisvorschläge. 100 verdoppelt die Kosten.',
     spoolPrice: 'Preis einer Spule {{name}}',
     inherited: 'Wie in den Kostensätzen',
   },

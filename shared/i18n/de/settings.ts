@@ -9,6 +9,7 @@ export const settings: Translation<typeof english> = {
     people: 'Personen',
     notifications: 'Benachrichtigungen',
     integrations: 'Verbindungen',
+    slicing: 'Slicen',
     computers: 'Computer',
     backups: 'Sicherung und Daten',
     about: 'Über PrintRaft',

@@ -3,12 +3,13 @@ import type { submitter as english } from '../en/submitter.ts';
 
 export const submitter: Translation<typeof english> = {
   send: 'Druck einreichen',
-  hint: 'Die Datei aus dem Slicer wählen oder hier ablegen.',
+  hint: 'Ein Modell oder eine geslicte Datei wählen oder hier ablegen.',
   unavailable:
     'Die Werkstatt nimmt gerade keine Drucke an, und diese Liste ist vielleicht veraltet. Bitte später noch einmal versuchen.',
   jobs: 'Meine Drucke',
   none: 'Eingereichte Drucke erscheinen hier, mit der Zeit, zu der sie fertig sind.',
   stages: {
+    toSlice: 'Wartet auf das Slicen',
     pending: 'Wartet auf Freigabe',
     held: 'Zurückgestellt',
     queued: 'In der Warteschlange',

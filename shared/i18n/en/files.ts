@@ -45,8 +45,8 @@ export const files = {
     kept_other: '{{count}} selected files stay, because jobs, orders or products need them.',
   },
   empty: {
-    title: 'Drop your sliced files here',
-    text: 'PrintRaft reads the print time, filament and thumbnail from G-code, .bgcode, .gcode.3mf and .ufp files, and shares the files with your other computers.',
+    title: 'Drop your sliced files or models here',
+    text: 'PrintRaft reads the print time, filament and thumbnail from G-code, .bgcode, .gcode.3mf and .ufp files, and shares the files with your other computers. Models can be STL, 3MF, OBJ or STEP.',
   },
   notFound: {
     everywhere: 'Search everything',
@@ -134,7 +134,7 @@ export const files = {
     order: 'Drop to add to the order',
     product: 'Drop to add to the product',
     printer: 'Drop to queue for {{printer}}',
-    formats: 'G-code, .bgcode, .gcode.3mf or .ufp. CSV and JSON files open the import.',
+    formats: 'Sliced files, or models as STL, 3MF, OBJ or STEP. CSV and JSON files open the import.',
     notImported: 'Not imported: {{names}}. Close any open dialog, and drop one CSV or JSON file at a time.',
   },
   uploads: {
@@ -149,6 +149,10 @@ export const files = {
     queued_other: '{{count}} jobs queued, one per plate',
     notQueued: 'Added to the library, but no job was confirmed.',
     incomplete: 'Not queued yet: the material or weight is missing.',
+    model: 'Not queued yet: a model goes on an order.',
+    offered: 'Is this the model that was waiting to be sliced?',
+    useFor: 'Yes, use it for {{name}}',
+    ownPart: 'No, queue it',
     learnt: 'The model of {{printer}} is now {{model}}, as in this file.',
     addDetails: 'Add details',
     cancel: 'Cancel the upload of {{name}}',

@@ -30,7 +30,7 @@ export const orderScreens = {
   },
   empty: {
     title: 'No orders yet',
-    text: 'Drop sliced files here to start one.',
+    text: 'Drop models or sliced files here to start one.',
     found: 'No orders found',
     filtered: 'Try another search or status.',
   },
@@ -41,7 +41,7 @@ export const orderScreens = {
     lines: 'Items',
     pick: 'Add a product or part…',
     upload: 'Upload…',
-    drop: 'Drop sliced files here',
+    drop: 'Drop models or sliced files here',
     remove: 'Remove {{name}}',
     perPlate: '{{number}} per plate',
     plates_one: '{{number}} plate',

@@ -88,7 +88,7 @@ export const reports = {
   truncated: 'Showing {{shown}} of {{all}} rows. The total and the CSV export include them all.',
   settings: {
     title: 'Cost settings',
-    summary: 'The currency, machine rate and electricity price for reports.',
+    summary: 'The currency, machine rate, electricity price and markup.',
     description:
       'Past prints keep the prices that they had. To give a printer its own rate or power, edit the printer.',
     currency: 'Currency',
@@ -96,6 +96,8 @@ export const reports = {
     rateHint: 'Enter 0 to leave out machine time.',
     powerHint: 'The average while printing.',
     electricity: 'Electricity price per kWh',
+    markup: 'Markup (%)',
+    markupHint: 'For suggested prices. 100 doubles the cost.',
     spoolPrice: 'Price of a spool of {{name}}',
     inherited: 'As in cost settings',
   },

@@ -7,6 +7,7 @@ export const settings = {
     people: 'People',
     notifications: 'Notifications',
     integrations: 'Connections',
+    slicing: 'Slicing',
     computers: 'Computers',
     backups: 'Backups and data',
     about: 'About',

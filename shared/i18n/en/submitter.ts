@@ -1,11 +1,12 @@
 /** The submitter's page. */
 export const submitter = {
   send: 'Send a print',
-  hint: 'Choose the file that your slicer saved, or drop it here.',
+  hint: 'Choose a model or a sliced file, or drop it here.',
   unavailable: 'The shop cannot take prints right now, and this list may be out of date. Try again later.',
   jobs: 'Your prints',
   none: 'What you send appears here, with the time when it will be ready.',
   stages: {
+    toSlice: 'Waiting to be sliced',
     pending: 'Waiting for approval',
     held: 'On hold',
     queued: 'Queued',

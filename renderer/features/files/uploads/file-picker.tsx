@@ -6,7 +6,7 @@ import type { UploadTarget } from './uploader.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useClients } from '../../../store/clients.ts';
 
-const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp';
+const EXTENSIONS = '.gcode,.gco,.g,.bgcode,.3mf,.ufp,.stl,.obj,.step,.stp';
 
 /** Returns a function that opens the system's file picker and uploads the choice. It needs a user gesture. */
 export function usePickFiles(): (target: UploadTarget) => void {

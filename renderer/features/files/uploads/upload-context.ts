@@ -1,7 +1,11 @@
+import { distinct } from '#shared/lib/arrays.ts';
 import { OVERLAY_SELECTOR } from '../../../shell/use-menu-action-handler.ts';
 import { openDialog } from '../../../store/ui-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { printerOf, type Upload, type Uploader, type UploadTarget } from './uploader.ts';
+import { getOperator } from '../../../store/access/auth-store.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { partsOfFile } from '../parts.ts';
 
 declare module '../../../store/clients.ts' {
   interface Clients {
@@ -10,7 +14,13 @@ declare module '../../../store/clients.ts' {
   }
 }
 
-/** Uploads files, and asks for the details of the first one that lacks any, unless that would interrupt the user. */
+/** A job needs a plate, so models that someone wants printed go on an order, which is their own unless they say otherwise. */
+export function orderModels(parts: readonly string[]): void {
+  const customer = getOperator() || useReplica.getState().health?.shop;
+  openDialog({ form: 'order.create', parts, ...(customer && { customer }) });
+}
+
+/** Uploads files, and opens the form for the first one that needs any, unless that would interrupt the user. */
 export async function addFiles(
   uploader: Uploader,
   files: readonly File[],
@@ -18,13 +28,21 @@ export async function addFiles(
   folder: string,
 ): Promise<void> {
   const uploads = await uploader.add(files, target, folder);
-  const incomplete = uploads.find(({ status }) => status.state === 'incomplete');
+  const incomplete = uploads.find(({ status }) => status.state === 'incomplete' || status.state === 'model');
   if (incomplete !== undefined && document.querySelector(OVERLAY_SELECTOR) === null)
     askForDetails(uploader, incomplete);
 }
 
-/** Hands an incomplete upload over to the form. */
+/** Hands an incomplete upload over to its form. All models go on one order. */
 export function askForDetails(uploader: Uploader, { key, status, target }: Upload): void {
+  if (status.state === 'model') {
+    const { parts } = useReplica.getState().tables;
+    const models = uploader.store
+      .getState()
+      .uploads.flatMap((one) => (one.status.state === 'model' ? { ...one.status.record, key: one.key } : []));
+    for (const model of models) uploader.remove(model.key);
+    orderModels(distinct(models.flatMap(({ id }) => partsOfFile(parts, id)[0]?.id ?? [])));
+  }
   if (status.state !== 'incomplete') return;
   uploader.remove(key);
   const printer = printerOf(target);

@@ -4,14 +4,18 @@ import { useStore } from 'zustand';
 import type { Tone } from '#shared/contract/health-messages.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
 import { ToneIcon } from '../../../components/tone-icon.tsx';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { formatTransferError } from '../library-client.ts';
 import { useUploadFolder } from '../folders.tsx';
 import { addFiles, askForDetails } from './upload-context.ts';
-import { draftOf, type Upload, type UploadStatus } from './uploader.ts';
+import { draftOf, offerFor, printerOf, type Upload, type UploadStatus } from './uploader.ts';
 import { useUiStore } from '../../../store/ui-store.ts';
 import { useClients } from '../../../store/clients.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
+import { Runs } from '../../today/buttons.tsx';
+import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
 
 const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   waiting: 'idle',
@@ -21,6 +25,8 @@ const TONES: Readonly<Record<UploadStatus['state'], Tone>> = {
   known: 'good',
   queued: 'good',
   incomplete: 'warn',
+  model: 'warn',
+  offered: 'warn',
   notQueued: 'warn',
   failed: 'bad',
 };
@@ -144,9 +150,10 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
           {formatStatus(translator, upload)}
         </p>
         {learnt && <p className="hint">{t('files.uploads.learnt', learnt)}</p>}
-        {status.state === 'incomplete' && (
+        {status.state === 'offered' && <Offer upload={upload} file={status.record} />}
+        {(status.state === 'incomplete' || status.state === 'model') && (
           <button type="button" className="button small" onClick={() => askForDetails(uploader, upload)}>
-            {t('files.uploads.addDetails')}
+            {t(status.state === 'model' ? 'orderScreens.new' : 'files.uploads.addDetails')}
           </button>
         )}
         {canRetry(status) && (
@@ -167,6 +174,32 @@ export const UploadRow = memo(function UploadRow({ upload }: Readonly<{ upload: 
   );
 });
 
+/** Gives a sliced file to the model that it was made from, or else queues it after all. */
+function Offer({ upload: { key, target }, file }: Readonly<{ upload: Upload; file: LibraryFile }>) {
+  const { t } = useTranslator();
+  const { remove } = useClients().uploader;
+  const offer = offerFor(
+    useReplica(({ tables }) => tables),
+    file,
+  );
+  const isAnswered = offer === undefined;
+  useEffect(() => {
+    if (isAnswered) remove(key);
+  }, [isAnswered, key, remove]);
+  if (isAnswered) return null;
+  const jobs = isComplete(file.plates) ? jobsFor(file.id, file.plates, {}, printerOf(target)) : [];
+  return (
+    <div className="task-action">
+      <Runs needs="jobs.manage" kind="primary" command={asOneCommand(offer.yes)}>
+        {t('files.uploads.useFor', { name: offer.subject.name })}
+      </Runs>
+      <Runs needs="jobs.manage" command={asOneCommand([...offer.no, ...jobs])}>
+        {t('files.uploads.ownPart')}
+      </Runs>
+    </div>
+  );
+}
+
 function formatStatus(translator: Translator, { file, status }: Upload): string {
   const { t, fileSize } = translator;
   switch (status.state) {
@@ -178,7 +211,7 @@ function formatStatus(translator: Translator, { file, status }: Upload): string 
       return formatTransferError(translator, status.error);
     case 'queued':
       return t('files.uploads.queued', {
-        count: status.record.plates.length,
+        count: Math.max(1, status.record.plates.length),
       });
     case 'known':
       return t('files.uploads.known', { name: status.record.name });

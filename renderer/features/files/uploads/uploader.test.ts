@@ -20,7 +20,7 @@ function setup(accepts = true) {
     return { ok: true, id: change.id };
   });
   const run = vi.fn((_command: CommandInput) => Promise.resolve(accepts));
-  return { ...createUploader({ upload, replica, run, mayEditPrinters: () => true }), upload, run, replica };
+  return { ...createUploader({ upload, replica, run, allows: () => true }), upload, run, replica };
 }
 const files = (...names: string[]) => names.map((name) => new File(['G28'], name));
 const states = (uploads: readonly Upload[]) => uploads.map(({ status }) => status.state);

@@ -2,22 +2,31 @@
 import { createStore, type StoreApi } from 'zustand';
 import { MAX_LIBRARY_FILE_BYTES } from '#shared/contract/library.ts';
 import type { TransferError } from '#shared/contract/uploads.ts';
-import type { CommandInput } from '#shared/domain/commands.ts';
-import type { LibraryFile } from '#shared/domain/model.ts';
-import { findPlate } from '#shared/domain/parts/plates.ts';
+import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
+import type { LibraryFile, Shop } from '#shared/domain/model.ts';
+import { awaitsSlicing, findPlate } from '#shared/domain/parts/plates.ts';
 import type { Replica } from '../../../store/replica/replica-store.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { distinctBy } from '#shared/lib/arrays.ts';
+import type { ItemOf } from '#shared/attention/item.ts';
+import { suggestionItems } from '#shared/attention/parts.ts';
+import type { Allows } from '#shared/contract/requirements.ts';
+import { isModel } from '#shared/domain/files/schema.ts';
+import { demandsOf } from '#shared/domain/slicing/tasks.ts';
 import { learnModel } from '../../printers/new-printer.ts';
 import { asOneCommand, isComplete, jobsFor } from '../queue-plates.ts';
+import { partsOfFile } from '../parts.ts';
 
 /**
  * `queue` adds a file to the library and also creates a job for each of its plates. So does a printer, for itself.
  * `draft` adds it to the library for the form with that draft id, which takes it from the list of uploads.
- * `part` adds it to the library as a plate of that part.
+ * `part` adds it to the library as a plate of that part, or as its model.
+ * `customer` is like `queue`, but also orders one of each model in that name.
  */
 export type UploadTarget =
-  'library' | 'queue' | Readonly<{ printer: string } | { draft: string } | { part: string }>;
+  | 'library'
+  | 'queue'
+  | Readonly<{ printer: string } | { draft: string } | { part: string } | { customer: string }>;
 
 export const printerOf = (target: UploadTarget) =>
   typeof target === 'object' && 'printer' in target ? target.printer : undefined;
@@ -28,15 +37,33 @@ export const draftOf = (target: UploadTarget) =>
 const partIdOf = (target: UploadTarget) =>
   typeof target === 'object' && 'part' in target ? target.part : undefined;
 
+const customerOf = (target: UploadTarget) =>
+  typeof target === 'object' && 'customer' in target ? target.customer : undefined;
+
+/** The question whether a sliced file is that of a model that work waits for, if there is one. */
+export function offerFor(shop: Shop, { id }: LibraryFile): ItemOf<'samePart'> | undefined {
+  const awaited = demandsOf(shop).filter(
+    ({ part, material, isRequest }) => !isRequest && awaitsSlicing(shop, { part: part.id, material }),
+  );
+  return (awaited.length > 0 ? suggestionItems(shop) : []).find(
+    ({ subject, files }) =>
+      files.some((file) => file.id === id) && awaited.some(({ part }) => part.id === subject.id),
+  );
+}
+
 export type UploadStatus = Readonly<
   | { state: 'waiting' }
   | { state: 'sending'; sentBytes: number }
   | { state: 'failed'; error: TransferError }
   /**
    * The file is in the library. `known`: it was there already. `uploaded`: its jobs wait for the files that were
-   * dropped with it. `incomplete`: its jobs need details that it does not state.
+   * dropped with it. `incomplete`: its jobs need details that it does not state. `model`: it has to be ordered.
+   * `offered`: it has an `offerFor`, which a person answers.
    */
-  | { state: 'added' | 'known' | 'uploaded' | 'queued' | 'notQueued' | 'incomplete'; record: LibraryFile }
+  | {
+      state: 'added' | 'known' | 'uploaded' | 'queued' | 'notQueued' | 'incomplete' | 'model' | 'offered';
+      record: LibraryFile;
+    }
 >;
 
 export type Upload = Readonly<{
@@ -65,10 +92,10 @@ type UploaderOptions = Readonly<{
   replica: Pick<StoreApi<Pick<Replica, 'tables'>>, 'getState' | 'subscribe'>;
   /** Runs a command and shows any failure. Resolves with whether it was accepted. */
   run: (command: CommandInput) => Promise<boolean>;
-  mayEditPrinters?: () => boolean;
+  allows: Allows;
 }>;
 
-export function createUploader({ upload, replica, run, mayEditPrinters }: UploaderOptions): Uploader {
+export function createUploader({ upload, replica, run, allows }: UploaderOptions): Uploader {
   const store: Uploader['store'] = createStore(() => ({ uploads: [] as readonly Upload[] }));
   let nextKey = 0;
   let sending: Readonly<{ key: number; controller: AbortController }> | null = null;
@@ -93,21 +120,35 @@ export function createUploader({ upload, replica, run, mayEditPrinters }: Upload
     const result = await upload(file, { signal: sending.controller.signal, onProgress });
     const record = result.ok ? await waitForRecord(replica, result.id) : undefined;
     if (record === undefined) fail(result.ok ? 'unknownOutcome' : result.error);
-    else if (target !== 'queue' && printerOf(target) === undefined)
+    else if (target !== 'queue' && (printerOf(target) ?? customerOf(target)) === undefined)
       setStatus(key, { state: known.has(record.id) ? 'known' : 'added', record });
-    else setStatus(key, { state: isComplete(record.plates) ? 'uploaded' : 'incomplete', record });
+    else setStatus(key, { state: nextStep(record, target), record });
   };
 
-  const queueUploaded = async (printer: string | undefined) => {
+  const nextStep = (file: LibraryFile, target: UploadTarget) => {
+    if (isModel(file)) return customerOf(target) === undefined ? 'model' : 'uploaded';
+    if (allows('jobs.manage') && offerFor(replica.getState().tables, file)) return 'offered';
+    return isComplete(file.plates) ? 'uploaded' : 'incomplete';
+  };
+
+  const queueUploaded = async (target: UploadTarget) => {
+    const commandsFor = (file: LibraryFile): readonly SingleInput[] =>
+      isModel(file)
+        ? [
+            {
+              type: 'order.create',
+              customer: customerOf(target) ?? '',
+              lines: [{ fileId: file.id, quantity: 1 }],
+            },
+          ]
+        : jobsFor(file.id, file.plates, {}, printerOf(target));
     const ready = store
       .getState()
       .uploads.flatMap(({ key, status }) =>
         status.state === 'uploaded' ? { key, record: status.record } : [],
       );
     if (ready.length === 0) return;
-    const accepted = await run(
-      asOneCommand(ready.flatMap(({ record }) => jobsFor(record.id, record.plates, {}, printer))),
-    );
+    const accepted = await run(asOneCommand(ready.flatMap(({ record }) => commandsFor(record))));
     for (const { key, record } of ready) setStatus(key, { state: accepted ? 'queued' : 'notQueued', record });
   };
 
@@ -119,25 +160,28 @@ export function createUploader({ upload, replica, run, mayEditPrinters }: Upload
       const edit = modelOf(one) && learnModel(printers, modelOf(one));
       return edit ? { key: one.key, edit } : [];
     });
-    if (!lesson || another || !mayEditPrinters?.()) return;
+    if (!lesson || another || !allows('printer.edit')) return;
     const { key, edit } = lesson;
     if (await run(edit)) update(key, { learnt: { printer: edit.id, model: edit.model } });
   };
 
   /** The other plates of a project are other things, so it gives only the plate with the number that the part's have. */
   const addPlates = async (id: string, uploads: readonly Upload[]) => {
-    const plateIndex = replica.getState().tables.parts.get(id)?.plates[0]?.plateIndex;
-    const commands = uploads
-      .flatMap(({ status }) => ('record' in status ? status.record : []))
-      .map(
-        (file) =>
-          ({
-            type: 'part.setPlate',
-            id,
-            fileId: file.id,
-            plate: findPlate(file, plateIndex)?.index,
-          }) as const,
-      );
+    const { parts } = replica.getState().tables;
+    const plateIndex = parts.get(id)?.plates[0]?.plateIndex;
+    const files = uploads.flatMap(({ status }) => ('record' in status ? status.record : []));
+    const commands = files
+      .filter((file) => !isModel(file))
+      .map((file): SingleInput => ({
+        type: 'part.setPlate',
+        id,
+        fileId: file.id,
+        plate: findPlate(file, plateIndex)?.index,
+      }));
+    // A part has one model, so any other stays a part of its own.
+    const [model] = files.filter(isModel).flatMap((file) => partsOfFile(parts, file.id));
+    if (model?.plates.length === 0 && parts.get(id)?.model === null)
+      commands.push({ type: 'part.merge', id, parts: [model.id] });
     if (commands.length > 0) await run(asOneCommand(commands));
   };
 
@@ -154,7 +198,7 @@ export function createUploader({ upload, replica, run, mayEditPrinters }: Upload
       const done = previous.then(async () => {
         for (const entry of added) await send(entry);
         await completePrinter(added.flatMap(({ key }) => find(key) ?? []));
-        await queueUploaded(printerOf(target));
+        await queueUploaded(target);
         const uploads = added.flatMap(({ key }) => find(key) ?? []);
         const ids = uploads.flatMap(({ status }) => (status.state === 'added' ? status.record.id : []));
         if (folder !== '' && ids.length > 0)

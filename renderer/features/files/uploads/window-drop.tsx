@@ -1,6 +1,9 @@
 import { FileUp, PackagePlus } from 'lucide-react';
+import { partsToSlice } from '#shared/domain/orders/schema.ts';
+import type { Part } from '#shared/domain/parts/schema.ts';
+import { distinct } from '#shared/lib/arrays.ts';
 import { useWindowDrop } from '../../../components/use-window-drop.ts';
-import { useScreen } from '../../../shell/route.ts';
+import { useRoute, useScreen } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { openDialog, showMessage, useUiStore } from '../../../store/ui-store.ts';
 import { isImportable, openImport } from '../../imports/dropped-file.ts';
@@ -10,6 +13,7 @@ import { addFiles } from './upload-context.ts';
 import type { UploadTarget } from './uploader.ts';
 import { useAllows } from '../../../store/access/auth-store.ts';
 import { useClients } from '../../../store/clients.ts';
+import { useReplica } from '../../../store/replica/replica-store.ts';
 
 /** The drop zone of an order. No printer has this id, because ids are trimmed. */
 const ORDER_ZONE = ' order';
@@ -24,6 +28,18 @@ function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
   if (form !== undefined || screen === 'files') return 'library';
   if (screen === 'products') return 'product';
   return screen === 'orders' ? 'order' : 'queue';
+}
+
+/** The part that the order on the screen waits to have sliced, if there is just one. */
+function useAwaitedPart(): Part | undefined {
+  const { screen, item } = useRoute();
+  return useReplica(({ tables: { orders, parts } }) => {
+    const order = screen === 'orders' ? orders.get(item ?? '') : undefined;
+    const [id = '', other] = distinct(
+      order?.items.flatMap((one) => (partsToSlice(order, one) > 0 ? one.part : [])) ?? [],
+    );
+    return other === undefined ? parts.get(id) : undefined;
+  });
 }
 
 /** An order or a product stands for its open form, or else a new one. */
@@ -46,7 +62,8 @@ export function WindowDrop() {
   const usual = useDropTarget();
   const canUpload = allows('files.upload');
   const shown = useShownPart();
-  const part = form === undefined ? shown : undefined;
+  const awaited = useAwaitedPart();
+  const part = form === undefined ? (shown ?? awaited) : undefined;
   const targetIn = (zone: string | null) => {
     if (zone === ORDER_ZONE) return 'order';
     if (part !== undefined) return { part: part.id };

@@ -63,7 +63,7 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
       }}
       command={(body) => ({ type: 'job.create', ...withoutDerived(withKnownCustomer(body)) })}
     >
-      <PartFields anyColour={anyColour} canChoose />
+      <PartFields anyColour={anyColour} canChoose isNew />
       <MaterialFields />
       <QuantityFields />
       <OrderFields priority={0}>

@@ -3,7 +3,13 @@ import { useFormContext, useWatch } from 'react-hook-form';
 import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import { weightOf } from '#shared/domain/files/weight.ts';
 import { fitsModel } from '#shared/domain/machines/sliced-for.ts';
-import { defaultPlate, findPart, type LibraryPlate, platesOf } from '#shared/domain/parts/plates.ts';
+import {
+  awaitsSlicing,
+  defaultPlate,
+  findPart,
+  type LibraryPlate,
+  platesOf,
+} from '#shared/domain/parts/plates.ts';
 import { isSamePlate } from '#shared/domain/parts/schema.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
 import { PickerField } from '../../../components/forms/picker-field.tsx';
@@ -16,6 +22,7 @@ import { useTranslator } from '../../../store/preferences/language-store.ts';
 import { useReplica } from '../../../store/replica/replica-store.ts';
 import { useLibrary } from '../../files/parts.ts';
 import { partOption, printableParts } from '../../today/record-pickers.tsx';
+import { orderModels } from '../../files/uploads/upload-context.ts';
 
 /** The plate that the form's figures are from, chosen as the shop will choose it. */
 export function useFormPlate(): LibraryPlate | undefined {
@@ -27,10 +34,10 @@ export function useFormPlate(): LibraryPlate | undefined {
   return defaultPlate(useLibrary(), { part, fileId, plateIndex: Number(plateIndex), material: main });
 }
 
-type PartFieldsProps = Readonly<{ anyColour: boolean; canChoose: boolean }>;
+type PartFieldsProps = Readonly<{ anyColour: boolean; canChoose: boolean; isNew?: boolean }>;
 
 /** What a job makes: a part, which fills in the rest of the form, or else only a name. */
-export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
+export function PartFields({ anyColour, canChoose, isNew = false }: PartFieldsProps) {
   const translator = useTranslator();
   const { t } = translator;
   const { decimal } = useSchemas();
@@ -44,6 +51,10 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
     clearErrors(Object.keys(values));
   };
   const choose = (id: string) => {
+    if (awaitsSlicing(library, { part: id })) {
+      orderModels([id]);
+      return;
+    }
     const first = defaultPlate(library, { part: id });
     const quantities = new Set(platesOf(library, findPart(library, id)).map(({ quantity }) => quantity));
     fill({
@@ -73,7 +84,10 @@ export function PartFields({ anyColour, canChoose }: PartFieldsProps) {
         <PickerField
           name="part"
           label={t('jobFiles.part')}
-          values={() => ['', ...printableParts(library)]}
+          values={() => [
+            '',
+            ...printableParts(library).filter((id) => isNew || !awaitsSlicing(library, { part: id })),
+          ]}
           describe={(value) =>
             value ? partOption(translator, library, value) : { value, title: t('jobFiles.none') }
           }

@@ -4,7 +4,7 @@ import { PickerField } from '../../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../../components/forms/picker-rows.ts';
 import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { useTable } from '../../../store/replica/replica-store.ts';
+import { useReplica, useTable } from '../../../store/replica/replica-store.ts';
 import { useLibrary } from '../../files/parts.ts';
 import { FormUploads } from '../../files/uploads/form-uploads.tsx';
 import { partOption, printableParts, productOption, productsOnSale } from '../../today/record-pickers.tsx';
@@ -58,7 +58,7 @@ export function AddLines({ inProduct = false }: Readonly<{ inProduct?: boolean }
     add([product ? lineForProduct(product, decimal) : lineForPart(library, value)]);
   };
   return (
-    <FormUploads onFile={(file) => add(linesForFile(file))}>
+    <FormUploads onFile={(file) => add(linesForFile(useReplica.getState().tables, file))}>
       <PickerField
         name={ADD_FIELD}
         label={t(inProduct ? 'products.fields.parts' : 'orderScreens.form.lines')}

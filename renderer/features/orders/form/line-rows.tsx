@@ -9,6 +9,7 @@ import type { PartChoice } from '#shared/domain/parts/schema.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
+import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import { TextField } from '../../../components/forms/fields.tsx';
 import type { Values } from '../../../components/forms/resolver.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -31,6 +32,12 @@ import {
   storedIdOf,
 } from './lines.ts';
 import { useSetValues } from './use-set-values.ts';
+import { formatPriceInput } from '../../../components/forms/format-input.ts';
+import { useSchemas } from '../../../components/forms/schemas/use-schemas.ts';
+import { MaterialField } from '../../filament/forms/product-fields.tsx';
+import { ModelSize, ModelWarnings } from '../../models/model-facts.tsx';
+import { Quote } from '../../models/quote.tsx';
+import { useMoney } from '../figures.tsx';
 
 type LineRowsProps = Readonly<{
   order?: Order | undefined;
@@ -38,9 +45,11 @@ type LineRowsProps = Readonly<{
   isLocked?: boolean;
   /** The lines are a product's parts. */
   inProduct?: boolean;
+  /** The price to offer for each line, in their order. */
+  suggestedCents?: readonly (number | null)[] | undefined;
 }>;
 
-export function LineRows(props: LineRowsProps) {
+export function LineRows({ suggestedCents, ...props }: LineRowsProps) {
   const { t } = useTranslator();
   const values = useWatch<Values>();
   const shop = useCatalogue();
@@ -67,6 +76,7 @@ export function LineRows(props: LineRowsProps) {
           texts={lineTexts(values, key)}
           openColour={openColour}
           hasNamesake={hasNamesake(parts[position])}
+          suggested={suggestedCents?.[position] ?? null}
           {...props}
         />
       ))}
@@ -82,9 +92,10 @@ type LineProps = LineRowsProps &
     openColour: string | undefined;
     /** Another line's part has the same name, so this one shows its printer models. */
     hasNamesake: boolean;
+    suggested: number | null;
   }>;
 
-function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProduct }: LineProps) {
+function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLocked, inProduct }: LineProps) {
   const { t, number, modelName } = useTranslator();
   const { setFocus } = useFormContext<Values>();
   const setValues = useSetValues();
@@ -98,7 +109,8 @@ function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProd
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;
   const uncoloured = choice ? [{ ...choice, colour: null, quantity: 1 }] : (product?.parts ?? []);
   const parts = inColour(shop, uncoloured, texts.colour.trim() || null);
-  const name = stored?.name ?? product?.name ?? findPart(shop, choice?.part)?.name ?? t('jobFiles.deleted');
+  const part = findPart(shop, choice?.part);
+  const name = stored?.name ?? product?.name ?? part?.name ?? t('jobFiles.deleted');
   const plates = hasNamesake && choice ? platesFor(shop, choice) : [];
   const models = distinct(plates.flatMap(({ file }) => file.printerModel ?? []).map(modelName)).join(', ');
   const label = models ? `${name} (${models})` : name;
@@ -106,6 +118,7 @@ function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProd
   const stock = isOpen && parts.length > 0 ? unitsInStock(shop, [parts]) : 0;
   // A stored line has taken its stock already.
   const toPrint = isOpen ? Number(texts.quantity) - (stored ? 0 : stock) : 0;
+  const isSaved = stored?.quantity === toPrint && stored.material === choice?.material;
   const remove = () => {
     setValues((values) => removeLine(values, line));
     setFocus(ADD_FIELD);
@@ -120,7 +133,12 @@ function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProd
           </p>
           <p className="hint">
             {models && `${models} · `}
-            {choice ? <PlateFacts choice={choice} quantity={toPrint} /> : texts.sku}
+            {hasModel(part) ? (
+              <ModelSize part={part} />
+            ) : (
+              choice && <PlateFacts choice={choice} quantity={toPrint} />
+            )}
+            {texts.sku}
             {isOpen &&
               (product || stock > 0) &&
               ` · ${t('orderScreens.form.inStock', { number: number(stock) })}`}
@@ -156,12 +174,40 @@ function LineRow({ line, texts, openColour, hasNamesake, order, isLocked, inProd
           >
             <X size={15} />
           </button>
-          {choice && <PartDetails line={line} choice={choice} />}
+          {choice && hasModel(part) ? (
+            <div className="order-line-details">
+              <div className="model-line">
+                <ModelWarnings part={part} />
+                {isOpen && <Quote part={part} material={choice.material} quantity={isSaved ? 0 : toPrint} />}
+              </div>
+              <MaterialField
+                name={lineField(line, 'material')}
+                label={t('files.missing.material')}
+                placeholder={t('forms.any')}
+              />
+              {suggested !== null && <SuggestedPrice line={line} cents={suggested} />}
+            </div>
+          ) : (
+            choice && <PartDetails line={line} choice={choice} />
+          )}
           <GuessedQuantities parts={parts} />
           {order && <StartsAgain line={line} texts={texts} order={order} />}
         </>
       )}
     </div>
+  );
+}
+
+function SuggestedPrice({ line, cents }: Readonly<{ line: string; cents: number }>) {
+  const { t } = useTranslator();
+  const { decimal } = useSchemas();
+  const setValues = useSetValues();
+  const money = useMoney();
+  const use = () => setValues(() => ({ [lineField(line, 'priceCents')]: formatPriceInput(cents, decimal) }));
+  return (
+    <button type="button" className="button suggested-price" title={t('estimate.markup')} onClick={use}>
+      {t('estimate.usePrice', { amount: money(cents) })}
+    </button>
   );
 }
 

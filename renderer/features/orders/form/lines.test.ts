@@ -13,7 +13,7 @@ it('keeps one line for the files of one part, and those in which somebody has ty
   const dropped = (...names: string[]) =>
     addLines(
       {},
-      names.flatMap((name) => linesForFile(shop.files.get(fileId(name))!)),
+      names.flatMap((name) => linesForFile(shop, shop.files.get(fileId(name))!)),
     );
   // The fixture changes its tables in place, and lookups are cached by table.
   const tables = () => ({

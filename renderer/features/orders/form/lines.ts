@@ -9,10 +9,12 @@ import type { LibraryFile, Shop } from '#shared/domain/model.ts';
 import type { OrderLine, Product } from '#shared/domain/orders/schema.ts';
 import { defaultPlate, findPart } from '#shared/domain/parts/plates.ts';
 import type { PartChoice } from '#shared/domain/parts/schema.ts';
+import { isModel } from '#shared/domain/files/schema.ts';
+import { hasModel, usualMaterial } from '#shared/domain/slicing/tasks.ts';
 import { formatPriceInput } from '../../../components/forms/format-input.ts';
 import type { DecimalSeparator } from '../../../components/forms/parse-input.ts';
 import type { Values } from '../../../components/forms/resolver.ts';
-import { partOfPlate } from '../../files/parts.ts';
+import { partOfPlate, partsOfFile } from '../../files/parts.ts';
 import { type Catalogue, requiredBy } from '../colours.ts';
 
 export type Library = Pick<Shop, 'parts' | 'files'>;
@@ -91,16 +93,23 @@ export function missingFor(library: Library, choice: PartChoice) {
 }
 
 /** A line for each plate, which names it so as to get its material and colour. Its quantity is one full plate. */
-export const linesForFile = ({ id, plates }: LibraryFile): NewLine[] =>
-  plates.map(({ index, partCount = 1 }) => ({
-    plate: formatPlateRef({ fileId: id, plateIndex: index }),
-    quantity: String(partCount),
-  }));
+export const linesForFile = (library: Library, file: LibraryFile): NewLine[] =>
+  isModel(file)
+    ? partsOfFile(library.parts, file.id)
+        .slice(0, 1)
+        .map(({ id }) => lineForPart(library, id))
+    : file.plates.map(({ index, partCount = 1 }) => ({
+        plate: formatPlateRef({ fileId: file.id, plateIndex: index }),
+        quantity: String(partCount),
+      }));
 
-export const lineForPart = (library: Library, part: string): NewLine => ({
-  part,
-  quantity: String(defaultPlate(library, { part })?.quantity ?? 1),
-});
+/** A model is sliced for whatever is wanted, so it starts with one, in its usual material. */
+export function lineForPart(library: Library, part: string): NewLine {
+  const found = findPart(library, part);
+  return hasModel(found)
+    ? { part, quantity: '1', material: usualMaterial(library, found) ?? '' }
+    : { part, quantity: String(defaultPlate(library, { part })?.quantity ?? 1) };
+}
 
 export const lineForProduct = (
   { sku, priceCents, colours }: Product,
@@ -146,7 +155,8 @@ export function removeRepeats(shop: Catalogue, values: Partial<Values>, inProduc
     const dropped = inProduct ? 1 : (defaultPlate(shop, choice)?.plate.partCount ?? 1);
     const isEdited = LINE_INPUTS.some((name) => texts[name] !== (name === 'quantity' ? String(dropped) : ''));
     const asked = [choice.part, requiredBy(shop, { ...choice, material: null, colour: null })];
-    return { key, isEdited, asked, plate: choice.part && texts.plate };
+    const model = findPart(shop, choice.part)?.model?.fileId ?? '';
+    return { key, isEdited, asked, plate: choice.part && (texts.plate || model) };
   });
   const isRepeat = (line: (typeof lines)[number], position: number) =>
     lines.some(

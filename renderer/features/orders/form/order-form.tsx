@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useFormContext, useWatch } from 'react-hook-form';
 import { useShallow } from 'zustand/react/shallow';
 import { isActive, type Order, orderFields } from '#shared/domain/orders/schema.ts';
@@ -17,6 +17,7 @@ import { CustomerField, withKnownCustomer } from '../customer-field.tsx';
 import { DeliveryEstimate } from '../delivery-estimate.tsx';
 import { useFieldMatches, useFieldSearch, withOlder } from '../older-orders.ts';
 import { runningPrintsOf } from '../selectors.ts';
+import { useEstimate } from '../use-estimate.ts';
 import { useSummary } from '../use-summary.ts';
 import { useFormUploads } from '../../files/uploads/form-uploads.tsx';
 import { AddLines } from './add-lines.tsx';
@@ -29,10 +30,11 @@ type OrderFormProps = Readonly<{
   order?: Order;
   /** The ids of the parts that a new order starts with. */
   parts?: readonly string[];
+  customer?: string;
 }>;
 
 /** Creates or edits a whole order. */
-export function OrderForm({ order, parts = [] }: OrderFormProps) {
+export function OrderForm({ order, parts = [], customer }: OrderFormProps) {
   const { t } = useTranslator();
   const { decimal } = useSchemas();
   const shop = useReplica(useShallow(({ tables: { parts, files, orders } }) => ({ parts, files, orders })));
@@ -54,6 +56,7 @@ export function OrderForm({ order, parts = [] }: OrderFormProps) {
       schema={schema}
       defaults={{
         ...formValues(orderFields, decimal, order ?? null),
+        ...(customer && { customer }),
         ...storedLineValues(order?.lines ?? [], decimal),
         ...addLines({}, firstLines),
       }}
@@ -66,14 +69,14 @@ export function OrderForm({ order, parts = [] }: OrderFormProps) {
       <CustomerField width={3} />
       <DeadlineField name="dueAt" label={t('forms.fields.due')} width={3} />
       {!isLocked && <AddLines />}
-      <LineRows order={order} isLocked={isLocked} />
-      {order && <RunningPrintsNote order={order} />}
-      <MoreFields names={['externalId', 'priority', 'note']}>
-        <ReferenceField />
-        <PriorityField priority={order?.priority ?? 0} />
-        <TextField name="note" label={t('forms.fields.note')} />
-      </MoreFields>
-      {!isLocked && <Estimate schema={schema} order={order} />}
+      <EstimatedLines schema={schema} order={order} isLocked={isLocked}>
+        {order && <RunningPrintsNote order={order} />}
+        <MoreFields names={['externalId', 'priority', 'note']}>
+          <ReferenceField />
+          <PriorityField priority={order?.priority ?? 0} />
+          <TextField name="note" label={t('forms.fields.note')} />
+        </MoreFields>
+      </EstimatedLines>
     </CommandForm>
   );
 }
@@ -91,14 +94,31 @@ function RunningPrintsNote({ order }: Readonly<{ order: Order }>) {
   return count > 0 && <p className="order-note hint">{t('orderScreens.form.running', { count })}</p>;
 }
 
-/** Does not wait for the customer's name, which changes nothing. */
-function Estimate({
-  schema,
-  order,
-}: Readonly<{ schema: ReturnType<typeof orderSchema>; order: Order | undefined }>) {
+type EstimatedLinesProps = Readonly<{
+  schema: ReturnType<typeof orderSchema>;
+  order: Order | undefined;
+  isLocked: boolean;
+  /** Shown between the lines and the estimate. */
+  children: ReactNode;
+}>;
+
+/** The estimate does not wait for the customer's name, which changes nothing. */
+function EstimatedLines({ schema, order, isLocked, children }: EstimatedLinesProps) {
   const values = useWatch<Values>();
   const { defaultValues = {} } = useFormContext<Values>().formState;
   const { data } = schema.safeParse({ ...values, customer: '?' });
   const changed = (field: string) => field !== 'customer' && values[field] !== defaultValues[field];
-  return <DeliveryEstimate command={data ? orderCommand(data, changed, order) : null} />;
+  const state = useEstimate(data && !isLocked ? orderCommand(data, changed, order) : null);
+  const estimated = state?.result?.estimated;
+  const lines = estimated?.ok ? estimated.summary.lines : [];
+  // An earlier estimate may be for other lines.
+  const suggested =
+    lines.length === data?.lines.length ? lines.map((line) => line.suggestedCents) : undefined;
+  return (
+    <>
+      <LineRows order={order} isLocked={isLocked} suggestedCents={suggested} />
+      {children}
+      {state && <DeliveryEstimate {...state} />}
+    </>
+  );
 }

@@ -1,13 +1,14 @@
-import { hasUnknownSku } from '#shared/domain/orders/schema.ts';
+import { hasUnknownSku, type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
 import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
+import { partHref } from '../../files/parts.ts';
 import { Money } from '../figures.tsx';
 import { LineName } from '../line-name.tsx';
 
 /** What was ordered, and where its parts are. */
-export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
+export function OrderLines({ order, summary }: Readonly<{ order: Order; summary: OrderSummary }>) {
   const { t } = useTranslator();
   return (
     <section className="card order-items">
@@ -23,7 +24,7 @@ export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
         </thead>
         <tbody role="rowgroup">
           {summary.lines.map((line) => (
-            <Line key={line.line.id} {...line} />
+            <Line key={line.line.id} order={order} {...line} />
           ))}
         </tbody>
       </table>
@@ -31,7 +32,9 @@ export function OrderLines({ summary }: Readonly<{ summary: OrderSummary }>) {
   );
 }
 
-function Line(summary: LineSummary) {
+type LineProps = LineSummary & Readonly<{ order: Order }>;
+
+function Line(summary: LineProps) {
   const { t, number } = useTranslator();
   const { line, items, totalCents } = summary;
   return (
@@ -61,9 +64,10 @@ function Line(summary: LineSummary) {
   );
 }
 
-function Parts({ good, wanted, fromStock, missing }: LineSummary) {
+function Parts({ good, wanted, fromStock, missing, items, order }: LineProps) {
   const { t, number } = useTranslator();
   const printed = good - fromStock;
+  const unsliced = items.find((item) => partsToSlice(order, item) > 0);
   return (
     <>
       <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
@@ -73,6 +77,11 @@ function Parts({ good, wanted, fromStock, missing }: LineSummary) {
           printed > 0 && t('orderScreens.page.printed', { number: number(printed) }),
         )}
       </p>
+      {unsliced && (
+        <a className="job-tone" data-tone="task" href={partHref(unsliced.part)}>
+          {t('slicing.toSlice')}
+        </a>
+      )}
       {missing > 0 && (
         <p className="job-tone" data-tone="trouble">
           {t('orderScreens.page.notQueued', { number: number(missing) })}

@@ -75,7 +75,7 @@ function Contents({ order }: OrderProps) {
       {order.items.map((item, position) => (
         <Substitutes key={position} order={order} item={item} />
       ))}
-      <OrderLines summary={summary} />
+      <OrderLines order={order} summary={summary} />
       <Jobs order={order} />
     </>
   );

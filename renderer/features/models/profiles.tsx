@@ -1,0 +1,114 @@
+/** The files whose settings new parts are sliced with, and the computers that can do it. */
+import { Eye, EyeOff, Layers, X } from 'lucide-react';
+import { canBeProfile } from '#shared/domain/files/schema.ts';
+import type { LibraryFile } from '#shared/domain/model.ts';
+import { profilesOf } from '#shared/domain/slicing/tasks.ts';
+import { joinFacts } from '#shared/i18n/bidi.ts';
+import type { Translator } from '#shared/i18n/translator.ts';
+import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
+import { InlineNotice } from '../../components/inline-notice.tsx';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useReplica, useTable } from '../../store/replica/replica-store.ts';
+import { partHref, useLibrary } from '../files/parts.ts';
+import { rowsOf } from '../files/selectors.ts';
+import { SettingsGroup, SettingsRow } from '../settings/settings-controls.tsx';
+
+const SCOPE = 'slicing';
+/** Older files are made profiles from their own menus. */
+const MAX_OFFERED = 10;
+
+/** Returns a function that gives a file's menu entries as a profile, which are none if it cannot be one. */
+export function useProfileActions(scope: string): (file: LibraryFile) => MenuAction[] {
+  const { t } = useTranslator();
+  const run = useRunCommand();
+  return (file) => {
+    const sets = (
+      profile: LibraryFile['profile'],
+      text: 'use' | 'stop' | 'check' | 'trust',
+      Icon: typeof X,
+    ) => ({
+      label: t(`slicing.profiles.${text}`),
+      icon: <Icon size={15} />,
+      needs: 'file.edit' as const,
+      run: () => run({ type: 'file.edit', id: file.id, profile }, scope),
+    });
+    if (file.profile === null) return canBeProfile(file) ? [sets('review', 'use', Layers)] : [];
+    const other =
+      file.profile === 'review' ? sets('automatic', 'trust', EyeOff) : sets('review', 'check', Eye);
+    return [other, sets(null, 'stop', X)];
+  };
+}
+
+const formatSetup = (
+  { modelName, millimetres }: Translator,
+  { printerModel, nozzleUm, plates }: LibraryFile,
+) =>
+  joinFacts(
+    printerModel && modelName(printerModel),
+    plates[0]?.filaments[0]?.material,
+    nozzleUm !== null && millimetres(nozzleUm),
+  );
+
+export function SlicingSettings() {
+  const translator = useTranslator();
+  const { t } = translator;
+  const library = useLibrary();
+  const slicers = useTable('slicers');
+  const members = useReplica(({ health }) => health?.members) ?? [];
+  const actionsFor = useProfileActions(SCOPE);
+  const profiles = profilesOf(library);
+  const offered = rowsOf(library)
+    .flatMap(({ name, plates }) => plates.flatMap(({ file, slice }) => (slice ? [] : { name, file })))
+    .filter(({ file }) => file.profile === null && canBeProfile(file))
+    .sort((a, b) => b.file.createdAt - a.file.createdAt)
+    .slice(0, MAX_OFFERED)
+    .flatMap(({ name, file }) =>
+      actionsFor(file).map((one) => ({
+        ...one,
+        key: file.id,
+        label: name,
+        hint: formatSetup(translator, file),
+      })),
+    );
+  const add = t('slicing.profiles.add');
+  // Computers look for the slicer only once it has something to do.
+  const absent = t(profiles.length > 0 ? 'slicing.computers.none' : 'slicing.computers.unknown');
+  return (
+    <>
+      <SettingsGroup title={t('slicing.profiles.title')} description={t('slicing.profiles.description')}>
+        {profiles.map((file) => (
+          <SettingsRow
+            key={file.id}
+            name={formatSetup(translator, file)}
+            description={
+              <>
+                <a href={partHref(file.id)}>{file.name}</a> ·{' '}
+                {t(`slicing.profiles.${file.profile ?? 'review'}`)}
+              </>
+            }
+          >
+            <ActionMenu label={t('files.more', { name: file.name })} actions={actionsFor(file)} />
+          </SettingsRow>
+        ))}
+        <div className="settings-row">
+          <p className="settings-text muted">{t('slicing.profiles.hint')}</p>
+          <ActionMenu label={add} trigger={add} actions={offered} />
+        </div>
+        <InlineNotice scope={SCOPE} />
+      </SettingsGroup>
+      <SettingsGroup title="PrusaSlicer" description={t('slicing.computers.description')}>
+        {members.map(({ id, name }) => {
+          const slicer = slicers.get(id);
+          return (
+            <SettingsRow
+              key={id}
+              name={name}
+              description={slicer ? `PrusaSlicer ${slicer.version}` : absent}
+            />
+          );
+        })}
+      </SettingsGroup>
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { useEffect, useEffectEvent } from 'react';
+import { Parts } from '#shared/domain/quantities.ts';
+import { newKey } from '../../store/commands/command-client.ts';
+import { useClients } from '../../store/clients.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import { type ModelProps, SlicingStatus, useSlicingState } from './model-facts.tsx';
+
+/** Longer than the gap between the digits of a quantity. */
+const DEBOUNCE_MS = 400;
+
+type QuoteProps = ModelProps &
+  Readonly<{
+    material: string | null;
+    /** How many to slice for. Zero if the saved order asks for them already. */
+    quantity: number;
+  }>;
+
+/** Has a line's model sliced while its order is being written, and says what the quote waits for. */
+export function Quote({ part, material, quantity }: QuoteProps) {
+  const { t } = useTranslator();
+  const { commandClient } = useClients();
+  const state = useSlicingState(part, material);
+  const canSlice = state?.code !== 'noProfile' && state?.code !== 'noSlicer';
+  const { id } = part;
+  // If this is lost, saving the order asks for the same.
+  const request = useEffectEvent(() =>
+    commandClient.send({ type: 'part.slice', id, quantity, material }, newKey()),
+  );
+  useEffect(() => {
+    if (!canSlice || !Parts.safeParse(quantity).success) return;
+    const timer = setTimeout(() => void request(), DEBOUNCE_MS);
+    return () => clearTimeout(timer);
+  }, [id, material, quantity, canSlice]);
+  if (state === null) return null;
+  if (state.code === 'review') return <p className="muted">{t('slicing.quoted')}</p>;
+  if (state.code !== 'noProfile') return <SlicingStatus state={state} material={material} />;
+  return <p className="muted">{t('slicing.noQuote')}</p>;
+}

@@ -1,0 +1,98 @@
+/** How a model is sliced. Each choice is saved at once, and the slices follow. */
+import { type ReactNode, useId, useState } from 'react';
+import { SIDES, SliceSettings } from '#shared/domain/parts/schema.ts';
+import { omitUndefined } from '#shared/domain/fields.ts';
+import type { ModelPart } from '#shared/domain/slicing/tasks.ts';
+import { distinct } from '#shared/lib/arrays.ts';
+import { useAllows } from '../../store/access/auth-store.ts';
+import { useRunCommand } from '../../store/commands/command-context.ts';
+import { usePendingCommands } from '../../store/commands/pending-store.ts';
+import { useTranslator } from '../../store/preferences/language-store.ts';
+import type { ModelProps } from './model-facts.tsx';
+
+const INFILLS = [5, 10, 15, 20, 30, 40, 60, 80, 100];
+
+/** Includes the changes that have not been answered yet. */
+export function useSliceSettings({ id, model }: ModelPart): SliceSettings {
+  let { settings } = model;
+  for (const command of usePendingCommands(({ byKey }) => byKey).values())
+    if (command.type === 'part.slice' && command.id === id)
+      settings = { ...settings, ...omitUndefined(command.settings ?? {}) };
+  return settings;
+}
+
+function Setting({ label, children }: Readonly<{ label: string; children: (id: string) => ReactNode }>) {
+  const id = useId();
+  return (
+    <div className="field">
+      <label htmlFor={id}>{label}</label>
+      {children(id)}
+    </div>
+  );
+}
+
+export function SliceSettingsFields({ part, scope }: ModelProps & Readonly<{ scope: string }>) {
+  const { t, number } = useTranslator();
+  const run = useRunCommand();
+  const settings = useSliceSettings(part);
+  const mayChange = useAllows()('jobs.manage');
+  const [typed, setTyped] = useState<string | null>(null);
+  const change = (changed: Partial<SliceSettings>) =>
+    run({ type: 'part.slice', id: part.id, settings: changed }, scope);
+  const select = <K extends 'supports' | 'infillPercent' | 'down'>(
+    name: K,
+    values: readonly SliceSettings[K][],
+    describe: (value: NonNullable<SliceSettings[K]>) => string,
+  ) => (
+    <Setting label={t(`slicing.settings.${name}`)}>
+      {(id) => (
+        <select
+          id={id}
+          value={String(settings[name])}
+          onChange={({ target }) => change({ [name]: values[target.selectedIndex] })}
+        >
+          {values.map((value) => (
+            <option key={String(value)} value={String(value)}>
+              {value === null ? t('slicing.settings.asProfile') : describe(value)}
+            </option>
+          ))}
+        </select>
+      )}
+    </Setting>
+  );
+  const scale = SliceSettings.shape.scalePercent.safeParse(Number(typed?.replace(',', '.').replace('%', '')));
+  const saveScale = () => {
+    if (scale.success) change({ scalePercent: scale.data });
+    setTyped(null);
+  };
+  return (
+    <fieldset className="slice-settings" disabled={!mayChange}>
+      {select('down', SIDES, (side) => t(`slicing.sides.${side}`))}
+      {select('supports', [null, true, false], (on) =>
+        t(on ? 'slicing.settings.on' : 'slicing.settings.off'),
+      )}
+      {select('infillPercent', distinct([null, ...INFILLS, settings.infillPercent]), (percent) =>
+        t('slicing.settings.percent', { percent: number(percent) }),
+      )}
+      <Setting label={t('slicing.settings.scalePercent')}>
+        {(id) => (
+          <input
+            id={id}
+            type="text"
+            inputMode="decimal"
+            aria-invalid={typed !== null && !scale.success}
+            value={typed ?? settings.scalePercent}
+            onFocus={({ target }) => target.select()}
+            onChange={({ target }) => setTyped(target.value)}
+            onBlur={saveScale}
+            onKeyDown={(event) => {
+              if (event.key !== 'Enter') return;
+              event.preventDefault();
+              saveScale();
+            }}
+          />
+        )}
+      </Setting>
+    </fieldset>
+  );
+}
