@@ -9,6 +9,7 @@ import { SETTINGS_SECTIONS } from '#renderer/shell/route.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import { findClippedText } from './clipped-text.ts';
+import { addModel } from './scenes/models.ts';
 import { startShop } from './shop.ts';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -36,6 +37,7 @@ const STOPS: readonly Stop[] = [
   { route: 'wall', ready: '.tile' },
   { route: 'orders', ready: '.orders tbody' },
   { route: 'orders/O-0006', ready: '.jobs tbody' },
+  { route: 'orders/bookend', click: '.order-items a', ready: '.model-panel' },
   { route: 'filament', ready: 'main article' },
   { route: 'files', ready: 'main .thumbnail' },
   { route: 'reports', ready: 'main canvas' },
@@ -80,6 +82,7 @@ describe('the farm', () => {
     );
     await connectPrinters(target, printers);
     await openFarm(target, printers);
+    await addModel(url);
     return () => Promise.all([shop.stop(), ...printers.map((printer) => printer.close())]);
   });
 

@@ -6,6 +6,7 @@ import { startLibraryShop } from './library-shop.ts';
 import type { Translate } from './translate.ts';
 import { addPeople } from './scenes/access.ts';
 import { MATERIALS_SHOP } from './scenes/materials.ts';
+import { addModel } from './scenes/models.ts';
 import { sampleOrders } from './scenes/orders.ts';
 import { sampleProducts } from './scenes/products.ts';
 import type { Scene, Stage } from './scenes/scene.ts';
@@ -27,6 +28,7 @@ export const STAGES: readonly Stage[] = [
   'materials',
   'library',
   'orders',
+  'models',
   'connected',
   'automatic',
   'power',
@@ -49,6 +51,11 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
   if (stage === 'library') return startLibraryShop(NAMES);
   if (stage === 'orders')
     return startLibraryShop(NAMES, (files) => [...sampleOrders(files), ...sampleProducts(files)]);
+  if (stage === 'models') {
+    const shop = await startLibraryShop(NAMES);
+    await addModel(shop.urls[0] ?? '');
+    return shop;
+  }
   if (stage === 'automatic') return startConnectedShop(NAMES, setUpDispatch);
   if (stage === 'power') return startConnectedShop(NAMES, setUpPower);
   if (stage === 'connected') return startConnectedShop(NAMES);

@@ -21,6 +21,7 @@ import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 import { RECOVERY } from './scenes/recovery.ts';
 import { LIVE } from './scenes/live.ts';
 import { SCHEDULE } from './scenes/schedule.ts';
+import { MODELS } from './scenes/models.ts';
 
 export const SCENES: readonly Scene[] = [
   ...SCREENS,
@@ -30,6 +31,7 @@ export const SCENES: readonly Scene[] = [
   ...SCHEDULE,
   ...PARTS,
   ...ORDERS,
+  ...MODELS,
   ...PRODUCTS,
   MAINTENANCE,
   ...ACCESS,

@@ -6,6 +6,7 @@ import { OPERATOR, type Target, uploadFile } from './demo-api.ts';
 import { MACHINES } from './demo-printers.ts';
 import { type Event, sampleHistory } from './sample-history.ts';
 import { withPastOrders } from './past-orders.ts';
+import { BOOKEND_OBJ } from './sample-model.ts';
 
 /** Relative to this file, and to the bundle in dist/node. */
 const SAMPLE_FOLDERS = ['samples/', '../../electron/cli/demo/samples/'].map(
@@ -119,6 +120,7 @@ export async function prepareDemoData(target: Target): Promise<readonly Event[]>
     { type, id: 'J-0068', fileId: bin, copies: 12 },
     await addNewPrinters(target),
   ];
+  await uploadFile(target, 'bookend.obj', 'Storage', Buffer.from(BOOKEND_OBJ));
   return [
     ...withPastOrders(history()).map((event) => ({ ...event, command: withSlots(event.command) })),
     ...commands.map((command) => ({ ago: 0, operator: OPERATOR, command })),

@@ -40,7 +40,7 @@ it('uploads the sample files and makes jobs from them', async () => {
   const { files, jobs } = served.solo.shop;
   const manual = [...jobs.values()].filter((job) => job.completedAt === null && job.fileId === null);
   expect(new Set(manual.map((job) => job.printer))).toEqual(new Set(['X1C-1']));
-  expect([files.size, jobs.size]).toEqual([12, 84]);
+  expect([files.size, jobs.size]).toEqual([13, 84]);
   expect(jobs.get('J-0061')).toMatchObject({ estimateSeconds: 3259 });
   expect(jobs.get('J-0063')?.materials).toMatchObject([{ material: 'PLA' }, { material: 'PETG' }]);
   const { shop } = served.solo;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { binaryStlOf, box } from '#electron/files/models/testing/models.ts';
 import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { fetchAsOwner, seedAsOwner } from '#electron/test/support/owner.ts';
 import {
@@ -22,6 +23,7 @@ import {
   openByMenu,
   submit,
   toastsOf,
+  todayRow,
   waitForDetached,
   openSettings,
 } from '../support/pages.ts';
@@ -46,6 +48,21 @@ async function openBoth() {
   await setUpPeople(ada);
   return { ada, sam: await openAsSam(2) };
 }
+
+it("turns a submitter's model into an order in their name, which they can withdraw", async () => {
+  const { ada, sam } = await openBoth();
+  const chooser = sam.waitForEvent('filechooser');
+  await button(sam, 'Send a print').click();
+  await (
+    await chooser
+  ).setFiles({ name: 'rocket.stl', mimeType: 'model/stl', buffer: binaryStlOf(box(20, 20, 60)) });
+  const row = sam.getByRole('listitem', { name: 'rocket' });
+  await expectText(row, 'Waiting to be sliced');
+  await goTo(ada, 'Today');
+  await expectText(todayRow(ada, /rocket/), 'To slice', 'Sam');
+  await button(row, 'Withdraw').click();
+  await expectText(row, 'Cancelled');
+});
 
 it('gives a submitter one page, to send prints and follow their own', async () => {
   const { shop } = fixture();

@@ -12,6 +12,7 @@ import { selectSpools } from './selected.ts';
 import { DECLINE_JOB } from './access.ts';
 import { TASK_FORMS } from './tasks.ts';
 import { RECOVERY_FORMS } from './recovery.ts';
+import { MODEL_FORMS } from './models.ts';
 
 /** Scoped to the screen's actions, because each filament has a button with the same name. */
 const addSpool = ({ page, translate }: PageDriver) =>
@@ -31,6 +32,7 @@ export const FORMS: Readonly<Record<OpenDialog['form'], Scene>> = {
   ...EJECTION_FORMS,
   ...MAINTENANCE_FORMS,
   ...FILE_FORMS,
+  ...MODEL_FORMS,
   ...ORDER_FORMS,
   ...PRODUCT_FORMS,
   ...RECOVERY_FORMS,

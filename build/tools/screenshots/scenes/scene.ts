@@ -11,6 +11,7 @@ export type Stage =
   | 'materials'
   | 'library'
   | 'orders'
+  | 'models'
   | 'connected'
   | 'automatic'
   | 'power'

@@ -48,7 +48,8 @@ function openForm(shop: ShopFixture, id?: string) {
   const parse = () => orderSchema(',', shop, id).safeParse(values);
   return {
     set: (changes: Values) => Object.assign(values, changes),
-    add: (added: string) => Object.assign(values, addLines(values, linesForFile(shop, shop.files.get(added)!))),
+    add: (added: string) =>
+      Object.assign(values, addLines(values, linesForFile(shop, shop.files.get(added)!))),
     pick: (line: NewLine) => Object.assign(values, addLines(values, [line])),
     remove: (key: string) => Object.assign(values, removeLine(values, key)),
     invalid: () => parse().error?.issues.map(({ path }) => path.join()) ?? [],
