@@ -66,13 +66,13 @@ it('orders a dropped model, lists it as to slice, and gives it the sliced file t
 it('converts a model from inches, and gives its size on the side that is chosen', async () => {
   await uploadSample(fixture().shop.url(1), 'corner-bracket.gcode');
   const page = await fixture().ui.open(1);
-  await openSettings(page, 'Slicing');
+  await openSettings(page, 'slicing');
   await button(page, 'Add a profile').click();
   await page.getByRole('menuitem', { name: /^corner-bracket/ }).click();
   const main = page.getByRole('main');
   await expectText(main, 'PETG', 'First slices are checked');
 
-  await goTo(page, 'Files');
+  await goTo(page, 'Library');
   await dropFiles(page, await writeModel('knob.stl', 2, 1, 0.5));
   await main.getByRole('link', { name: 'knob' }).click();
   await button(main, 'Convert from inches').click();

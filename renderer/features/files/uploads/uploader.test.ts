@@ -1,14 +1,16 @@
-import { expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { newRecord } from '#shared/domain/fields.ts';
 import { printerFields } from '#shared/domain/printers/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
-import { fileId, fileRecord } from '#shared/domain/testing/files.ts';
+import { file, fileId, fileRecord, model } from '#shared/domain/testing/files.ts';
+import { CLIP, ModelShop } from '#shared/domain/testing/slicing.ts';
 import { withChanges } from '../../../store/replica/tables.ts';
 import type { LibraryClient } from '../library-client.ts';
 import { createUploader, type Upload } from './uploader.ts';
+import { partsOfFile } from '../parts.ts';
 
 /** A file called `slow` uploads until it is cancelled. Records arrive after the reply, as they can over HTTP. */
 function setup(accepts = true) {
@@ -73,4 +75,47 @@ it('says which printer has taken its model from a file', async () => {
   }));
   const uploads = await add(files('a', 'b'), 'queue');
   expect(uploads.map(({ learnt }) => learnt)).toEqual([{ printer: 'P', model: 'MK4S' }, undefined]);
+});
+
+describe('with a model', () => {
+  /** The shop has the files already, and has an order of the model. */
+  function setupModel(allows = true) {
+    const shop = new ModelShop().do(file('clip.gcode'), model('hook.stl'), file('hook.gcode'), {
+      type: 'order.create',
+      customer: 'Ada',
+      lines: [{ fileId: CLIP, quantity: 2 }],
+    });
+    const run = vi.fn((_command: CommandInput) => Promise.resolve(true));
+    const { add } = createUploader({
+      upload: ({ name }) => Promise.resolve({ ok: true, id: fileId(name) }),
+      replica: createStore<{ tables: Shop }>(() => ({ tables: shop })),
+      run,
+      allows: () => allows,
+    });
+    const partOf = (name: string) => partsOfFile(shop.parts, fileId(name))[0]!.id;
+    return { add, run, partOf };
+  }
+
+  it('queues neither a model nor the sliced file that an order waits for', async () => {
+    const { add, run } = setupModel();
+    const uploads = await add(files('hook.stl', 'clip.gcode', 'hook.gcode'), { printer: 'P' });
+    expect(states(uploads)).toEqual(['model', 'offered', 'queued']);
+    expect(run.mock.calls).toEqual([[{ ...job('hook.gcode'), printer: 'P' }]]);
+  });
+
+  it("orders a submitter's model, and asks them nothing about their sliced file", async () => {
+    const { add, run } = setupModel(false);
+    await add(files('clip.stl', 'clip.gcode'), { customer: 'Sam' });
+    const order = { type: 'order.create', customer: 'Sam', lines: [{ fileId: CLIP, quantity: 1 }] };
+    expect(run.mock.calls).toEqual([[{ type: 'batch', commands: [order, job('clip.gcode')] }]]);
+  });
+
+  it('gives it only to a part that has none', async () => {
+    const { add, run, partOf } = setupModel();
+    await add(files('hook.stl'), { part: partOf('clip.stl') });
+    await add(files('hook.stl'), { part: partOf('hook.gcode') });
+    expect(run.mock.calls).toEqual([
+      [{ type: 'part.merge', id: partOf('hook.gcode'), parts: [partOf('hook.stl')] }],
+    ]);
+  });
 });
