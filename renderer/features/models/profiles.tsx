@@ -5,9 +5,11 @@ import type { LibraryFile } from '#shared/domain/model.ts';
 import { profilesOf } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
+import type { DesktopSettings } from '#shared/contract/desktop.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { useRunCommand } from '../../store/commands/command-context.ts';
+import type { DesktopRequestFn } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { partHref, useLibrary } from '../files/parts.ts';
@@ -50,7 +52,11 @@ const formatSetup = (
     nozzleUm !== null && millimetres(nozzleUm),
   );
 
-export function SlicingSettings() {
+/** @param app the desktop app's settings, if this person may change them */
+export function SlicingSettings({
+  app,
+  request,
+}: Readonly<{ app: DesktopSettings | null; request: DesktopRequestFn }>) {
   const translator = useTranslator();
   const { t } = translator;
   const library = useLibrary();
@@ -108,6 +114,21 @@ export function SlicingSettings() {
             />
           );
         })}
+        {app && (
+          <SettingsRow
+            name={t('slicing.computers.program')}
+            description={app.prusaSlicer ?? t('slicing.computers.usual')}
+          >
+            {app.prusaSlicer !== undefined && (
+              <button type="button" className="button" onClick={() => void request({ type: 'forgetSlicer' })}>
+                {t('slicing.computers.forget')}
+              </button>
+            )}
+            <button type="button" className="button" onClick={() => void request({ type: 'chooseSlicer' })}>
+              {t('slicing.computers.choose')}
+            </button>
+          </SettingsRow>
+        )}
       </SettingsGroup>
     </>
   );

@@ -1,27 +1,62 @@
 /** The buttons that get a model sliced. */
-import { Download } from 'lucide-react';
+import { Download, ExternalLink } from 'lucide-react';
+import { useEffect, useState } from 'react';
 import type { ItemOf } from '#shared/attention/item.ts';
 import { hasModel } from '#shared/domain/slicing/tasks.ts';
-import { Allowed } from '../../components/allowed.tsx';
+import type { DesktopStatus, SlicerName } from '#shared/contract/desktop.ts';
+import { ActionMenu } from '../../components/action-menu.tsx';
 import { DialogButton } from '../../components/dialog-button.tsx';
+import { ErrorAlert } from '../../components/error-alert.tsx';
+import { useAllows } from '../../store/access/auth-store.ts';
+import { useClients } from '../../store/clients.ts';
+import { useDesktopRequest } from '../../store/desktop/use-desktop-request.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord } from '../../store/replica/replica-store.ts';
 import { useDownload } from '../files/file-actions.tsx';
 import { Runs } from '../today/buttons.tsx';
 import type { ModelProps } from './model-facts.tsx';
 
-/** Opens the model in a slicer on this computer, or else downloads it. A failure is shown at `scope`. */
+/** A list of rows asks only once. */
+let finding: Promise<DesktopStatus | null> | undefined;
+
+/** The slicers on this computer, which are none in a browser. Null until that is known. */
+function useSlicers(): readonly SlicerName[] | null {
+  const { desktop } = useClients();
+  const [slicers, setSlicers] = useState<readonly SlicerName[] | null>(desktop ? null : []);
+  useEffect(() => {
+    finding ??= desktop?.request({ type: 'findSlicers' }).finally(() => (finding = undefined));
+    void finding?.then((status) => setSlicers(status?.slicers ?? []));
+  }, [desktop]);
+  return slicers;
+}
+
+/** Opens the model in a slicer on this computer, or else downloads it. A failed download is shown at `scope`. */
 export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: string }>) {
   const { t } = useTranslator();
   const download = useDownload(scope);
   const file = useRecord('files', part.model.fileId);
+  const { request, problem } = useDesktopRequest();
+  const slicers = useSlicers();
+  if (!useAllows()('files.download') || slicers === null) return null;
+  const icon = <ExternalLink size={15} />;
+  const entries = slicers.map((slicer) => ({
+    label: slicer === 'BambuStudio' ? 'Bambu Studio' : slicer,
+    icon,
+    run: () => void request({ type: 'openInSlicer', part: part.id, slicer }),
+  }));
+  const [first, second] = entries;
   return (
-    <Allowed needs="files.download">
-      <button type="button" className="button" onClick={() => file && download(file)}>
-        <Download size={15} />
-        {t('slicing.download')}
-      </button>
-    </Allowed>
+    <>
+      {second ? (
+        <ActionMenu label={t('slicing.open')} trigger={t('slicing.open')} actions={entries} />
+      ) : (
+        <button type="button" className="button" onClick={first?.run ?? (() => file && download(file))}>
+          {first ? icon : <Download size={15} />}
+          {first ? t('slicing.openIn', { slicer: first.label }) : t('slicing.download')}
+        </button>
+      )}
+      <ErrorAlert message={problem} />
+    </>
   );
 }
 

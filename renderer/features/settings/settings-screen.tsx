@@ -113,7 +113,9 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
         <TokenSettings />
       </>
     ),
-    slicing: loaded && allows('file.edit') && <SlicingSettings />,
+    slicing: loaded && allows('file.edit') && (
+      <SlicingSettings app={managesApp ? desktop.settings : null} request={request} />
+    ),
     computers: loaded && <ComputerSettings />,
     backups: loaded && allows('data.export') && (
       <>

@@ -77,7 +77,11 @@ export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
 type Wanted = Pick<Demand, 'part' | 'material'>;
 
 /** The material for a model if nobody names one: that of its plates, or else of the first profile. Null without either. */
-export function usualMaterial(shop: Pick<Shop, 'parts' | 'files'>, part: Part, [first] = profilesOf(shop)): string | null {
+export function usualMaterial(
+  shop: Pick<Shop, 'parts' | 'files'>,
+  part: Part,
+  [first] = profilesOf(shop),
+): string | null {
   const usual =
     defaultPlate(shop, { part: part.id }) ?? slicesToReview(shop, part)[0] ?? (first && setupOf(first));
   return mainMaterial(usual?.filaments ?? []);

@@ -16,6 +16,8 @@ export const slicing: Translation<typeof english> = {
   checkTitle: 'Slicing von {{name}} prüfen',
   approve: 'Freigeben',
   download: 'Modell herunterladen',
+  open: 'Im Slicer öffnen',
+  openIn: 'In {{slicer}} öffnen',
   setUp: 'Slicen einrichten',
   quoted: 'Geslict. Vor dem Druck wird es unter „Heute“ geprüft.',
   noQuote:
@@ -53,6 +55,10 @@ export const slicing: Translation<typeof english> = {
   },
   computers: {
     description: 'Jeder Computer, der ihn hat, kann slicen.',
+    program: 'Programm auf diesem Computer',
+    usual: 'Wird an den üblichen Orten gesucht',
+    choose: 'PrusaSlicer wählen…',
+    forget: 'Vergessen',
     none: 'Nicht gefunden',
     unknown: 'Wird gesucht, sobald es ein Profil gibt',
   },
