@@ -46,7 +46,8 @@ function main(onStarted: () => void): void {
     early: siblingPath('scheme.cjs'),
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
-    start: async (onFatal, startOver, desktopWarnings) => {
+    slicer: options.slicer,
+    start: async (onFatal, startOver, desktopWarnings, slicer) => {
       const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--create` would create a second shop with the same name.
@@ -62,7 +63,7 @@ function main(onStarted: () => void): void {
         startupMode,
         startOver,
         noAuth: options.auth === false,
-        slicer: () => options.slicer,
+        slicer,
         httpOptional: true,
         keychain: systemKeychain,
         desktopWarnings,

@@ -67,6 +67,8 @@ export type DesktopOptions = Readonly<{
   icons: string;
   /** Starts with only the tray icon, as at login. */
   hidden: boolean;
+  /** The path of PrusaSlicer from `--slicer`, which wins over the one in the settings. */
+  slicer: string | undefined;
   /**
    * Starts the workstation. May be called again after a rejection or a call to `onFatal`.
    * @param startOver archive the existing data first and start without a shop
@@ -182,12 +184,14 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
       },
     },
   });
+  const chosenSlicer = () => options.slicer ?? settings.get().prusaSlicer;
   const services = createDesktopServices({
     ...options,
     updates,
     settings,
     translatorStore,
     workstation: authorized,
+    chosenSlicer,
     promptForProgram: () => choosePath({ kind: 'program' }),
   });
 
@@ -355,12 +359,7 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
   const start = (startOver = false) => {
     startupError = null;
     const starting = stopNode().then(() =>
-      options.start(
-        failWith,
-        startOver,
-        () => keepAwake.warnings,
-        () => settings.get().prusaSlicer,
-      ),
+      options.start(failWith, startOver, () => keepAwake.warnings, chosenSlicer),
     );
     running = starting;
     indicators.starting();

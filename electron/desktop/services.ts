@@ -18,7 +18,7 @@ import { createNativeLoginItem } from './login-item/native.ts';
 import type { LogFile } from './logs/log-file.ts';
 import { createDesktopHandler, OsError } from './ipc/desktop-handler.ts';
 import type { Settings } from './settings/settings.ts';
-import { Slicers } from './slicers.ts';
+import { Slicers, type SlicersOptions } from './slicers.ts';
 import type { TranslatorStore } from './settings/translator-store.ts';
 import type { UpdateService } from './updates/service.ts';
 import { can as hasPermission, type Permission } from '#shared/domain/access/permissions.ts';
@@ -35,9 +35,9 @@ export type DesktopServicesOptions = Readonly<{
   translatorStore: TranslatorStore;
   /** Returns the workstation as the window's user may use it, or null if it is not running or the window is locked. */
   workstation: () => AuthorizedWorkstation | null;
-  promptForProgram: () => Promise<string | null>;
   log: Logger;
-}>;
+}> &
+  Pick<SlicersOptions, 'chosenSlicer' | 'promptForProgram'>;
 
 export type DesktopServices = Readonly<{
   /** Handles a request from the renderer. Never rejects. */

@@ -22,6 +22,8 @@ export type SlicersOptions = Readonly<{
   /** For the copies. It is not the system's temporary folder, which a slicer in a Flatpak cannot see. */
   directory: string;
   settings: Settings;
+  /** The path of PrusaSlicer, if a person has named one. */
+  chosenSlicer: () => string | undefined;
   /** The workstation as the window's user may use it, if any. */
   workstation: () => Readonly<{ shop: State; library: Pick<Library, 'openGeometry'> }> | null;
   /** Shows the system's file dialog. Resolves with null if it is cancelled. */
@@ -91,7 +93,7 @@ export class Slicers {
   }
 
   async #programOf(slicer: SlicerName): Promise<string | undefined> {
-    const chosen = slicer === 'PrusaSlicer' ? this.#options.settings.get().prusaSlicer : undefined;
+    const chosen = slicer === 'PrusaSlicer' ? this.#options.chosenSlicer() : undefined;
     return chosen !== undefined && (await isProgram(chosen)) ? chosen : (await findSlicer(slicer))[0];
   }
 

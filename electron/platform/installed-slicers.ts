@@ -36,7 +36,8 @@ type Computer = Readonly<{ system: OperatingSystem; env: NodeJS.ProcessEnv; home
 /** The paths at which a slicer may be, those on the PATH first. */
 export function usualPaths(name: SlicerName, { system, env, home }: Computer): string[] {
   const { command, folder, bundles, flatpak } = SLICERS[name];
-  const { join, delimiter, isAbsolute } = system === 'windows' ? win32 : posix;
+  const rules = system === 'windows' ? win32 : posix;
+  const join = (...parts: string[]) => rules.join(...parts);
   const program = system === 'windows' ? `${command}.exe` : command;
   const installed = {
     windows: [env['ProgramFiles'] ?? 'C:\\Program Files', join(env['LOCALAPPDATA'] ?? '', 'Programs')].map(
@@ -47,9 +48,9 @@ export function usualPaths(name: SlicerName, { system, env, home }: Computer): s
     ),
     linux: ['/var/lib', join(home, '.local/share')].map((root) => join(root, 'flatpak/exports/bin', flatpak)),
   };
-  const onPath = (env['PATH'] ?? '').split(delimiter).map((directory) => join(directory, program));
+  const onPath = (env['PATH'] ?? '').split(rules.delimiter).map((directory) => join(directory, program));
   // A relative entry would run whatever lies in the working directory.
-  return distinct([...onPath, ...installed[system]]).filter((path) => isAbsolute(path));
+  return distinct([...onPath, ...installed[system]]).filter((path) => rules.isAbsolute(path));
 }
 
 /** An AppImage is not installed, but most people keep it in one of these folders. */

@@ -12,6 +12,7 @@ import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { replication } from './replication.ts';
+import { modelPicture } from './model-picture.ts';
 import { usageProfile } from './usage-profile.ts';
 import { backup } from './backup.ts';
 
@@ -48,6 +49,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'throughput', supportsEtcd: true, prepare: warmUp, round: throughput },
   { name: 'metadata', supportsEtcd: false, inProcess: true, round: metadata },
   { name: 'usage-profile', supportsEtcd: false, inProcess: true, round: usageProfile },
+  { name: 'model-picture', supportsEtcd: false, inProcess: true, round: modelPicture },
   { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
   { name: 'plates', supportsEtcd: false, inProcess: true, round: plates },
   { name: 'estimate', supportsEtcd: false, inProcess: true, round: estimate },

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { samplePath } from '../../files/slicer/testing/files.ts';
+import { fixturePath, samplePath } from '../../files/slicer/testing/files.ts';
 import { runCli } from '../testing/run-cli.ts';
 
 /** Nothing listens on this port. */
@@ -11,6 +11,11 @@ it('describes a file without a workstation', async () => {
   expect(code).toBe(0);
   expect(stdout).toMatch(/^Printer +XL5$/m);
   expect(stdout).toMatch(/^T1 +PETG +#ff6f1e +0.6 g +0.20 m$/m);
+});
+
+it('measures a model', async () => {
+  const { stdout } = await inspect(fixturePath('prusaslicer-unsliced.3mf'));
+  expect(stdout).toMatch(/^Size +8 × 6 × 0.9 mm$/m);
 });
 
 it('prints the metadata as JSON', async () => {

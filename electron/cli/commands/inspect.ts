@@ -1,6 +1,6 @@
-/** `printraft inspect`: reads a sliced file on this computer. */
+/** `printraft inspect`: reads a sliced file or a model on this computer. */
 import type { Command } from 'commander';
-import type { FileMetadata, Plate, PlateFilament } from '#shared/domain/files/schema.ts';
+import { type FileMetadata, isModel, type Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { SlicedFileError } from '../../files/slicer/errors.ts';
 import type { CliContext } from '../context.ts';
@@ -46,30 +46,48 @@ function formatPlate({
   return `Plate ${index}\n${facts}${filaments.length > 0 ? formatTable(filaments, columns) : ''}`;
 }
 
+function formatModel({ format, mesh }: FileMetadata): string {
+  return formatFacts({
+    Model: `${format.toUpperCase()}, not sliced`,
+    ...(mesh && {
+      Size: `${mesh.sizeMm.map((mm) => Number(mm.toPrecision(4))).join(' × ')} mm`,
+      Triangles: String(mesh.triangles),
+      Surface: mesh.isOpen ? 'has holes' : 'closed',
+    }),
+  });
+}
+
 function formatMetadata({ slicer, slicerVersion, printerModel, nozzleUm, plates }: FileMetadata): string {
   const facts = formatFacts({
     Slicer: `${show(slicer)} ${slicerVersion ?? ''}`.trim(),
     Printer: show(printerModel),
     Nozzle: show(nozzleUm, (um) => `${um / 1000} mm`),
   });
-  const sections = plates.length > 0 ? plates.map(formatPlate) : ['This project has no sliced plates.\n'];
-  return [facts, ...sections].join('\n');
+  return [facts, ...plates.map(formatPlate)].join('\n');
 }
 
 export function addInspectCommand(program: Command, { print }: CliContext): void {
   program
     .command('inspect')
-    .description('Show the print time and filaments of a sliced file. Needs no workstation.')
-    .argument('<file>', 'a .gcode, .bgcode, .gcode.3mf or .ufp file')
+    .description(
+      'Show the print time and filaments of a sliced file, or the size of a model. Needs no workstation.',
+    )
+    .argument('<file>', 'a .gcode, .bgcode, .gcode.3mf or .ufp file, or an .stl, .3mf, .obj or .step model')
     .action(async (path: string) => {
       // Loaded on demand so that the decoders do not slow down other commands.
       const { readSlicedFile } = await import('../../files/slicer/sliced-file.ts');
       const { scanPlate } = await import('../../files/usage/read.ts');
-      const { metadata: summary } = await readSlicedFile(path).catch((cause: unknown) => {
+      const explain = (cause: unknown) => {
         if (cause instanceof SlicedFileError)
           throw new CliError('refused', `${path}: ${cause.message}`, { cause });
         return rethrowAs('usage', `Cannot read ${path}`)(cause);
-      });
+      };
+      const { metadata: summary } = await readSlicedFile(path).catch(explain);
+      if (isModel(summary)) {
+        const { readModel } = await import('../../files/models/read.ts');
+        const { mesh } = await readModel({ path, format: summary.format }).catch(explain);
+        return print({ ...summary, mesh }, formatModel({ ...summary, mesh }));
+      }
       const metadata: FileMetadata = { ...summary, plates: [] };
       for (const plate of summary.plates)
         metadata.plates.push((await scanPlate({ path, format: summary.format, plate })).plate);

@@ -1,4 +1,4 @@
-/** `files`: the library of sliced files. */
+/** `files`: the library of sliced files and models. */
 import { existsSync } from 'node:fs';
 import { basename, win32 } from 'node:path';
 import { Argument, type Command } from 'commander';
@@ -40,7 +40,9 @@ export async function uploadFile({ writer, progress }: CliContext, path: string,
 
 export function addLibraryCommands(program: Command, context: CliContext): void {
   const { reader, writer, progress, printList, printSuccess } = context;
-  const files = program.command('files').description('List, add, download and delete sliced files.');
+  const files = program
+    .command('files')
+    .description('List, add, download and delete sliced files and models.');
   const target = argument('<file>', 'name or ID, as shown by "files list"');
 
   addCommand(files, 'list', {
@@ -60,7 +62,7 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
   });
 
   addCommand(files, 'add', {
-    description: 'Add a sliced file to the library without queueing a job.',
+    description: 'Add a sliced file or a model to the library without queueing a job.',
     params: {
       path: argument('<path>'),
       name: textOption('--name <name>', 'name in the library (default: the file name)'),
@@ -105,6 +107,21 @@ export function addLibraryCommands(program: Command, context: CliContext): void 
     description: 'Mark a file as ejecting its part, for printers that clear their own plate.',
     params: { ejects: withChoices(new Argument('<answer>', 'whether it does'), { yes: true, no: false }) },
     message: ({ name }, _, { ejects }) => `${name} is ${ejects ? '' : 'not '}marked as ejecting its part.`,
+  });
+  action('file.edit', {
+    name: 'profile',
+    description: 'Slice models with the settings of a file that PrusaSlicer sliced.',
+    params: {
+      profile: withChoices(
+        new Argument('<mode>', "with review, a person approves each model's first slice"),
+        {
+          review: 'review',
+          automatic: 'automatic',
+          off: null,
+        } as const,
+      ),
+    },
+    message: ({ name }, _, { profile }) => `Models are ${profile ? '' : 'not '}sliced like ${name}.`,
   });
   action('file.delete', {
     description: 'Delete a file from every workstation, unless an open job needs it.',

@@ -22,16 +22,18 @@ const ADD_PARAMS = {
   customer: ['--customer <name>', 'customer; a name or reference, not an address'],
   due: dueOption(),
   externalId: textOption('--external-id <id>', 'its ID elsewhere; the same one never makes a second order'),
+  material: textOption('--material <name>', "material of the models, files and parts (default: the plate's)"),
   priority: priorityOption(),
   note: 'note',
 } as const;
 
-const SLICED_FILE = /\.(?:b?gcode|3mf|ufp)$/i;
+const FILE_NAME = /\.(?:b?gcode|3mf|ufp|stl|obj|ste?p)$/i;
 
 const EXAMPLES = `
 Examples:
   printraft orders add --customer "Zed Ltd" --due 2031-03-18 HOOK-S=20 lid.gcode=4@2.50
-  printraft orders add --customer Ada box.gcode.3mf:2=10 "part:cable clip=50,Black"`;
+  printraft orders add --customer Ada box.gcode.3mf:2=10 "part:cable clip=50,Black"
+  printraft orders add --customer Ada --material PETG bracket.stl=6`;
 
 export function addOrderCommands(program: Command, context: CliContext): void {
   const orders = program.command('orders').description('List, add, deliver and cancel orders.');
@@ -145,7 +147,7 @@ async function addOrder(
   context: CliContext,
   values: Values<'order.create', typeof ADD_PARAMS>,
 ): Promise<void> {
-  const { due, ...fields } = values;
+  const { due, material, ...fields } = values;
   const { externalId } = fields;
   // Check as much as possible before a long upload.
   const items = values.lines.map(parseItem);
@@ -161,10 +163,10 @@ async function addOrder(
   }
   const lines = [];
   for (const { name, plateIndex, ...line } of items) {
-    const isPart = name.startsWith(PART_PREFIX) || SLICED_FILE.test(name);
+    const isPart = name.startsWith(PART_PREFIX) || FILE_NAME.test(name);
     lines.push({
       ...line,
-      ...(isPart ? await resolvePart(context, name, plateIndex) : { sku: name }),
+      ...(isPart ? { ...(await resolvePart(context, name, plateIndex)), material } : { sku: name }),
     });
   }
   const { id, entity: order } = await shop.execute(

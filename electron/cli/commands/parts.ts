@@ -1,17 +1,17 @@
 /** `parts`. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { formatMadeOf } from '#shared/contract/blocker-messages.ts';
 import { LibraryFile, RECORDS } from '#shared/contract/v2.ts';
 import { plateName } from '#shared/domain/jobs/files.ts';
 import { platesOf, withFile } from '#shared/domain/parts/plates.ts';
-import { isListed } from '#shared/domain/parts/schema.ts';
+import { awaitsReview, isListed, isOutdated, SIDES } from '#shared/domain/parts/schema.ts';
 import type { Stock } from '#shared/domain/parts/stock.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand } from '../declare.ts';
 import { escapeText, formatTable } from '../format.ts';
-import { argument, textOption } from '../options.ts';
+import { argument, countOption, ON_OFF, parsedOption, textOption, withChoices } from '../options.ts';
 import { parseItem, resolveFile } from './order-items.ts';
 
 const { parts: Part } = RECORDS;
@@ -24,7 +24,7 @@ export function addPartCommands(program: Command, context: CliContext): void {
   const { reader, writer, print, printList } = context;
   const parts = program
     .command('parts')
-    .description('List, rename, merge and count the parts that the shop makes.');
+    .description('List, rename, merge, count and slice the parts that the shop makes.');
   const target = argument('<part>', 'name or ID, as shown by "parts list"');
 
   addCommand(parts, 'list', {
@@ -56,8 +56,11 @@ export function addPartCommands(program: Command, context: CliContext): void {
       const table = formatTable(plates, {
         'SLICED FOR': ({ file }) => file.printerModel,
         QUANTITY: 'quantity',
-        NOTE: ({ replacedBy, quantityFrom }) =>
-          replacedBy ? 'replaced' : quantityFrom === 'guess' ? 'guess' : null,
+        NOTE: (plate) => {
+          if (plate.replacedBy || isOutdated(part, plate)) return 'replaced';
+          if (awaitsReview(part, plate)) return 'to approve';
+          return plate.quantityFrom === 'guess' ? 'guess' : null;
+        },
         FILE: ({ file, plateIndex }) => plateName(file, plateIndex),
       });
       print(
@@ -102,6 +105,23 @@ export function addPartCommands(program: Command, context: CliContext): void {
     }),
     message: ({ name }, _, { file }) => `Saved ${file} as a plate of ${name}.`,
   });
+  action('part.slice', {
+    params: {
+      quantity: 'slice for this many, without an order',
+      material: ['--material <name>', 'material for --quantity'],
+      supports: withChoices(new Option('--supports <on|off>', "supports (default: the profile's)"), ON_OFF),
+      infillPercent: countOption('--infill <percent>', "infill (default: the profile's)", 0),
+      scalePercent: parsedOption('--scale <percent>', 'size; 2540 for a model drawn in inches', Number),
+      down: withChoices(
+        new Option('--down <side>', 'the side that lies on the bed'),
+        Object.fromEntries(SIDES.map((side) => [side, side])),
+      ),
+    },
+    input: ({ quantity, material, ...settings }) => ({ quantity, material, settings }),
+    message: ({ name }) => `${name} is sliced when it is needed. See "printraft today".`,
+  });
+  action('part.approve', { message: ({ name }) => `Approved the slice of ${name}.` });
+  action('part.cancelSlicing', { message: ({ name }) => `${name} is no longer being sliced.` });
   action('part.count', {
     params: {
       stock: 'how many are in stock',

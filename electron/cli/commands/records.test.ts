@@ -4,6 +4,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { fileRecord } from '#shared/domain/testing/files.ts';
+import { box, textStlOf } from '../../files/models/testing/models.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { serveSolo, type TestServer } from '../../test/support/http.ts';
@@ -199,11 +200,28 @@ describe('sliced files', () => {
     expect(await ok('jobs add --material PLA --grams 7', samplePath('spacer.gcode'))).toContain('7 g PLA');
   });
 
+  it('orders a model, and says how to slice it', async () => {
+    const model = join(await createTempDir(), 'clip.stl');
+    await writeFile(model, textStlOf(box(3, 2, 1)));
+    expect(await json('orders add --customer Ada --material PETG', `${model}=6`)).toMatchObject({
+      order: { lines: [{ quantity: 6, material: 'PETG' }] },
+    });
+    await ok('parts slice clip --scale 2540 --down left --supports off --infill 0');
+    const settings = { scalePercent: 2540, down: 'left', supports: false, infillPercent: 0 };
+    expect(await json('parts show clip')).toMatchObject({ model: { settings } });
+    expect((await cli('parts approve clip')).code).toBe(1);
+    await ok('files add', samplePath('corner-bracket.gcode'));
+    await ok('files profile corner-bracket.gcode automatic');
+    expect(await json('files list')).toContainEqual(expect.objectContaining({ profile: 'automatic' }));
+    await ok('files profile corner-bracket.gcode off');
+    expect(await json('files list')).toMatchObject([{ profile: null }, { profile: null }]);
+  });
+
   it('stores nothing after bad input', async () => {
     const folder = await createTempDir();
     const model = join(folder, 'cube.stl');
     await writeFile(model, 'solid cube\nfacet normal 0 0 1\nendfacet\nendsolid cube\n');
-    expect(await cli('jobs add', model)).toEqual(failure(1, /cube\.stl: .*slice/i));
+    expect(await cli('jobs add', model)).toEqual(failure(1, /cube\.stl: .*no shape/));
     for (const path of [folder, `${model}x`])
       expect(await cli('jobs add', path)).toEqual(failure(2, /Cannot read/));
     expect(await cli('jobs add --printer Nope', samplePath('pen-cup.ufp'))).toEqual(failure(1, /Nope/));
@@ -226,7 +244,10 @@ describe('sliced files', () => {
 
   it('leaves no file after a damaged download', async () => {
     // The same response serves as the list and as the wrong contents.
-    const page = JSON.stringify({ items: [fileRecord('a.gcode', { plates: [] })], next: null });
+    const page = JSON.stringify({
+      items: [{ ...fileRecord('a.gcode', { plates: [] }), part: null }],
+      next: null,
+    });
     const port = await listen(createServer((_, response) => response.end(page)));
     const folder = await createTempDir();
     const argv = ['files', 'get', 'a.gcode', '--out', join(folder, 'a.gcode')];

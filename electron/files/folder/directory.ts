@@ -8,7 +8,7 @@ import type { FolderProblem } from '#shared/domain/folder/schema.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
 
 /** Leaves out hidden files and lock files. Temporary files end in something else, such as `.tmp` or `.part`. */
-const SLICED_NAME = /^[^.~].*\.(?:b?gcode|gco|3mf|ufp)$/is;
+const WANTED_NAME = /^[^.~].*\.(?:b?gcode|gco|3mf|ufp|stl|obj|ste?p)$/is;
 const CHUNK_BYTES = 1024 * 1024;
 
 export type Entry = Readonly<{
@@ -25,12 +25,12 @@ export const toFolderProblem = (error: unknown): FolderProblem =>
   ['EACCES', 'EPERM'].includes(errorCode(error)) ? 'unreadable' : 'missing';
 
 /**
- * Lists the regular files that have a sliced file's name, oldest first. It makes one call at a time, because a share that
+ * Lists the regular files that are named like a sliced file or a model, oldest first. It makes one call at a time, because a share that
  * hangs keeps a thread that the log also needs. Rejects with the system's error.
  */
 export async function listFolder(folder: string): Promise<Entry[]> {
   const entries: Entry[] = [];
-  for (const name of (await readdir(folder)).filter((one) => SLICED_NAME.test(one)).sort()) {
+  for (const name of (await readdir(folder)).filter((one) => WANTED_NAME.test(one)).sort()) {
     const path = join(folder, name);
     // If `lstat` fails, reading will too, and that failure is reported unless the file is gone by then.
     const stats = await lstat(path).catch(() => null);

@@ -1,7 +1,7 @@
 /** Takes one file from a watched folder into the library and the queue. Every step can be repeated. */
 import type { LibraryErrorCode } from '#shared/contract/library.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import { FileName, mayBeCut } from '#shared/domain/files/schema.ts';
+import { FileName, isModel, mayBeCut } from '#shared/domain/files/schema.ts';
 import { exportKey } from '#shared/domain/folder/handlers.ts';
 import type { RejectedFile } from '#shared/domain/folder/schema.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';
@@ -34,10 +34,11 @@ const REASONS: Readonly<Partial<Record<LibraryErrorCode, RejectedFile['reason']>
   badFileName: 'badName',
   emptyFile: 'incomplete',
   damagedFile: 'incomplete',
-  notSliced: 'notSliced',
+  emptyModel: 'incomplete',
   unsupportedFile: 'unsupported',
   unsafeArchive: 'unsupported',
   fileTooLarge: 'tooLarge',
+  modelTooComplex: 'tooLarge',
   diskFull: 'diskFull',
 };
 
@@ -69,8 +70,9 @@ export async function importEntry(
   const { seenFiles, files } = ports.shop();
   if (seenFiles.has(hash)) {
     const known = files.get(hash);
+    if (known === undefined || isModel(known)) return 'done';
     // A new name may supply the material that was missing.
-    const isNews = known && (known.unqueuedPlates.length > 0 || !isLatestExport(ports, known, entry.name));
+    const isNews = known.unqueuedPlates.length > 0 || !isLatestExport(ports, known, entry.name);
     return isNews ? queuePlates(ports, known, entry.name) : 'done';
   }
   try {
@@ -101,7 +103,7 @@ function isLatestExport({ self, shop }: ImportPorts, { id }: LibraryFile, name: 
 /** Checks the library's own copy of the file, which its writer can no longer change. */
 async function checkCopy({ hash, isQuiet }: Candidate, copy: Parameters<UploadCheck>[0]): Promise<void> {
   if (copy.hash !== hash) throw new NotReady('changed');
-  const completeness = await judgeCompleteness(copy.path, copy.format, mayBeCut(copy));
+  const completeness = await judgeCompleteness(copy.path, copy.format, copy.mesh?.isOpen ?? mayBeCut(copy));
   if (completeness === 'incomplete') throw new NotReady('incomplete');
   if (completeness === 'likely' && !isQuiet) throw new NotReady('mayGrow');
 }

@@ -11,6 +11,7 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { gcode, sha256 } from '../library/testing/gcode.ts';
+import { binaryStlOf, box } from '../models/testing/models.ts';
 import { fixturePath, samplePath, zip } from '../slicer/testing/files.ts';
 import { listFolder, readEntry } from './directory.ts';
 import { createWatchedShop } from './testing/watched-shop.ts';
@@ -19,7 +20,7 @@ const SIGN = readFileSync(samplePath('first-aid-sign.gcode'));
 const SIGN_AGAIN = Buffer.concat([Buffer.from('; second try\n'), SIGN]);
 const OTHER = Buffer.concat([Buffer.from('M140 S65\n'), SIGN]);
 const TWO_PLATES = readFileSync(samplePath('parts-box.gcode.3mf'));
-const PROJECT = zip({ '3D/3dmodel.model': '<model/>' });
+const PROJECT = zip({ 'notes.txt': 'A ZIP file, but no 3MF.' });
 const NO_MATERIAL = Buffer.from(
   SIGN.toString().replace(/^; (?:default_)?filament_(?:type|settings_id|profile) =.*\n/gm, ''),
 );
@@ -66,12 +67,27 @@ describe('importing', () => {
       'a.gcode.3mf': 'bambustudio-two-plates.gcode.3mf',
       'b.gcode.3mf': 'bambustudio-two-nozzles.gcode.3mf',
       'c.bgcode': 'prusaslicer-xl.bgcode',
-      'd.3mf': 'prusaslicer-unsliced.3mf',
     };
     for (const [name, source] of Object.entries(files)) await save(name, readFileSync(fixturePath(source)));
     await pass();
     expect(jobs()).toEqual(['a.gcode.3mf #1', 'a.gcode.3mf #3', 'b.gcode.3mf', 'c.bgcode']);
-    expect(today()).toEqual([expect.stringContaining('d.3mf: Not sliced')]);
+    expect(today()).toEqual([]);
+  });
+
+  it('makes a part of a model once it is whole, and queues nothing', async () => {
+    const { shop, save, pass, start, jobs, today, world } = await watching();
+    const stl = binaryStlOf(box(30, 20, 10));
+    // A copy may set the size first.
+    await save('clip.stl', Buffer.from(stl).fill(0, 84 + 50 * 6));
+    await pass();
+    expect(shop.files.size).toBe(0);
+    await save('clip.stl', stl);
+    await pass();
+    const { entries } = world;
+    start();
+    await pass();
+    expect([...shop.parts.values()]).toMatchObject([{ name: 'clip', model: { fileId: sha256(stl) } }]);
+    expect([jobs(), today(), world.entries]).toEqual([[], [], entries]);
   });
 
   it("follows the shop's approval rule and the file's name", async () => {
@@ -281,7 +297,7 @@ describe('never twice', () => {
     await watch('b');
     await save('sign.gcode', SIGN);
     await save('project.3mf', PROJECT);
-    await pass();
+    await pass(3, MINUTE_MS);
     expect([jobs().length, today().length, world.uploads]).toEqual([1, 1, 4]);
     shop.do({ type: 'folder.stop', workstation: 'a' }, { type: 'folder.stop', workstation: 'b' });
     await save('other.gcode', OTHER);
@@ -328,22 +344,19 @@ describe('choosing a folder', () => {
 });
 
 describe('what needs a person', () => {
-  it('shows an unsliced project once, until it is removed or ignored', async () => {
+  it('shows a file of another kind once, until it is removed or ignored', async () => {
     const { shop, save, pass, path, start, today, world } = await watching();
     await save('project.3mf', PROJECT);
-    await pass();
+    await pass(3, MINUTE_MS);
     const { entries } = world;
     await pass(5, 10 * MINUTE_MS);
     expect(world.uploads).toBe(1);
     start();
     await pass();
-    expect([today(), world.entries]).toEqual([
-      ['project.3mf: Not sliced. Export the sliced plate instead.'],
-      entries,
-    ]);
+    expect([today(), world.entries]).toEqual([['project.3mf: Neither a sliced file nor a model.'], entries]);
     await rm(path('project.3mf')).then(() => pass(1));
     expect(today()).toEqual([]);
-    await save('project.3mf', PROJECT).then(() => pass());
+    await save('project.3mf', PROJECT).then(() => pass(3, MINUTE_MS));
     shop.do({ type: 'folder.dismiss', file: sha256(PROJECT) });
     start();
     await pass();

@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { InternalCommand } from '#shared/domain/commands.ts';
+import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
+import { binaryStlOf, box } from '../models/testing/models.ts';
 import { samplePath } from '../slicer/testing/files.ts';
 import { CHUNK_BYTES } from './peers.ts';
 import { gcode, sha256 } from './testing/gcode.ts';
@@ -33,6 +36,26 @@ async function storeOnThree(): Promise<readonly [Node, Node]> {
   expect(shop.holdersOf(ID)).toEqual(['a', 'b', 'c']);
   return [b, c];
 }
+
+describe('a model', () => {
+  const MODEL = binaryStlOf(box(30, 20, 10));
+
+  it('is copied for a slicer on a workstation that has to fetch it, unless that is cancelled', async () => {
+    const { id } = await a.add(MODEL);
+    const b = await shop.start('b');
+    const path = join(b.directory, 'copy');
+    await expect(b.library.writeGeometry(id, path, AS_DRAWN, AbortSignal.abort('stop'))).rejects.toBe('stop');
+    await b.library.writeGeometry(id, path, AS_DRAWN, new AbortController().signal);
+    expect(readFileSync(path).toString('latin1', 0, 9)).toBe('PrintRaft');
+    await expect(b.library.openGcode(id, 1)).rejects.toMatchObject({ code: 'notSliced' });
+  });
+
+  it("is refused as a printer's file", async () => {
+    await expect(a.library.inspect('a', Readable.from([MODEL]), 1)).rejects.toMatchObject({
+      code: 'notSliced',
+    });
+  });
+});
 
 describe('adding', () => {
   it('waits for a second copy, and skips a peer that has no space', async () => {

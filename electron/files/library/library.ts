@@ -8,6 +8,7 @@ import type { z } from 'zod';
 import { InternalCommand } from '#shared/domain/commands.ts';
 import { MIN_COPIES, type NewFile } from '#shared/domain/files/handlers.ts';
 import {
+  type FileMetadata,
   isModel,
   isScanned,
   lacksPicture,
@@ -67,9 +68,7 @@ export type LibraryPorts = Readonly<{
 }>;
 
 /** Inspects a parsed upload before it is stored. If it rejects, so does `add`, and nothing is kept. */
-export type UploadCheck = (
-  copy: Pick<Upload, 'path' | 'hash'> & Pick<LibraryFile, 'format' | 'plates'>,
-) => Promise<void>;
+export type UploadCheck = (copy: Pick<Upload, 'path' | 'hash'> & FileMetadata) => Promise<void>;
 
 type LocalAddOptions = AddOptions &
   Readonly<{

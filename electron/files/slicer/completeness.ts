@@ -54,7 +54,7 @@ async function judgeArchive(archive: Archive): Promise<Completeness> {
 
 /**
  * Reads the whole file, which must have been parsed as `format`.
- * @param mayBeCut whether parsing has found that the program shows no end, so that a person will be asked
+ * @param mayBeCut whether parsing has found that the program shows no end, or that the model's surface is open
  * @throws the system's error if the file cannot be read
  */
 export async function judgeCompleteness(
@@ -62,6 +62,9 @@ export async function judgeCompleteness(
   format: FileMetadata['format'],
   mayBeCut = false,
 ): Promise<Completeness> {
+  // Reading a model refuses one that is cut, as far as its format tells. An OBJ can end anywhere.
+  if (format === 'step' || format === 'stl' || format === 'obj')
+    return mayBeCut || format === 'obj' ? 'likely' : 'certain';
   const file = await open(path);
   try {
     if (format === '3mf' || format === 'ufp') return await Archive.open(path, judgeArchive);

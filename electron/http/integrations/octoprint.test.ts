@@ -6,6 +6,7 @@ import { connect } from '#shared/domain/testing/connected.ts';
 import { Unavailable } from '../../api/workstation-interface.ts';
 import { addToken, OWNER_TOKEN } from '../auth/testing/sessions.ts';
 import { gcode } from '../../files/library/testing/gcode.ts';
+import { box, textStlOf } from '../../files/models/testing/models.ts';
 import { samplePath } from '../../files/slicer/testing/files.ts';
 import { forkGcode } from '../../files/slicer/testing/forks.ts';
 import { listDirectory } from '../../platform/files.ts';
@@ -67,6 +68,16 @@ describe('sending from a slicer', () => {
     };
     expect([await statusWith('A', 'Adventurer 5M'), await statusWith('B', 'AD5X')]).toEqual([422, 201]);
     expect(jobs()[1]?.materials.map(({ weightMg }) => weightMg)).toEqual([2980, 2980 + 388]);
+  });
+
+  it('makes a part of a model, and says why that cannot be printed yet', async () => {
+    const { solo, upload, jobs } = await serve();
+    const model = Buffer.from(textStlOf(box(30, 20, 10)));
+    expect((await upload('clip.stl', model)).status).toBe(201);
+    expect(await (await upload('clip.stl', model, PRINT)).text()).toMatch(
+      /^Saved .* clip has not been sliced/,
+    );
+    expect([solo.shop.parts.size, jobs()]).toEqual([1, []]);
   });
 
   it('is refused by a shop that was recovered elsewhere', async () => {

@@ -23,7 +23,7 @@ const MAX_GROWTH_KIB = 256 * 1024;
 const ADDITION = { addedText: 'EJECT' };
 
 /** Undefined if the file is refused. Processor time is measured, because a busy machine does not add to it. */
-async function attempt<T>(read: () => Promise<T>, maxMs: number): Promise<T | undefined> {
+export async function attempt<T>(read: () => Promise<T>, maxMs: number): Promise<T | undefined> {
   const before = process.resourceUsage();
   const result = await read().catch((error: unknown) => {
     if (!(error instanceof SlicedFileError)) throw error;

@@ -116,7 +116,7 @@ it('queues every plate of the good files, explains the bad ones, and undoes the 
   await poll(() => jobs.count()).toBe(3);
   await expectText(
     uploadsOf(page),
-    /cube\.stl\s+.*sliced/,
+    /cube\.stl\s+.*no shape/,
     /3mf\s+.*incomplete or damaged/,
     'If it is a folder',
   );

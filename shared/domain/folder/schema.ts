@@ -21,7 +21,7 @@ export type FolderProblem = z.output<typeof FolderProblem>;
 export const RejectedFile = z.object({
   id: Sha256.meta({ description: 'For `folder.dismiss`.' }),
   name: requiredLine(255),
-  reason: z.enum(['notSliced', 'incomplete', 'unsupported', 'unreadable', 'badName', 'tooLarge', 'diskFull']),
+  reason: z.enum(['incomplete', 'unsupported', 'unreadable', 'badName', 'tooLarge', 'diskFull']),
 });
 export type RejectedFile = z.output<typeof RejectedFile>;
 

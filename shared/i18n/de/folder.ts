@@ -34,12 +34,11 @@ export const folder: Translation<typeof english> = {
     remote: 'Ein Ordner lässt sich nur am Computer selbst wählen.',
   },
   reasons: {
-    notSliced: 'Nicht gesliced. Bitte die geslicte Platte exportieren.',
     incomplete: 'Unvollständig oder beschädigt. Bitte erneut exportieren.',
-    unsupported: 'Keine geslicte Datei.',
+    unsupported: 'Weder eine geslicte Datei noch ein Modell.',
     unreadable: 'Nicht lesbar. Bitte die Zugriffsrechte prüfen.',
     badName: 'Der Name enthält unzulässige Zeichen. Bitte umbenennen.',
-    tooLarge: 'Größer als 2 GB.',
+    tooLarge: 'Größer als 2 GB oder ein zu detailliertes Modell.',
     diskFull: 'Die Festplatte des Computers ist voll.',
   },
   missing: {

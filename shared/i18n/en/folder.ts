@@ -32,12 +32,11 @@ export const folder = {
     remote: 'A folder can be chosen only at the computer itself.',
   },
   reasons: {
-    notSliced: 'Not sliced. Export the sliced plate instead.',
     incomplete: 'Incomplete or damaged. Export it again.',
-    unsupported: 'Not a sliced file.',
+    unsupported: 'Neither a sliced file nor a model.',
     unreadable: 'Cannot be read. Check its permissions.',
     badName: 'The name has unsupported characters. Rename it.',
-    tooLarge: 'Larger than 2 GB.',
+    tooLarge: 'Larger than 2 GB, or a model with too much detail.',
     diskFull: 'The computer’s disk is full.',
   },
   missing: {

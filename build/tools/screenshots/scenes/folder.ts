@@ -21,7 +21,7 @@ const rowsFor = (id: string): Change[] => [
       includeExisting: false,
       problem: 'missing',
       skipped: 12,
-      rejected: [{ id: fileId('project'), name: `${NAME}.3mf`, reason: 'notSliced' }],
+      rejected: [{ id: fileId('project'), name: `${NAME}.3mf`, reason: 'unsupported' }],
     },
   },
 ];

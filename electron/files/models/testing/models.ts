@@ -48,8 +48,28 @@ export function meshXml({ vertices, faces }: Solid): string {
 export const modelXml = (objects: string, items = '<item objectid="1"/>', unit = 'millimeter'): string =>
   `<?xml version="1.0"?>\n<model unit="${unit}"><resources>${objects}</resources><build>${items}</build></model>`;
 
-export const threeMfOf = (model: string, others: Record<string, string> = {}): Buffer =>
+export const threeMfOf = (model: string | Buffer, others: Record<string, string> = {}): Buffer =>
   zip({ '3D/3dmodel.model': model, ...others });
 
 export const stepOf = (data: string): string =>
   `ISO-10303-21;\nHEADER;\nFILE_NAME('secret; name','',(''),(''),'','','');\nENDSEC;\nDATA;\n${data}\nENDSEC;\nEND-ISO-10303-21;\n`;
+
+/** A ring of 100 mm with two triangles for each step around it and across it. */
+export function torus(around: number, across: number): Solid {
+  const steps = Array.from(
+    { length: around * across },
+    (_, n) => [Math.floor(n / across), n % across] as const,
+  );
+  const at = (u: number, v: number) => (u % around) * across + (v % across);
+  return {
+    vertices: steps.map(([u, v]) => {
+      const [turn, twist] = [(2 * Math.PI * u) / around, (2 * Math.PI * v) / across];
+      const radius = 35 + 15 * Math.cos(twist);
+      return [radius * Math.cos(turn), radius * Math.sin(turn), 15 * Math.sin(twist)];
+    }),
+    faces: steps.flatMap(([u, v]) => [
+      [at(u, v), at(u + 1, v), at(u + 1, v + 1)],
+      [at(u, v), at(u + 1, v + 1), at(u, v + 1)],
+    ]),
+  };
+}

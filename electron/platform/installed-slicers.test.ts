@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { usualPaths } from './installed-slicers.ts';
+
+it('looks on the PATH and among the Flatpaks on Linux, but never in the working directory', () => {
+  const env = { PATH: '/usr/bin::.:bin:/usr/bin' };
+  expect(usualPaths('PrusaSlicer', { system: 'linux', env, home: '/home/ada' })).toEqual([
+    '/usr/bin/prusa-slicer',
+    '/var/lib/flatpak/exports/bin/com.prusa3d.PrusaSlicer',
+    '/home/ada/.local/share/flatpak/exports/bin/com.prusa3d.PrusaSlicer',
+  ]);
+});
+
+it('looks inside the apps on macOS', () => {
+  expect(usualPaths('BambuStudio', { system: 'macos', env: {}, home: '/Users/ada' })).toEqual([
+    '/Applications/BambuStudio.app/Contents/MacOS/BambuStudio',
+    '/Users/ada/Applications/BambuStudio.app/Contents/MacOS/BambuStudio',
+  ]);
+});
+
+it("looks among the computer's and the person's programs on Windows", () => {
+  const computer = { system: 'windows', home: 'C:\\Users\\Ada' } as const;
+  const env = {
+    PATH: 'C:\\Tools;.',
+    ProgramFiles: 'D:\\Apps',
+    LOCALAPPDATA: 'C:\\Users\\Ada\\AppData\\Local',
+  };
+  expect(usualPaths('OrcaSlicer', { ...computer, env })).toEqual([
+    'C:\\Tools\\orca-slicer.exe',
+    'D:\\Apps\\OrcaSlicer\\orca-slicer.exe',
+    'C:\\Users\\Ada\\AppData\\Local\\Programs\\OrcaSlicer\\orca-slicer.exe',
+  ]);
+  expect(usualPaths('PrusaSlicer', { ...computer, env: {} })).toEqual([
+    'C:\\Program Files\\Prusa3D\\PrusaSlicer\\prusa-slicer.exe',
+  ]);
+});
