@@ -7,6 +7,7 @@ const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
 const ROWS = [
   ['cli'],
   ['node'],
+  ['stores'],
   ['notifications'],
   ['printers'],
   ['files'],
@@ -40,6 +41,13 @@ const MODULES = {
     'cluster/transport/types',
   ],
   'node/metrics': ['cluster/replica/metrics'],
+  stores: [
+    'api',
+    'notifications/sender',
+    'printers/drivers/driver',
+    'printers/drivers/http',
+    'cluster/secrets',
+  ],
   notifications: [
     'api',
     'printers/drivers/address',

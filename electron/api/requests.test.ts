@@ -32,6 +32,8 @@ const CASES: Case[] = [
   ['lan', { change: { enabled: true } }, 'access.manage', 'confirmed'],
   ['channels', { action: 'list' }, 'settings.manage'],
   ['channels', { action: 'test', id: 'c' }, 'settings.manage', 'confirmed'],
+  ['stores', { action: 'list' }, 'settings.manage'],
+  ['stores', { action: 'poll', id: 's' }, 'settings.manage', 'confirmed'],
   ['setSecret', { name: 'key', value: 'v' }, 'secrets.manage', 'confirmed'],
   ['setFolder', { path: '/plates' }, 'settings.manage', 'confirmed', 'localOnly'],
   ['setConnection', { printer, connection }, 'printers.manage', 'takesOperator'],

@@ -10,6 +10,8 @@ import { AttemptReason } from '../domain/printers/connection-schema.ts';
 import { PrinterFault } from '../domain/machines/schema.ts';
 import { USAGE_QUESTIONS } from '../domain/prints/usage-schema.ts';
 import { SlicingState } from '../domain/slicing/schema.ts';
+import { DeliveryProblem } from '../domain/notifications/schema.ts';
+import { NoticeReason } from '../domain/stores/schema.ts';
 import { SLOT_DOUBTS } from './slots.ts';
 
 /**
@@ -23,7 +25,7 @@ const Named = z.object({ id: z.string(), name: z.string() });
 export type Named = z.output<typeof Named>;
 
 const Subject = Named.extend({
-  type: z.enum(['printer', 'job', 'order', 'part', 'workstation', 'shop']),
+  type: z.enum(['printer', 'job', 'order', 'part', 'store', 'workstation', 'shop']),
 }).meta({
   description: "What it is about. The shop's `id` and `name` are empty.",
 });
@@ -202,6 +204,16 @@ export const ITEM_SCHEMAS = [
     source: Named,
     plateIndex: z.int(),
     missing: z.array(z.enum(['material', 'weightMg'])),
+  }),
+  item('store', ['openSettings'], 'An online store cannot be read or written.', { failure: DeliveryProblem }),
+  item('storeOrders', ['dismiss'], "A person should look at some of a store's orders.", {
+    reason: NoticeReason,
+    orders: z.array(Named.extend({ id: z.string().nullable() })).meta({
+      description: "`name` is the store's number. `id` is null if PrintRaft does not have the order.",
+    }),
+  }),
+  item('earlierOrders', ['chooseOrders'], 'Orders were paid before their store was connected.', {
+    count: z.int(),
   }),
   item(
     'unknownSku',

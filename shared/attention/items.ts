@@ -13,6 +13,7 @@ import { partItems } from './parts.ts';
 import type { AttentionPlan } from './plan.ts';
 import { printerItems } from './printers.ts';
 import { queueItems } from './queue.ts';
+import { storeItems } from './stores.ts';
 import { workstationItems } from './workstations.ts';
 
 export type AttentionInput = Readonly<{
@@ -31,6 +32,7 @@ export type AttentionInput = Readonly<{
 /** Questions that are put only to those who can answer them. Everything else describes the shop, and is shown to all. */
 const ASKED_OF: Partial<Record<ItemKind, Permission>> = {
   joinRequest: 'workstations.manage',
+  earlierOrders: 'settings.manage',
   staffedHours: 'settings.manage',
   approval: 'jobs.approve',
   samePart: 'jobs.manage',
@@ -60,6 +62,7 @@ export function attentionItems(input: AttentionInput): AttentionItem[] {
     ...printerItems(shop, statuses, plan.agenda, now).filter((item) => !isAsked(item)),
     ...queueItems(shop, plan),
     ...folderItems(shop, health),
+    ...storeItems(shop, now),
     ...orderItems(shop, plan),
     ...partItems(shop, health),
     ...(health ? workstationItems(health) : []),

@@ -4,6 +4,7 @@ import { formatAwaited, formatHealthWarning } from '../contract/health-messages.
 import { formatBusyWith, formatPrinterProblem } from '../contract/printer-messages.ts';
 import type { PrinterFault } from '../contract/printer-status.ts';
 import { formatSlicingState } from '../contract/slicing-messages.ts';
+import { formatStoreProblem } from '../contract/stores.ts';
 import { formatWait } from '../dispatch/messages.ts';
 import { causeOf, nearestOf } from '../dispatch/waits.ts';
 import type { AttemptReason } from '../domain/printers/connection-schema.ts';
@@ -192,6 +193,18 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
         t(`attention.${item.kind}`, { count: item.jobs.length }),
         formatNames(translator, distinct(namesOf(item.jobs))),
       ];
+    case 'store':
+      return [t('stores.attention.store'), formatStoreProblem(translator, item.failure)];
+    case 'storeOrders': {
+      // Each has to be looked up, so none is left out.
+      const orders = translator.andList(item.orders.map(({ name }) => name));
+      return [
+        t(`stores.attention.titles.${item.reason}`),
+        t(`stores.attention.details.${item.reason}`, { orders }),
+      ];
+    }
+    case 'earlierOrders':
+      return [t('stores.attention.earlierOrders', { count: item.count })];
     case 'unknownSku':
     case 'missingParts':
     case 'lateOrder':

@@ -52,7 +52,7 @@ export const connectionRequest = <S extends z.ZodType, R, P extends Permission |
 
 /** A REST route, and its entry in the OpenAPI document. It needs the permission of its row. */
 export type Route<Params, R, Body> = Readonly<{
-  method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** The whole path. Its only parameter can be `:id`. */
   path: string;
   summary: string;
@@ -66,6 +66,8 @@ export type Route<Params, R, Body> = Readonly<{
   isLocalRead?: true;
   /** A test changes nothing, so it takes no operator. Its result is the body of a 200, even if it is `Failed`. */
   isTest?: true;
+  /** Whether it answers 201. */
+  creates?: true;
   toParams: (id: string, body: Body) => Params;
   /** The schema of the body. `printer` responds with the record of the printer `:id`, and `empty` with a 204. */
   response: z.ZodType | 'printer' | 'empty';

@@ -30,6 +30,7 @@ import {
 } from './printer-control.ts';
 import { DiscoveredPrinter } from './printer-discovery.ts';
 import { RecordingAction, type RecordingResult } from './recordings.ts';
+import { storesRequest } from './stores.ts';
 import { returns, serviceRequest, type ServiceRow } from './request-row.ts';
 
 const PRINTER_PATH = '/api/v2/printers/:id';
@@ -94,6 +95,8 @@ export const SERVICE_REQUESTS = {
     permission: 'settings.manage',
     confirmAdmin: ({ action }) => action !== 'list',
   }),
+  /** Connects, tests, polls or removes online stores. It is not a command, because it may carry their keys. */
+  stores: storesRequest,
   /** Saves a printer's connection, or removes it. It is not a command, because it carries a secret. Retrying is safe. */
   setConnection: serviceRequest({
     params: OfPrinter.extend({ connection: ConnectionInput.nullable() }),

@@ -57,6 +57,15 @@ import { deleteFile, editFile } from './parts/files.ts';
 import { createPart, editPart, mergeParts, setPlate } from './parts/handlers.ts';
 import * as slicing from './slicing/handlers.ts';
 import { acceptPrint } from './prints/substitutes.ts';
+import {
+  dismissNotices,
+  ignoreSku,
+  markTold,
+  removeStore,
+  reportStore,
+  saveStore,
+} from './stores/handlers.ts';
+import { syncOrder } from './stores/sync.ts';
 import { undoActivity } from './undo/undo.ts';
 import { logControl } from './printers/control-log.ts';
 import { endPreheat, recordConsent, startPreheat } from './printers/preheat.ts';
@@ -166,6 +175,8 @@ export const COMMANDS = {
   'folder.stop': folder.stopWatching,
   'folder.include': folder.includeExisting,
   'folder.dismiss': folder.dismissFile,
+  'store.dismiss': dismissNotices,
+  'store.ignore': ignoreSku,
   'activity.undo': undoActivity,
   'settings.edit': editSettings,
 } as const;
@@ -316,6 +327,11 @@ const INTERNAL_COMMANDS = {
   'secret.set': setSecret,
   'secret.delete': deleteSecret,
   'secret.deleteAll': deleteAllSecrets,
+  'store.save': saveStore,
+  'store.remove': removeStore,
+  'store.report': reportStore,
+  'store.told': markTold,
+  'order.sync': syncOrder,
   'channel.save': saveChannel,
   'channel.remove': removeChannel,
   'channel.report': reportDelivery,

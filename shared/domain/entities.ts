@@ -21,6 +21,7 @@ import type { Id } from './text.ts';
 import { settingsFields } from './settings/schema.ts';
 import { credentialFields, tokenFields, userFields } from './access/schema.ts';
 import { extraFieldFields, spoolmanSettingFields, vendorFields } from './spoolman/schema.ts';
+import { storeFields } from './stores/schema.ts';
 import { secretFields } from './secrets/schema.ts';
 import { alertFields, channelFields, outboxFields } from './notifications/schema.ts';
 
@@ -70,6 +71,7 @@ const ALL_TABLES = {
   watchedFolders: { fields: watchedFolderFields },
   slicers: { fields: slicerFields },
   slicings: { fields: slicingFields },
+  stores: { fields: storeFields },
   users: { idPrefix: 'U', fields: userFields },
   tokens: { idPrefix: 'T', fields: tokenFields },
   ...PRIVATE,

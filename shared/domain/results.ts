@@ -24,6 +24,7 @@ export type Kind =
   | 'user'
   | 'token'
   | 'secret'
+  | 'store'
   | 'channel';
 
 type RefusalOf<Code extends string, Params extends Readonly<Record<string, unknown>>> = Readonly<{

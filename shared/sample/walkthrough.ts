@@ -206,6 +206,16 @@ export const WALKTHROUGH: readonly (Step | CommandStep | StockStep | UploadStep)
     body: { file: '0'.repeat(64) },
   },
   { summary: 'Stop watching the folder.', type: 'folder.stop', body: { workstation: 'node-1' } },
+  {
+    summary: "Dismiss what Today says about a store's orders, if anything.",
+    type: 'store.dismiss',
+    body: { store: '1a2b3c4d', notices: 'printed' },
+  },
+  {
+    summary: 'Leave gift cards out of orders from stores.',
+    type: 'store.ignore',
+    body: { sku: 'GIFT-CARD' },
+  },
   { summary: 'Pause automatic dispatch.', type: 'dispatch.pause', body: { paused: true } },
   step('filament.retire', 'clear-pc', {}, 'Retire the filament.'),
   step('filament.restore', 'clear-pc', {}, 'Restore the filament.'),

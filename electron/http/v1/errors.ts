@@ -23,6 +23,7 @@ const KIND_LABELS: Readonly<Record<Kind, string>> = {
   user: 'User',
   token: 'Token',
   secret: 'Secret',
+  store: 'Store',
   channel: 'Channel',
   activity: 'Activity',
 };

@@ -28,7 +28,7 @@ export const PATH_OF = {
   product: 'products',
   part: 'parts',
   activity: 'activity',
-} as const satisfies Record<Exclude<Kind, 'user' | 'token' | 'secret' | 'channel'>, KindName>;
+} as const satisfies Record<Exclude<Kind, 'user' | 'token' | 'secret' | 'store' | 'channel'>, KindName>;
 
 /** The inverse of `PATH_OF`. */
 export const KIND_OF = Object.fromEntries(Object.entries(PATH_OF).map(([kind, path]) => [path, kind])) as {

@@ -48,6 +48,7 @@ function registerRoute<N extends ServiceRequest, Body>(
 ): void {
   const { method, path, summary, description, body, response, isTest } = route;
   const { permission, takesOperator } = SERVICE_ROWS[name];
+  const status = route.creates ? 201 : 200;
   const hasOperator = takesOperator && !isTest;
   app.route<{ Params: { id: string }; Headers: { operator?: string }; Body: Body }>({
     method,
@@ -60,7 +61,7 @@ function registerRoute<N extends ServiceRequest, Body>(
       ...(path.includes(':id') && { params: IdParams }),
       ...(hasOperator && { headers: OperatorHeaders }),
       ...(body && { body }),
-      response: { ...successSchema(response), ...problems(...(route.problems ?? [])) },
+      response: { ...successSchema(response, status), ...problems(...(route.problems ?? [])) },
     },
     preValidation: route.allowsEmptyBody ? allowEmptyBody : [],
     async handler(request, reply) {
@@ -73,14 +74,15 @@ function registerRoute<N extends ServiceRequest, Body>(
       if (isFailed(result)) throw failedToHttpError(result, workstation.shop);
       if (response === 'empty') return reply.code(204).send();
       if (response === 'printer') return { id, entity: findRecord(workstation.shop, 'printers', id) ?? null };
+      void reply.code(status);
       return route.toBody?.(result as Succeeded<typeof result>) ?? { ...(result as object), ok: undefined };
     },
   });
 }
 
-function successSchema(response: Route<unknown, unknown, unknown>['response']) {
+function successSchema(response: Route<unknown, unknown, unknown>['response'], status: number) {
   if (response === 'empty') return { 204: z.undefined() };
-  return { 200: response === 'printer' ? writeResponseSchema(RECORDS.printers) : response };
+  return { [status]: response === 'printer' ? writeResponseSchema(RECORDS.printers) : response };
 }
 
 export const allowEmptyBody: preValidationHookHandler = (request, _reply, done) => {

@@ -15,6 +15,7 @@ import { Replicator, type ReplicatorPorts } from '../../files/library/replicator
 import { SlicingService } from '../../files/slicing/service.ts';
 import { SecretStore } from '../../cluster/secrets/secret-store.ts';
 import { NotificationService } from '../../notifications/service.ts';
+import { StoreService } from '../../stores/service.ts';
 import type { Core } from './core.ts';
 import type { WorkstationOptions } from './options.ts';
 
@@ -89,11 +90,14 @@ export function addFeatures(
   const folder = services.add(new FolderWatcher({ ...common, library, isSuperseded, now }));
   const directory = slicingDir(options.directory);
   services.add(new SlicingService({ ...common, library, directory, chosen: () => options.slicer?.(), now }));
+  const isLeader = () => replica.core.leader === self;
+  const stores = services.add(new StoreService({ ...common, secrets, isLeader, now }));
   const handlers = {
     ...secrets.handlers,
     ...printers.handlers,
     ...notifications.handlers,
     ...folder.handlers,
+    ...stores.handlers,
   };
   return { library, replicator, secrets, printers, handlers };
 }

@@ -29,7 +29,9 @@ const Params = z.discriminatedUnion('reason', [
   }),
   z.object({ reason: z.enum(['number', 'numbers']), example: z.enum(EXAMPLES) }),
   z.object({ reason: z.enum(['pin', 'mismatch', 'printerAddress', 'cameraAddress', 'addressInUse']) }),
-  z.object({ reason: z.enum(['webAddress', 'ntfyAddress', 'brokerAddress', 'signingSecret', 'topic']) }),
+  z.object({
+    reason: z.enum(['webAddress', 'httpsAddress', 'ntfyAddress', 'brokerAddress', 'signingSecret', 'topic']),
+  }),
   z.object({ reason: z.enum(['mailServer', 'emailAddress', 'botToken', 'chatId']) }),
   z.object({ reason: z.literal('password') }),
   z.object({ reason: z.literal('twoWays'), typed: z.string() }),

@@ -29,7 +29,7 @@ export function formatActivity(translator: Translator, activity: Activity, origi
 
 /** Activities that come from a printer's reports, not from a person. */
 const AUTOMATIC =
-  /^(?:job\.dispatch|folder\.import|print\.(?!(?:correct|assign|accept|fail|cancel)$)|printer\.(?:run|identify))/;
+  /^(?:job\.dispatch|order\.sync|folder\.import|print\.(?!(?:correct|assign|accept|fail|cancel)$)|printer\.(?:run|identify))/;
 
 /** Returns the operator, or names the workstation if there is none. A token is marked, so it cannot pass for a person. */
 export function formatActor({ t }: Translator, who: Actor & Partial<Pick<Activity, 'action'>>): string {

@@ -32,6 +32,7 @@ import { ImportButton, useExport } from '../imports/import-export-menu.tsx';
 import { SlicingSettings } from '../models/profiles.tsx';
 import { SampleRecords } from '../samples/sample-records.tsx';
 import { ComputerSettings } from '../shop/computer-settings.tsx';
+import { StoresSection } from '../stores/stores-section.tsx';
 import { About, BrowserAbout } from './about.tsx';
 import { NotificationSettings, StartupSettings } from './app-settings.tsx';
 import { RadioSetting, SettingsGroup } from './settings-controls.tsx';
@@ -109,6 +110,7 @@ function useSections(request: DesktopRequestFn): Readonly<Record<SettingsSection
       <>
         <TabletSettings />
         <IntegrationSettings />
+        <StoresSection />
         <FolderSettings />
         <TokenSettings />
       </>

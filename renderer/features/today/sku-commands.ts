@@ -51,13 +51,17 @@ export function replaceSku(
   );
 }
 
-/** An order cannot be empty, so one without other lines is cancelled. */
-export function removeSku(orders: readonly Order[], sku: string): CommandInput {
+/**
+ * An order cannot be empty, so one without other lines is cancelled.
+ * @param forGood whether connected stores' later orders leave it out too
+ */
+export function removeSku(orders: readonly Order[], sku: string, forGood = false): CommandInput {
   return allOf(
     ...orders.map((order): SingleInput => {
       const { id, lines } = order;
       if (hasOnly(order, sku)) return { type: 'order.cancel', id };
       return { type: 'order.edit', id, lines: lines.filter((line) => !waitsFor(line, sku)).map(unchanged) };
     }),
+    ...(forGood ? [{ type: 'store.ignore', sku } as const] : []),
   );
 }

@@ -29,6 +29,7 @@ import { ToSliceAction } from '../models/slice-actions.tsx';
 import { ConfirmAction } from '../printers/live/confirm-action.tsx';
 import { mayBeWhole } from '../prints/extent.ts';
 import { WarningCure } from '../shop/warning-cure.tsx';
+import { ChooseEarlierOrders } from '../stores/earlier-orders.tsx';
 import { allOf } from './direct-start.ts';
 import { ChooseSpoolButton, Open, Runs } from './buttons.tsx';
 import { Cure } from './cure.tsx';
@@ -137,9 +138,10 @@ function Action({ item, roomy = false }: Props): ReactNode {
     }
     case 'approval':
       return <Approval id={id} />;
+    case 'store':
     case 'folder':
       return (
-        <Allowed needs="folder.stop">
+        <Allowed needs="settings.manage">
           <Open href={settingsHref('integrations')} />
         </Allowed>
       );
@@ -187,6 +189,14 @@ function Action({ item, roomy = false }: Props): ReactNode {
           onClick={() => showJobs(item.kind === 'unfit' ? 'blocked' : item.kind)}
         />
       );
+    case 'storeOrders':
+      return (
+        <Runs needs="store.dismiss" command={{ type: 'store.dismiss', store: id, notices: item.reason }}>
+          {t('components.dismiss')}
+        </Runs>
+      );
+    case 'earlierOrders':
+      return <ChooseEarlierOrders store={id} />;
     case 'unknownSku':
       return <UnknownSkuMenu item={item} />;
     case 'toSlice':

@@ -22,7 +22,7 @@ const isAboutComputers = ({ action }: AttentionItem) => action === 'openShop' ||
 function screenOf(item: AttentionItem): Screen {
   const { action, kind } = item;
   if (item.subject.type === 'part') return 'files';
-  if (item.subject.type === 'order' || 'orders' in item) return 'orders';
+  if (item.subject.type === 'order' || 'orders' in item || kind === 'earlierOrders') return 'orders';
   if (action === 'openSettings' || isAboutComputers(item)) return 'settings';
   if ('source' in item) return 'files';
   if (kind === 'stock') return 'filament';
@@ -47,7 +47,7 @@ export const TodayRow = memo(function TodayRow({ item, done }: Row) {
   const later = usePrinterAttention(printer).filter((other) => other.id !== item.id);
   const steps = distinct(later.map((other) => formatItem(translator, other).title));
   const screen = printer === null ? screenOf(item) : 'printers';
-  const hasPage = subject.type !== 'shop' && subject.type !== 'workstation';
+  const hasPage = !['shop', 'store', 'workstation'].includes(subject.type);
   const name =
     subject.type === 'shop' || subject.type === 'job' ? t(`shell.screens.${screen}`) : subject.name;
   const what = nameOfWork(item, file);

@@ -7,7 +7,6 @@ import type { ItemOf } from '#shared/attention/item.ts';
 import { isPersonalisedSku } from '#shared/domain/orders/personalised.ts';
 import { ActionMenu, type MenuAction } from '../../components/action-menu.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
-import { ConfirmForm } from '../../components/forms/confirm-form.tsx';
 import { CheckboxField } from '../../components/forms/fields.tsx';
 import { PickerField } from '../../components/forms/picker-field.tsx';
 import type { PickerOption } from '../../components/forms/picker-rows.ts';
@@ -132,16 +131,22 @@ function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
 export function RemoveSku({ sku }: SkuProps) {
   const { t } = useTranslator();
   const orders = useWaitingOrders(sku);
+  const canRemember = !isPersonalisedSku(sku) && orders.some(({ source }) => source !== null);
   const emptied = orders.filter((order) => hasOnly(order, sku)).length;
   return (
-    <ConfirmForm
+    <CommandForm
       title={t('tasks.sku.removeTitle', { count: orders.length })}
       description={[
         t('tasks.sku.waiting', { sku, count: orders.length }),
         ...(emptied > 0 ? [t('tasks.sku.cancels', { count: emptied })] : []),
       ].join(' ')}
       submit={t('tasks.sku.removeSubmit')}
-      command={removeSku(orders, sku)}
-    />
+      danger
+      schema={z.object({ remember: z.string() })}
+      defaults={{ remember: canRemember ? 'yes' : '' }}
+      command={({ remember }) => removeSku(orders, sku, remember !== '')}
+    >
+      {canRemember ? <CheckboxField name="remember" label={t('stores.ignore')} /> : undefined}
+    </CommandForm>
   );
 }

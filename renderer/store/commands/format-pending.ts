@@ -40,6 +40,8 @@ function formatTarget(translator: Translator, command: CommandInput): string {
     case 'activity.undo':
       return t('shell.pending.subject.undo');
     case 'dispatch.pause':
+    case 'store.dismiss':
+    case 'store.ignore':
     case 'folder.stop':
     case 'folder.include':
     case 'settings.edit':

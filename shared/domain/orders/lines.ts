@@ -22,7 +22,7 @@ const Line = ChoiceInput.extend({
 const EditedLine = Line.extend({
   id: Count.optional().meta({ description: 'The line to change. Its omitted fields keep their value.' }),
 });
-type LineInput = z.output<typeof EditedLine>;
+export type LineInput = z.output<typeof EditedLine> & Pick<OrderLine, 'storeKey'>;
 
 const isGiven = (value: unknown) => value !== undefined && value !== null;
 
@@ -142,7 +142,9 @@ export function resolveLines(draft: Draft, given: readonly LineInput[], order: C
     const expanded = old ? editLine(draft, old, nextId, input) : newLine(draft, nextId, input);
     if ('code' in expanded) return expanded;
     if (expanded.line.id === nextId) nextId += 1;
-    lines.push(expanded.line);
+    // A line that a person replaces still follows the store's.
+    const storeKey = old?.storeKey ?? input.storeKey;
+    lines.push(storeKey === undefined ? expanded.line : { ...expanded.line, storeKey });
     items.push(...expanded.items);
   }
   return withLines(items, lines);

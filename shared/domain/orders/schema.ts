@@ -30,6 +30,10 @@ const OrderLine = PartChoice.extend({
   sku: z.string().nullable().meta({ description: 'As it was ordered. Null for a part.' }),
   product: z.string().nullable().meta({ description: 'Null for a part, and while the SKU is unknown.' }),
   part: z.string().nullable().meta({ description: 'Null for a SKU.' }),
+  storeKey: z
+    .string()
+    .optional()
+    .meta({ description: "The ID of the connected store's line that it follows." }),
 });
 export type OrderLine = Readonly<z.output<typeof OrderLine>>;
 
@@ -57,6 +61,29 @@ const OrderItem = PartChoice.extend({
 });
 export type OrderItem = Readonly<z.output<typeof OrderItem>>;
 
+/** A line as its store last had it. `item` is a checksum of what was ordered, and `shipped` is left out of `quantity`. */
+const SeenLine = z.object({
+  key: z.string(),
+  item: z.string().nullable(),
+  quantity: Count,
+  shipped: Count,
+  priceCents: Count.nullable(),
+});
+export type SeenLine = z.output<typeof SeenLine>;
+
+const OrderSource = z.object({
+  store: z.string(),
+  ref: z.string(),
+  number: z.string(),
+  status: z.string(),
+  modifiedAt: z.number(),
+  paidAt: z.number(),
+  customer: z.string(),
+  lines: z.array(SeenLine),
+  told: z.boolean().meta({ description: 'Whether the store has been told that the parts are ready.' }),
+});
+export type OrderSource = z.output<typeof OrderSource>;
+
 const Moment = z.number().nullable().default(null);
 
 export const orderFields = {
@@ -76,6 +103,10 @@ export const orderFields = {
   lines: managed(z.array(OrderLine)),
   items: managed(z.array(OrderItem).default([]), {
     description: 'The parts that the lines need, with their progress.',
+    derived: true,
+  }),
+  source: managed(OrderSource.nullable().default(null), {
+    description: 'What its connected store last said about it.',
     derived: true,
   }),
   state: managed(z.enum(ORDER_STATES).default('open'), { csv: ['Status'], exportOnly: true }),

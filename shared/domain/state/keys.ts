@@ -7,6 +7,8 @@ import { fileIdsIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
+/** Finds the order that follows a store's, unless it is archived. */
+export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
 /** The key of the live product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
 /** Finds a part's open and ready orders, its live products and its jobs that are not archived. */
@@ -20,6 +22,7 @@ const NONE: readonly string[] = [];
 
 function orderKeys(order: Order): readonly string[] {
   const keys = order.externalId === null ? [] : [byExternalId(order.externalId)];
+  if (order.source) keys.push(bySource(order.source.store, order.source.ref));
   if (!isActive(order)) return keys;
   for (const { sku } of order.lines.filter(hasUnknownSku)) keys.push(bySku(sku));
   for (const { part, coming, toSlice } of order.items.filter(({ wanted }) => wanted > 0)) {

@@ -1,4 +1,4 @@
-/** Reads a line's options, and drops what the buyer typed: a pet's tag or a stamp has a phone number or an address on it. */
+/** Reads a line's options and a customer's name, and drops what the buyer typed: a pet's tag or a stamp has a phone number or an address on it. */
 import type { Option, StoreLine } from './schema.ts';
 
 /** "Text colour" and "Secondary colour" are not among them, since they concern only some of the product. */
@@ -53,3 +53,17 @@ export function splitName(name: string): Readonly<{ title: string; variant: stri
     ? { title: name, variant: '' }
     : { title: name.slice(0, dash), variant: name.slice(dash + 3) };
 }
+
+/** A guest may be known only by an e-mail address or a phone number. */
+const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);
+
+/** A further line, or a comma before a house number or a postcode. A shop's own sheet may have it all in one cell. */
+const ADDRESS = /[\r\n]|,(?= ?\d{1,5}[a-z]? \p{L}|.{0,80}\d{4})/iu;
+const withoutAddress = (cell = '') => cell.split(ADDRESS, 1)[0]?.trim() ?? '';
+
+/** The first of the texts that has a name or a reference, without any address. Empty if none has. */
+export const customerName = (...texts: readonly (string | undefined)[]): string =>
+  texts
+    .map((text) => withoutAddress(text))
+    .find(isName)
+    ?.replace(/\s+/g, ' ') ?? '';

@@ -1,7 +1,10 @@
 /** Online stores, and what they say about their orders. See docs/development/stores.md. */
 import { z } from 'zod';
-import { Count, Price } from '../quantities.ts';
-import { line } from '../text.ts';
+import { managed, type RecordOf } from '../fields.ts';
+import { DeliveryProblem } from '../notifications/schema.ts';
+import { MAX_ORDER_LINES, Sku } from '../orders/schema.ts';
+import { Count, Price, Timestamp } from '../quantities.ts';
+import { Id, line } from '../text.ts';
 
 export const MAX_TEXT = 1_000;
 const Text = line(MAX_TEXT);
@@ -22,9 +25,104 @@ export const StoreLine = z.object({
   options: z.array(Option).max(20),
   personalised: z.boolean(),
   /** Without refunded units. */
-  quantity: Count,
+  quantity: Count.max(1_000_000),
   /** How many of `quantity` have been shipped. */
   shipped: Count,
   priceCents: Price.nullable(),
 });
 export type StoreLine = z.output<typeof StoreLine>;
+
+/** An order as its store has it now. It never holds an address, an e-mail address or a phone number. */
+export const StoreOrder = z.object({
+  /** The store's own id for it. */
+  ref: Id,
+  /** The number that the buyer sees, and that the store's export has. */
+  number: Id,
+  /** `paid` is waiting to be made. `other` is a status that a plugin has added. */
+  status: z.enum(['paid', 'unpaid', 'cancelled', 'shipped', 'other', 'unreadable']),
+  /** Epoch milliseconds, by the store's clock. */
+  modifiedAt: Timestamp,
+  paidAt: Timestamp,
+  customer: line(80),
+  /** Empty unless it is `paid`. */
+  lines: z.array(StoreLine).max(MAX_ORDER_LINES),
+});
+export type StoreOrder = z.output<typeof StoreOrder>;
+
+export const STORE_KINDS = ['woocommerce', 'shopify'] as const;
+
+export const StoreSettings = z.object({
+  leadDays: z
+    .int('must be a whole number')
+    .min(0, 'must not be negative')
+    .max(365, 'must be at most 365')
+    .meta({ description: 'An order is due this many days after its payment. By default, 3.' }),
+  writeBack: z.boolean().meta({
+    description:
+      "Adds a private note or a tag to the store's order once its parts are ready. Off by default.",
+  }),
+  language: z.enum(['en', 'de']).meta({ description: 'Of that note or tag.' }),
+  ignoredSkus: z
+    .array(Sku)
+    .max(1_000)
+    .meta({ description: 'Items that are not printed, such as gift cards.' }),
+});
+
+export const DEFAULT_STORE_SETTINGS = StoreSettings.parse({
+  leadDays: 3,
+  writeBack: false,
+  language: 'en',
+  ignoredSkus: [],
+});
+
+/**
+ * Why a person should look at an order.
+ * - `unreadable`, `otherStatus`: it could not be taken over.
+ * - `printed`: a change in the store has left parts over that were printed or are printing.
+ * - `shipped`: the store has shipped it, although parts are lacking.
+ * - `conflict`: the store has changed something that a person had closed or removed here.
+ */
+export const NoticeReason = z.enum(['unreadable', 'otherStatus', 'printed', 'shipped', 'conflict']);
+export type NoticeReason = z.output<typeof NoticeReason>;
+
+export const storeFields = {
+  id: managed(z.string()),
+  kind: managed(z.enum(STORE_KINDS)),
+  url: managed(z.string()),
+  secretName: managed(z.string()),
+  settings: managed(StoreSettings),
+  connectedAt: managed(z.number(), { unit: 'epochMs' }),
+  cursor: managed(z.number(), {
+    description: "Changes up to this time, by the store's clock, have been read.",
+  }),
+  earlier: managed(z.array(z.string()).nullable().default(null), {
+    description:
+      'The orders that were paid before it was connected, and not chosen. Null until it has answered.',
+  }),
+  chosen: managed(z.array(z.string()).nullable().default(null), {
+    description:
+      'The earlier orders that were chosen and have yet to arrive. Null until a person has chosen.',
+  }),
+  problem: managed(DeliveryProblem.extend({ since: z.number() }).nullable().default(null)),
+  notices: managed(
+    z
+      .array(
+        z.object({
+          ref: z.string(),
+          number: z.string(),
+          order: z.string().nullable(),
+          reason: NoticeReason,
+          dismissed: z.boolean(),
+        }),
+      )
+      .default([]),
+  ),
+};
+export type Store = RecordOf<typeof storeFields>;
+
+/** A store's name: its address without `https://`. */
+export const hostOf = ({ url }: Pick<Store, 'url'>): string => url.replace('https://', '');
+
+/** Whether a notice is about a state and not an event. It stays once it is dismissed, or the next poll would raise it again. */
+export const isLasting = ({ reason }: Readonly<{ reason: NoticeReason }>): boolean =>
+  reason === 'unreadable' || reason === 'otherStatus';

@@ -183,6 +183,8 @@ export const activity: Translation<typeof english> = {
       secretSet: 'Secret {{name}} gespeichert',
       secretDelete: 'Secret {{name}} gelöscht',
       secretDeleteAll: 'alle Secrets gelöscht',
+      storeSave: 'Onlineshop {{name}} gespeichert',
+      storeRemove: 'Onlineshop {{name}} getrennt',
       channelSave: 'Benachrichtigungskanal {{name}} gespeichert',
       channelRemove: 'Benachrichtigungskanal {{name}} entfernt',
       approvalEnable: 'Freigabe von Aufträgen eingeschaltet',

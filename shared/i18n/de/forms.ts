@@ -35,6 +35,7 @@ export const forms: Translation<typeof english> = {
     member: 'Diesen Computer gibt es in der Werkstatt nicht mehr.',
   },
   issues: {
+    httpsAddress: 'Eine Adresse eingeben, die mit https:// beginnt. Über HTTP wären die Schlüssel lesbar.',
     webAddress: 'Eine Adresse eingeben, die mit https:// oder http:// beginnt.',
     ntfyAddress: 'Die Adresse eines Themas eingeben, etwa https://ntfy.sh/mein-thema.',
     brokerAddress: 'Eine Adresse eingeben, die mit mqtt:// oder mqtts:// beginnt.',

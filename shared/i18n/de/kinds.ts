@@ -17,6 +17,7 @@ export const kinds: Translation<typeof english> = {
     user: 'Die Person',
     token: 'Das Token',
     secret: 'Das Secret',
+    store: 'Der Onlineshop',
     channel: 'Der Kanal',
   },
   a: {
@@ -34,6 +35,7 @@ export const kinds: Translation<typeof english> = {
     user: 'eine Person',
     token: 'ein Token',
     secret: 'ein Secret',
+    store: 'einen Onlineshop',
     channel: 'einen Kanal',
   },
   no: {
@@ -51,6 +53,7 @@ export const kinds: Translation<typeof english> = {
     user: 'keine Person',
     token: 'kein Token',
     secret: 'kein Secret',
+    store: 'keinen Onlineshop',
     channel: 'keinen Kanal',
   },
   another: { printer: 'einen anderen Drucker', spool: 'eine andere Spule' },

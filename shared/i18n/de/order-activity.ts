@@ -18,6 +18,7 @@ export const orderActivity: Translation<typeof english> = {
     'order.requeue': 'die fehlenden Teile der Bestellung für {{name}} eingereiht',
     'order.deliver': 'die Bestellung für {{name}} ausgeliefert',
     'order.cancel': 'die Bestellung für {{name}} storniert',
+    'order.sync': 'die Bestellung für {{name}} aus dem Onlineshop übernommen',
     'order.import': 'eine Bestellung für {{name}} importiert',
     'product.create': 'das Produkt „{{name}}“ angelegt',
     'product.edit': 'das Produkt „{{name}}“ bearbeitet',

@@ -183,6 +183,8 @@ export const activity = {
       secretSet: 'set the secret {{name}}',
       secretDelete: 'deleted the secret {{name}}',
       secretDeleteAll: 'deleted all secrets',
+      storeSave: 'saved the online store {{name}}',
+      storeRemove: 'disconnected the online store {{name}}',
       channelSave: 'saved the notification channel {{name}}',
       channelRemove: 'removed the notification channel {{name}}',
       approvalEnable: 'turned on job approval',

@@ -36,6 +36,7 @@ export const forms = {
   },
   /** Validation messages. */
   issues: {
+    httpsAddress: 'Enter an address that starts with https://. Plain HTTP would expose the keys.',
     webAddress: 'Enter an address that starts with https:// or http://.',
     ntfyAddress: 'Enter the address of a topic, like https://ntfy.sh/my-topic.',
     brokerAddress: 'Enter an address that starts with mqtt:// or mqtts://.',

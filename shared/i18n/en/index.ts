@@ -51,6 +51,7 @@ import { shell } from './shell.ts';
 import { shop } from './shop.ts';
 import { errors } from './errors.ts';
 import { slicing } from './slicing.ts';
+import { stores } from './stores.ts';
 import { submitter } from './submitter.ts';
 import { tasks } from './tasks.ts';
 import { today } from './today.ts';
@@ -111,6 +112,7 @@ export const en = {
   shop,
   errors,
   slicing,
+  stores,
   submitter,
   tasks,
   today,

@@ -16,6 +16,7 @@ export const kinds = {
     user: 'Person',
     token: 'Token',
     secret: 'Secret',
+    store: 'Store',
     channel: 'Channel',
   },
   /** After *there is*. */
@@ -34,6 +35,7 @@ export const kinds = {
     user: 'a person',
     token: 'a token',
     secret: 'a secret',
+    store: 'a store',
     channel: 'a channel',
   },
   /** After *there is*. */
@@ -52,6 +54,7 @@ export const kinds = {
     user: 'no person',
     token: 'no token',
     secret: 'no secret',
+    store: 'no store',
     channel: 'no channel',
   },
   /** As the object of a verb. */

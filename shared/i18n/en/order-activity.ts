@@ -16,6 +16,7 @@ export const orderActivity = {
     'order.requeue': 'queued the missing parts of the order for {{name}}',
     'order.deliver': 'delivered the order for {{name}}',
     'order.cancel': 'cancelled the order for {{name}}',
+    'order.sync': 'took over the order for {{name}} from the online store',
     'order.import': 'imported an order for {{name}}',
     'product.create': 'added product “{{name}}”',
     'product.edit': 'edited product “{{name}}”',

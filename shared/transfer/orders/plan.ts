@@ -12,7 +12,13 @@ import { hasUnknownSku, isActive } from '../../domain/orders/schema.ts';
 import { settingsOf } from '../../domain/settings/schema.ts';
 import { Draft } from '../../domain/state/draft.ts';
 import { toOrderLine } from '../../domain/stores/lines.ts';
-import { parseOptions, parseValues, splitName, withoutBuyersText } from '../../domain/stores/options.ts';
+import {
+  customerName,
+  parseOptions,
+  parseValues,
+  splitName,
+  withoutBuyersText,
+} from '../../domain/stores/options.ts';
 import type { StoreLine } from '../../domain/stores/schema.ts';
 import { sameText } from '../../domain/text.ts';
 import { sumBy } from '../../lib/arrays.ts';
@@ -75,13 +81,6 @@ const SOURCE_FIELDS: Readonly<Record<string, keyof OrderRow>> = {
   name: 'item',
   colour: 'lineColour',
 };
-
-/** A guest may be known only by an e-mail address or a phone number. */
-const isName = (text: string) => text !== '' && !/\S@\S|^(?:\+[\d ()/-]+|[0(][\d ()/-]{9,})$/.test(text);
-
-/** A further line, or a comma before a house number or a postcode. A shop's own sheet may have it all in one cell. */
-const ADDRESS = /[\r\n]|,(?= ?\d{1,5}[a-z]? \p{L}|.{0,80}\d{4})/iu;
-const withoutAddress = (cell = '') => cell.split(ADDRESS, 1)[0]?.trim() ?? '';
 
 /** Takes each of `OTHER_INPUTS` from the first of an order's rows that has a value. */
 function otherInputsOf(rows: readonly Fields[]): Fields {
@@ -194,8 +193,7 @@ class OrderPlanner {
   #customerOf({ number, rows }: FileOrder): string {
     const values = rows.map(({ given }) => given);
     const fullName = [firstOf(values, 'customer'), firstOf(values, 'lastName')].join(' ');
-    const name = [fullName, firstOf(values, 'recipient')].map((cell) => withoutAddress(cell)).find(isName);
-    return name?.replace(/\s+/g, ' ') ?? number;
+    return customerName(fullName, firstOf(values, 'recipient')) || number;
   }
 
   #create(order: FileOrder, wanted: readonly OrderFileRow[]): void {

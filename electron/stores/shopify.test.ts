@@ -1,0 +1,132 @@
+import { text } from 'node:stream/consumers';
+import { expect, it } from 'vitest';
+import { createStoreShop } from './testing/service.ts';
+import { serveHttps } from './testing/woo-store.ts';
+
+const item = (id: string, fields: object = {}) => ({
+  id,
+  sku: 'LID',
+  title: 'Lid',
+  variantTitle: null,
+  currentQuantity: 4,
+  unfulfilledQuantity: 4,
+  requiresShipping: true,
+  customAttributes: [],
+  originalUnitPriceSet: { shopMoney: { amount: '4.5' } },
+  ...fields,
+});
+
+/** Answers as Shopify's schema describes, with one order on each page and two lines on a listed order. */
+async function start() {
+  const orders: Record<string, unknown>[] = [];
+  const tags: unknown[] = [];
+  const state = { token: 'first', mayWrite: true };
+  const present = ({ items, ...order }: Record<string, unknown>, most: number) => ({
+    ...order,
+    lineItems: {
+      pageInfo: { hasNextPage: (items as []).length > most },
+      nodes: (items as []).slice(0, most),
+    },
+  });
+  function answer(body: string): object {
+    const { query, variables } = JSON.parse(body) as { query: string; variables: Record<string, string> };
+    if (query.includes('tagsAdd')) {
+      if (!state.mayWrite)
+        return { data: { result: null }, errors: [{ extensions: { code: 'ACCESS_DENIED' } }] };
+      tags.push(variables);
+      return { data: { result: { userErrors: [] } } };
+    }
+    const one = orders.find(({ legacyResourceId }) => variables.id?.endsWith(`/${String(legacyResourceId)}`));
+    if (variables.id) return { data: { result: one ? present(one, 100) : null } };
+    const position = Number(variables.after);
+    const pageInfo = { hasNextPage: position + 1 < orders.length, endCursor: String(position + 1) };
+    return {
+      data: {
+        result: { pageInfo, nodes: orders.slice(position, position + 1).map((order) => present(order, 2)) },
+      },
+    };
+  }
+  const { url, cert } = await serveHttps((request, response) => {
+    void text(request).then((body) => {
+      const reply = (status: number, json: object) => response.writeHead(status).end(JSON.stringify(json));
+      if (request.url === '/admin/oauth/access_token')
+        return reply(body.endsWith('client_secret=right') ? 200 : 400, { access_token: state.token });
+      if (request.headers['x-shopify-access-token'] !== state.token) return reply(401, { errors: 'Invalid' });
+      return reply(200, answer(body));
+    });
+  });
+  function place(items: object[], fields: object = {}) {
+    const time = new Date(Date.now() + 1_000).toISOString();
+    const order = {
+      legacyResourceId: String(orders.length + 1),
+      name: `#${1_001 + orders.length}`,
+      updatedAt: time,
+      processedAt: time,
+      cancelledAt: null,
+      test: false,
+      displayFinancialStatus: 'PAID',
+      displayFulfillmentStatus: 'UNFULFILLED',
+      billingAddress: null,
+      items,
+      ...fields,
+    };
+    orders.push(order);
+    return order;
+  }
+  const connection = { kind: 'shopify', url, key: 'app', secret: 'right' };
+  return { ...createStoreShop(cert), connection, place, tags, state };
+}
+
+it('takes over what is paid and still has to be made', async () => {
+  const { connect, connection, place, orders, entries } = await start();
+  place([
+    item('a', { variantTitle: 'Red', unfulfilledQuantity: 3 }),
+    item('b', { requiresShipping: false }),
+    item('c', { customAttributes: [{ key: 'Your words', value: 'Secret' }] }),
+    item('d', { customAttributes: [{ key: '_app', value: '1' }] }),
+  ]);
+  for (const fields of [
+    { test: true },
+    { displayFinancialStatus: 'PENDING' },
+    { displayFulfillmentStatus: 'FULFILLED' },
+  ])
+    place([item('e')], fields);
+  await connect(connection);
+  expect(orders()).toEqual([
+    expect.stringMatching(/^shopify:#1001, open, 3 LID Red, 4 LID \[personalised \w+\], 4 LID$/),
+  ]);
+  expect(JSON.stringify(entries)).not.toContain('Secret');
+});
+
+it('follows a refund but not a shipment, and signs in again when its token has expired', async () => {
+  const { connect, connection, place, orders, poll, state } = await start();
+  const order = place([item('a'), item('b')]);
+  await connect(connection);
+  state.token = 'second';
+  order.items = [
+    item('a', { currentQuantity: 1, unfulfilledQuantity: 1 }),
+    item('b', { unfulfilledQuantity: 0 }),
+  ];
+  await poll();
+  expect(orders()).toEqual(['shopify:#1001, open, 1 LID, 4 LID']);
+});
+
+it('tags a ready order once, and says what is wrong with a key', async () => {
+  const { shop, connect, connection, place, poll, tags, state } = await start();
+  const problem = () => [...shop.stores.values()][0]?.problem?.code;
+  place([item('a')]);
+  await connect({ ...connection, secret: 'wrong' }, { writeBack: true });
+  expect(problem()).toBe('unauthorized');
+  await connect(connection);
+  shop.printPlates('J-0001');
+  state.mayWrite = false;
+  await poll();
+  expect(problem()).toBe('rejected');
+  state.mayWrite = true;
+  await poll();
+  await poll();
+  expect([problem(), tags]).toEqual([
+    undefined,
+    [{ id: 'gid://shopify/Order/1', tags: ['PrintRaft: parts ready'] }],
+  ]);
+});

@@ -1,0 +1,208 @@
+/** Shopify's GraphQL Admin API. The operations fit Shopify's published schema, but no real store has been tried. */
+import { z } from 'zod';
+import { customerName, parseValues, withoutBuyersText } from '#shared/domain/stores/options.ts';
+import type { StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
+import { SECOND_MS } from '#shared/lib/time.ts';
+import { DeliveryError } from '../notifications/sender.ts';
+import { sleep } from '../platform/deadline.ts';
+import { clean, type Connect, parse, REQUEST, toCents } from './connector.ts';
+
+const API_PATH = '/admin/api/2026-10/graphql.json';
+const THROTTLE_MS = 5 * SECOND_MS;
+const MAX_THROTTLES = 4;
+
+const orderFields = (lines: number) => `
+  legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
+  billingAddress { name }
+  lineItems(first: ${lines}) {
+    pageInfo { hasNextPage }
+    nodes {
+      id sku title variantTitle currentQuantity unfulfilledQuantity requiresShipping
+      customAttributes { key value }
+      originalUnitPriceSet { shopMoney { amount } }
+    }
+  }`;
+
+/** A query may cost 1,000 points, and a line costs four. A longer order is therefore read on its own. */
+export const OPERATIONS = {
+  list: `query ($query: String!, $after: String) {
+    result: orders(first: 15, after: $after, query: $query, sortKey: UPDATED_AT) {
+      pageInfo { hasNextPage endCursor }
+      nodes { ${orderFields(10)} }
+    }
+  }`,
+  find: `query ($id: ID!) { result: order(id: $id) { ${orderFields(100)} } }`,
+  tag: 'mutation ($id: ID!, $tags: [String!]!) { result: tagsAdd(id: $id, tags: $tags) { userErrors { message } } }',
+};
+
+const Text = z.string().transform((text) => clean(text));
+const Time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
+
+const Item = z.object({
+  id: z.string(),
+  sku: Text.nullable(),
+  title: Text,
+  variantTitle: Text.nullable(),
+  currentQuantity: z.int(),
+  unfulfilledQuantity: z.int(),
+  requiresShipping: z.boolean(),
+  customAttributes: z.array(z.object({ key: Text, value: Text.nullable() })),
+  originalUnitPriceSet: z.object({ shopMoney: z.object({ amount: z.coerce.number() }) }),
+});
+
+const Order = z.object({
+  legacyResourceId: z.string(),
+  name: Text,
+  updatedAt: Time,
+  processedAt: Time,
+  cancelledAt: z.string().nullable(),
+  test: z.boolean(),
+  displayFinancialStatus: z.string().nullable(),
+  displayFulfillmentStatus: z.string(),
+  // Shopify withholds names from some apps.
+  billingAddress: z.object({ name: Text }).nullable().catch(null),
+  lineItems: z
+    .object({ pageInfo: z.object({ hasNextPage: z.boolean() }), nodes: z.array(Item) })
+    .nullable()
+    .catch(null),
+});
+type Order = z.output<typeof Order>;
+
+const Page = z.object({
+  pageInfo: z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() }),
+  nodes: z.array(Order),
+});
+
+const Answer = z.object({
+  data: z.object({ result: z.unknown() }).nullish(),
+  errors: z
+    .array(z.object({ extensions: z.object({ code: z.string() }).optional().catch(undefined) }))
+    .default([]),
+});
+
+/** The same as are taken from an export. */
+const PAID = ['PAID', 'AUTHORIZED', 'PARTIALLY_PAID', 'PARTIALLY_REFUNDED'];
+
+function statusOf(order: Order): StoreOrder['status'] {
+  const payment = order.displayFinancialStatus ?? '';
+  if (order.cancelledAt !== null || payment === 'REFUNDED' || payment === 'VOIDED') return 'cancelled';
+  if (order.displayFulfillmentStatus === 'FULFILLED') return 'shipped';
+  if (order.test || order.displayFulfillmentStatus === 'ON_HOLD' || !PAID.includes(payment)) return 'unpaid';
+  return order.lineItems === null || order.lineItems.pageInfo.hasNextPage ? 'unreadable' : 'paid';
+}
+
+function toLine(item: z.output<typeof Item>): StoreLine {
+  // Apps keep their own records under keys that start with `_`.
+  const extras = item.customAttributes.filter(({ key }) => !key.startsWith('_'));
+  const typed = withoutBuyersText(
+    [],
+    extras.map(({ key, value }) => ({ name: key, value: value ?? '' })),
+  );
+  return {
+    key: item.id,
+    sku: item.sku || null,
+    listing: null,
+    title: item.title,
+    options: [...parseValues(item.variantTitle?.replace(/^Default Title$/, '') ?? ''), ...typed.options],
+    personalised: typed.personalised,
+    quantity: item.currentQuantity,
+    shipped: Math.max(0, item.currentQuantity - item.unfulfilledQuantity),
+    priceCents: toCents(item.originalUnitPriceSet.shopMoney.amount),
+  };
+}
+
+function toOrder(order: Order): StoreOrder {
+  const status = statusOf(order);
+  const items = status === 'paid' ? (order.lineItems?.nodes ?? []) : [];
+  return {
+    ref: order.legacyResourceId,
+    number: clean(order.name, 64),
+    status,
+    modifiedAt: order.updatedAt,
+    paidAt: order.processedAt,
+    customer: clean(customerName(order.billingAddress?.name), 80),
+    lines: items.filter(({ requiresShipping }) => requiresShipping).map(toLine),
+  };
+}
+
+const idOf = (ref: string) => `gid://shopify/Order/${ref}`;
+
+/** The tokens that the client credentials grant has given, by address and keys. One lasts a day. */
+const tokens = new Map<string, string>();
+
+export const connect: Connect = (http, connection) => {
+  const { key, secret } = connection;
+  const tokenKey = JSON.stringify(connection);
+
+  async function signIn(): Promise<string> {
+    const form = new URLSearchParams({
+      grant_type: 'client_credentials',
+      client_id: key,
+      client_secret: secret,
+    });
+    const response = await http.request('POST', '/admin/oauth/access_token', {
+      headers: { 'content-type': 'application/x-www-form-urlencoded' },
+      bytes: Buffer.from(form.toString()),
+    });
+    if (response.status === 400) throw new DeliveryError('unauthorized');
+    const token = parse(response, z.object({ access_token: z.string() })).access_token;
+    tokens.set(tokenKey, token);
+    return token;
+  }
+
+  async function post(json: object) {
+    const send = (token: string) =>
+      http.request('POST', API_PATH, {
+        ...REQUEST,
+        json,
+        keepAlive: true,
+        headers: { 'x-shopify-access-token': token },
+      });
+    if (key === '' || secret.startsWith('shpat_')) return send(secret);
+    const known = tokens.get(tokenKey);
+    const response = known === undefined ? undefined : await send(known);
+    return response === undefined || response.status === 401 ? send(await signIn()) : response;
+  }
+
+  async function run<T>(name: keyof typeof OPERATIONS, variables: object, schema: z.ZodType<T>): Promise<T> {
+    for (let attempt = 0; attempt < MAX_THROTTLES; attempt += 1) {
+      const { data, errors } = parse(await post({ query: OPERATIONS[name], variables }), Answer);
+      const codes = errors.map(({ extensions }) => extensions?.code);
+      const result = schema.safeParse(data?.result);
+      if (result.success) return result.data;
+      if (codes.includes('ACCESS_DENIED'))
+        throw new DeliveryError(name === 'tag' ? 'rejected' : 'unauthorized');
+      if (!codes.includes('THROTTLED')) throw new DeliveryError('badResponse');
+      await sleep(THROTTLE_MS);
+    }
+    throw new DeliveryError('rateLimited');
+  }
+
+  /** Shopify also hides an order after 60 days, so a missing one may not have been deleted. */
+  async function find(ref: string): Promise<StoreOrder | null> {
+    const order = await run('find', { id: idOf(ref) }, Order.nullable());
+    return order && toOrder(order);
+  }
+
+  async function* list(query: string) {
+    let after: string | null = null;
+    do {
+      const { pageInfo, nodes }: z.output<typeof Page> = await run('list', { query, after }, Page);
+      const orders: StoreOrder[] = [];
+      for (const order of nodes.map(toOrder)) {
+        const whole = order.status === 'unreadable' ? await find(order.ref) : null;
+        orders.push({ ...(whole ?? order), modifiedAt: order.modifiedAt });
+      }
+      yield orders;
+      after = pageInfo.hasNextPage ? pageInfo.endCursor : null;
+    } while (after !== null);
+  }
+
+  return {
+    changedAfter: (time) => list(`updated_at:>'${new Date(time).toISOString()}'`),
+    waiting: () => list('status:open'),
+    find,
+    // A tag that the order has already is not added twice.
+    tell: async (ref, tag) => void (await run('tag', { id: idOf(ref), tags: [tag] }, z.object({}))),
+  };
+};

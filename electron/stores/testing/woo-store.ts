@@ -1,0 +1,206 @@
+/** A stand-in for WooCommerce 10.9, compared with the real one as docs/development/stores.md describes. */
+import { once } from 'node:events';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import { createServer } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { onTestFinished } from 'vitest';
+import { createSelfSignedSource } from '../../http/lan/certificate.ts';
+
+/** Serves HTTPS on loopback until the test ends. Give a workstation `env`, so that it trusts the certificate. */
+export async function serveHttps(listener: RequestListener) {
+  const directory = await mkdtemp(join(tmpdir(), 'printraft-store-'));
+  const certificate = await createSelfSignedSource(directory)({ addresses: [], names: [] });
+  const env = { NODE_EXTRA_CA_CERTS: join(directory, 'store.pem') };
+  await writeFile(env.NODE_EXTRA_CA_CERTS, certificate.cert);
+  const server = createServer(certificate, listener);
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(async () => {
+    server.close().closeAllConnections();
+    await rm(directory, { recursive: true, force: true });
+  });
+  return { url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`, env, cert: certificate.cert };
+}
+
+/** Every personal detail of an order matches this. */
+export const PERSONAL = /Secret Lane|buyer@example|555-0142/;
+
+export type WooLine = {
+  name: string;
+  sku: string | null;
+  quantity: number;
+  price?: number;
+  product_id?: number;
+  /** A variation's, such as `{ Colour: 'Red' }`. */
+  attributes?: Record<string, string>;
+  /** What the buyer typed. */
+  texts?: Record<string, string>;
+};
+
+type WooOrder = {
+  id: number;
+  status: string;
+  modifiedAt: number;
+  paidAt: number | null;
+  lines: (WooLine & { id: number })[];
+  refunds: { line: number; quantity: number }[];
+  notes: string[];
+};
+
+type Answer = readonly [status: number, body: unknown, headers?: Record<string, string>];
+
+const FAULTS = {
+  down: [503, '<h1>Service Unavailable</h1>'],
+  login: [200, '<!doctype html><form action="wp-login.php"></form>'],
+  throttled: [429, '', { 'retry-after': '60' }],
+  redirect: [301, '', { location: 'http://127.0.0.1:1/' }],
+} satisfies Record<string, Answer>;
+
+const gmt = (time: number | null) => (time === null ? null : new Date(time).toISOString().slice(0, 19));
+const meta = (key: string, value: string, label = key) => ({
+  key,
+  value,
+  display_key: label,
+  display_value: value,
+});
+
+function lineJson({ attributes = {}, texts = {}, name, ...line }: WooLine) {
+  const values = Object.values(attributes);
+  return {
+    price: 4.5,
+    product_id: 10,
+    ...line,
+    name: (values.length > 0 ? `${name} - ${values.join(', ')}` : name).replaceAll('&', '&amp;'),
+    meta_data: [
+      ...Object.entries(attributes).map(([label, value]) => meta(label.toLowerCase(), value, label)),
+      ...Object.entries(texts).map(([label, value]) => meta(label, value)),
+      meta('_reduced_stock', String(line.quantity)),
+    ],
+  };
+}
+
+function orderJson(order: WooOrder, fields: string | null) {
+  const name = { first_name: 'Ada', last_name: 'Lovelace', company: '' };
+  const contact = { address_1: '1 Secret Lane', email: 'buyer@example.com', phone: '555-0142' };
+  return {
+    id: order.id,
+    number: String(order.id),
+    status: order.status,
+    billing: fields === null || fields.split(',').includes('billing') ? { ...name, ...contact } : name,
+    line_items: order.lines.map(lineJson),
+    refunds: order.refunds.map((_, id) => ({ id, reason: 'Call 555-0142' })),
+    date_modified_gmt: gmt(order.modifiedAt),
+    date_paid_gmt: gmt(order.paidAt),
+  };
+}
+
+export class WooStore {
+  /** The body of `POST /api/v2/stores`. */
+  connection = { kind: 'woocommerce' as const, url: '', key: 'ck_0123456789', secret: 'cs_9876543210' };
+  env = { NODE_EXTRA_CA_CERTS: '' };
+  cert = '';
+  /** `readOnly` is a key that may not write, and `noHeader` a host that drops `Authorization`. */
+  fault: keyof typeof FAULTS | 'hangingUp' | 'readOnly' | 'noHeader' | null = null;
+  /** Called with each request's method and address, before it is answered. */
+  onRequest: (request: string) => unknown = () => undefined;
+  readonly orders = new Map<number, WooOrder>();
+  #lastId = 100;
+
+  static async start(): Promise<WooStore> {
+    const store = new WooStore();
+    const { url, env, cert } = await serveHttps((request, response) => void store.#serve(request, response));
+    return Object.assign(store, { env, cert, connection: { ...store.connection, url } });
+  }
+
+  /** Returns the id of a new order, which is also its number. By default it has just been paid. */
+  place(lines: readonly WooLine[], fields: Partial<WooOrder> = {}): number {
+    const id = ++this.#lastId;
+    const now = this.#second();
+    const numbered = lines.map((line, n) => ({ ...line, id: 1_000 * id + n }));
+    const order = {
+      id,
+      status: 'processing',
+      modifiedAt: now,
+      paidAt: now,
+      lines: numbered,
+      refunds: [],
+      notes: [],
+    };
+    this.orders.set(id, { ...order, ...fields });
+    return id;
+  }
+
+  edit(id: number, change: (order: WooOrder) => unknown): void {
+    const order = this.orders.get(id);
+    if (order === undefined) throw new Error(`no order ${id}`);
+    change(order);
+    order.modifiedAt = this.#second();
+  }
+
+  /** For example `cancelled`, `trash`, `completed` or `processing`. */
+  setStatus(id: number, status: string): void {
+    this.edit(id, (order) => (order.status = status));
+  }
+
+  /** @param position that of the line, from 0 */
+  refund(id: number, position: number, quantity: number): void {
+    this.edit(id, ({ refunds, lines }) => refunds.push({ line: lines[position]?.id ?? 0, quantity }));
+  }
+
+  #second(): number {
+    return Math.floor(Date.now() / 1_000) * 1_000;
+  }
+
+  async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
+    const sent = await text(request).catch(() => '');
+    this.onRequest(`${request.method} ${request.url}`);
+    if (this.fault === 'hangingUp') return void response.destroy();
+    const faults: Partial<Record<string, Answer>> = FAULTS;
+    const [status, body, headers] = faults[this.fault ?? ''] ?? this.#answer(request, sent);
+    response.writeHead(status, headers).end(typeof body === 'string' ? body : JSON.stringify(body));
+  }
+
+  #answer({ method, url = '', headers }: IncomingMessage, sent: string): Answer {
+    const { pathname, searchParams: query } = new URL(url, this.connection.url);
+    const login = `${this.connection.key}:${this.connection.secret}`;
+    const hasHeader = this.fault !== 'noHeader' && headers.authorization === `Basic ${btoa(login)}`;
+    if (!hasHeader && `${query.get('consumer_key')}:${query.get('consumer_secret')}` !== login)
+      return [401, { code: 'woocommerce_rest_cannot_view' }];
+    const [isKnown, id, part] =
+      /^\/wp-json\/wc\/v3\/orders(?:\/(\d+)(?:\/(notes|refunds))?)?$/.exec(pathname) ?? [];
+    if (!isKnown) return [404, { code: 'rest_no_route' }];
+    if (id === undefined) return this.#list(query);
+    const order = this.orders.get(Number(id));
+    if (order === undefined) return [404, { code: 'woocommerce_rest_shop_order_invalid_id' }];
+    if (method === 'POST' && part === 'notes') {
+      if (this.fault === 'readOnly') return [401, { code: 'woocommerce_rest_authentication_error' }];
+      order.notes.push((JSON.parse(sent) as { note: string }).note);
+      return [201, { id: order.notes.length }];
+    }
+    if (method !== 'GET') return [405, { code: 'not_in_the_stand_in' }];
+    if (part === 'notes') return [200, order.notes.map((note) => ({ note }))];
+    if (part === undefined) return [200, orderJson(order, query.get('_fields'))];
+    const refunds = order.refunds.map(({ line, quantity }) => ({
+      line_items: [{ quantity: -quantity, meta_data: [meta('_refunded_item_id', String(line))] }],
+    }));
+    return [200, refunds];
+  }
+
+  #list(query: URLSearchParams): Answer {
+    const size = Number(query.get('per_page') ?? 10);
+    if (size > 100) return [400, { code: 'rest_invalid_param' }];
+    const start = size * (Number(query.get('page') ?? 1) - 1);
+    const wanted = (query.get('status') ?? 'any').split(',');
+    const after = query.get('modified_after') ?? '1970-01-01T00:00:00Z';
+    // Without a zone, it is the store's local time, here New York's.
+    const afterMs = Date.parse(after.endsWith('Z') ? after : `${after}-05:00`);
+    const orders = [...this.orders.values()]
+      .filter(({ status }) => (wanted.includes('any') ? status !== 'trash' : wanted.includes(status)))
+      .filter(({ modifiedAt }) => modifiedAt > afterMs)
+      .sort((a, b) => a.modifiedAt - b.modifiedAt);
+    return [200, orders.slice(start, start + size).map((order) => orderJson(order, query.get('_fields')))];
+  }
+}

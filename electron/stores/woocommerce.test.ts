@@ -1,0 +1,333 @@
+import { describe, expect, it } from 'vitest';
+import { formatItem } from '#shared/attention/messages.ts';
+import { storeItems } from '#shared/attention/stores.ts';
+import { StoreConnection } from '#shared/contract/stores.ts';
+import { order } from '#shared/domain/testing/orders.ts';
+import { ENGLISH } from '#shared/i18n/translator.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
+import { createStoreShop } from './testing/service.ts';
+import { PERSONAL, type WooLine, WooStore } from './testing/woo-store.ts';
+
+const lid = (quantity: number, fields: Partial<WooLine> = {}): WooLine => ({
+  name: 'Lid',
+  sku: 'LID',
+  quantity,
+  ...fields,
+});
+const RED = { attributes: { Colour: 'Red' } };
+const EARLIER = { paidAt: Date.now() - DAY_MS };
+
+async function start() {
+  const store = await WooStore.start();
+  const own = createStoreShop(store.cert);
+  const today = (laterMs = 0) =>
+    storeItems(own.shop, own.shop.now + laterMs).map((item) =>
+      Object.values(formatItem(ENGLISH, item)).join(' '),
+    );
+  return { ...own, store, today };
+}
+
+/** Connected, with one order that has arrived as `O-0001`. */
+async function withOrder(lines: readonly WooLine[], settings: object = {}) {
+  const own = await start();
+  await own.connect(own.store.connection, settings);
+  const id = own.store.place(lines);
+  await own.poll();
+  return { ...own, id };
+}
+
+describe('new orders', () => {
+  it('arrive as they were ordered, with a due date and without personal details', async () => {
+    const lines = [
+      lid(5),
+      lid(1, RED),
+      lid(3, { name: 'Tag & ring', price: 10 / 3, texts: { Back: '1 Secret Lane' } }),
+    ];
+    const { shop, store, entries, id } = await withOrder(lines, { leadDays: 2 });
+    expect(shop.orders.get('O-0001')).toMatchObject({
+      externalId: 'woocommerce:101',
+      customer: 'Ada Lovelace',
+      dueAt: store.orders.get(id)!.paidAt! + 2 * DAY_MS,
+      lines: [
+        { product: 'PD', quantity: 5, priceCents: 450 },
+        { product: 'PD', colour: 'Red', name: 'Lid - Red' },
+        { product: null, name: 'Tag & ring', priceCents: 333 },
+      ],
+    });
+    expect(shop.openJobs().map(({ colour }) => colour)).toEqual([expect.anything(), 'Red']);
+    expect(JSON.stringify(entries)).not.toMatch(PERSONAL);
+  });
+
+  it('are only those that wait to be made, including cash on delivery', async () => {
+    const { store, connect, poll, orders, today } = await start();
+    await connect(store.connection);
+    for (const status of ['pending', 'on-hold', 'failed', 'cancelled', 'refunded', 'completed', 'trash'])
+      store.place([lid(1)], { status });
+    store.place([lid(2)], { paidAt: null });
+    store.place([lid(3)], { status: 'packing', paidAt: Date.now() + 2_000 });
+    await poll();
+    expect(orders()).toEqual(['woocommerce:108, open, 2 LID']);
+    expect(today()).toEqual([expect.stringMatching(/unknown status 109/)]);
+  });
+
+  it('wait for a person if they were paid before the store was connected', async () => {
+    const { shop, store, connect, send, poll, orders, today } = await start();
+    const [first, second] = [store.place([lid(1)], EARLIER), store.place([lid(2)], EARLIER)];
+    const test = await send({ action: 'test', connection: store.connection });
+    expect(test).toMatchObject({ orders: [{ number: '101' }, { number: '102' }] });
+    await connect(store.connection);
+    expect([orders(), today()]).toEqual([[], [expect.stringContaining('2 orders were paid before')]]);
+    await send({ action: 'save', id: [...shop.stores.keys()][0], change: { chosen: [String(second)] } });
+    store.refund(first, 0, 0);
+    await poll();
+    expect([orders(), today()]).toEqual([['woocommerce:102, open, 2 LID'], []]);
+  });
+
+  it('are all found, although many share a second and one moves between two pages', async () => {
+    const { store, connect, poll, shop } = await start();
+    await connect(store.connection);
+    const time = Math.floor(Date.now() / 1_000) * 1_000;
+    for (let n = 0; n < 230; n += 1)
+      store.place([lid(1, { sku: 'NEW' })], { modifiedAt: time - 1_000 * Math.max(0, 110 - n) });
+    let pages = 0;
+    store.onRequest = (request) =>
+      request.includes('status=any') && ++pages === 2 && store.setStatus(101, 'processing');
+    await poll();
+    expect(shop.orders.size).toBe(230);
+  });
+
+  it('are not held up by a bad one, which is shown until it is put right', async () => {
+    const { shop, store, id, poll, orders, today, entries } = await withOrder([lid(1.5)]);
+    store.place(Array.from({ length: 101 }, () => lid(1)));
+    store.place([lid(1_000_000)]);
+    store.place([lid(1)]);
+    await poll();
+    expect([orders(), today()]).toEqual([
+      ['woocommerce:104, open, 1 LID'],
+      [expect.stringContaining('101, 102')],
+    ]);
+    shop.do({ type: 'store.dismiss', store: [...shop.stores.keys()][0]!, notices: 'unreadable' });
+    entries.length = 0;
+    await poll();
+    expect([today(), entries]).toEqual([[], []]);
+    store.edit(id, ({ lines }) => (lines[0]!.quantity = 2));
+    await poll();
+    expect(orders()).toHaveLength(2);
+  });
+
+  it('leave out what a person has said is not printed', async () => {
+    const card = { name: 'Gift card', sku: 'GIFT', quantity: 1 };
+    const { shop, store, poll, orders, today } = await withOrder([lid(1), card]);
+    shop.do(
+      { type: 'order.edit', id: 'O-0001', lines: [{ id: 1, quantity: 1 }] },
+      { type: 'store.ignore', sku: 'GIFT' },
+    );
+    store.place([card]);
+    store.place([card, lid(2)]);
+    await poll();
+    expect([orders(), today()]).toEqual([
+      ['woocommerce:101, open, 1 LID', 'woocommerce:103, open, 2 LID'],
+      [],
+    ]);
+  });
+
+  it('keep two stores with the same numbers apart', async () => {
+    const { store, connect, orders, poll } = await withOrder([lid(1)]);
+    // The stand-in under a second name has the same numbers.
+    await connect({ ...store.connection, url: store.connection.url.replace('127.0.0.1', 'localhost') });
+    await poll();
+    expect(orders()).toEqual([
+      'woocommerce:101, open, 1 LID',
+      expect.stringMatching(/^woocommerce:101@\w+, open/),
+    ]);
+  });
+});
+
+describe('changes', () => {
+  it('are followed through a refund, an edit, a cancellation and a reinstatement', async () => {
+    const { shop, store, id, poll, orders, today, failOver } = await withOrder([lid(12), lid(1, RED)]);
+    const after = async (change: () => void) => {
+      change();
+      failOver();
+      await poll();
+      return [
+        ...orders(),
+        shop
+          .openJobs()
+          .map(({ copies }) => copies)
+          .join(),
+      ];
+    };
+    expect(await after(() => store.refund(id, 0, 4))).toEqual([
+      'woocommerce:101, open, 8 LID, 1 LID Red',
+      '2,1',
+    ]);
+    const recolour = () => store.edit(id, ({ lines }) => (lines[1]!.attributes = { Colour: 'Blue' }));
+    expect(await after(recolour)).toEqual(['woocommerce:101, open, 8 LID, 1 LID Blue', '2,1']);
+    expect(await after(() => store.refund(id, 1, 1))).toEqual(['woocommerce:101, open, 8 LID', '2']);
+    for (const status of ['cancelled', 'trash', 'on-hold']) {
+      expect(await after(() => store.setStatus(id, status))).toEqual([
+        'woocommerce:101, cancelled, 8 LID',
+        '',
+      ]);
+      expect(await after(() => store.setStatus(id, 'processing'))).toEqual([
+        'woocommerce:101, open, 8 LID',
+        '2',
+      ]);
+    }
+    expect(await after(() => store.refund(id, 0, 8))).toEqual(['woocommerce:101, cancelled, 8 LID', '']);
+    const undoRefunds = () => store.edit(id, ({ refunds }) => refunds.splice(0));
+    expect(await after(undoRefunds)).toEqual(['woocommerce:101, open, 12 LID, 1 LID Blue', '3,1']);
+    expect(today()).toEqual([]);
+  });
+
+  it("leave a person's answers alone, and ignore a renamed or deleted product", async () => {
+    const { shop, store, id, poll, orders, today } = await withOrder([lid(5, { sku: 'CAP' }), lid(2)]);
+    const lines = [
+      { id: 1, sku: 'LID', colour: 'Green', quantity: 5 },
+      { id: 2, quantity: 3 },
+    ];
+    shop.do({ type: 'order.edit', id: 'O-0001', lines });
+    store.edit(id, (one) => Object.assign(one.lines[0]!, { sku: null, product_id: 0 }));
+    store.edit(id, (one) => (one.lines[1]!.sku = 'LID-NEW'));
+    store.refund(id, 0, 1);
+    await poll();
+    expect([orders(), today()]).toEqual([['woocommerce:101, open, 4 LID Green, 3 LID'], []]);
+    shop.do({ type: 'order.cancel', id: 'O-0001' });
+    await poll();
+    expect([shop.openJobs(), today()]).toEqual([[], []]);
+    store.refund(id, 1, 1);
+    await poll();
+    expect(today()).toEqual([expect.stringContaining('differs from the store')]);
+  });
+
+  it('are shown to a person once they meet printed parts', async () => {
+    const { shop, store, id, poll, today } = await withOrder([lid(12)]);
+    shop.printPlates('J-0001');
+    store.refund(id, 0, 4);
+    await poll();
+    expect(today()).toEqual([]);
+    store.setStatus(id, 'cancelled');
+    await poll();
+    expect([shop.stock(), today()]).toEqual([4, [expect.stringContaining('after printing began 101')]]);
+    store.setStatus(id, 'processing');
+    await poll();
+    expect(shop.order('O-0001')).toMatchObject({ good: 4, openJobs: [{ copies: 1 }] });
+  });
+
+  it('deliver a ready order that the store has completed, and ask about an open one', async () => {
+    const { shop, store, id, poll, orders, today } = await withOrder([lid(4)]);
+    shop.printPlates('J-0001');
+    const second = store.place([lid(1)]);
+    await poll();
+    for (const one of [id, second]) store.setStatus(one, 'completed');
+    await poll();
+    expect(orders()).toEqual(['woocommerce:101, delivered, 4 LID', 'woocommerce:102, open, 1 LID']);
+    expect(today()).toEqual([expect.stringContaining('parts are missing 102')]);
+  });
+
+  it('cancel an order that was deleted for good, within an hour', async () => {
+    const { store, id, poll, orders, clock } = await withOrder([lid(1)]);
+    store.orders.delete(id);
+    clock.ms += HOUR_MS;
+    await poll();
+    expect(orders()).toEqual(['woocommerce:101, cancelled, 1 LID']);
+  });
+
+  it('reach the orders that came from a file', async () => {
+    const { shop, store, connect, orders, today } = await start();
+    const line = (quantity: number, colour?: string) => ({ sku: 'LID', quantity, colour });
+    shop.do(
+      order('A', [line(1, 'Red'), line(5)], { externalId: 'woocommerce:101' }),
+      order('B', [line(1)], { externalId: 'woocommerce:102' }),
+    );
+    store.refund(store.place([lid(5), lid(1, RED)], EARLIER), 0, 2);
+    store.place([lid(1)], { ...EARLIER, status: 'cancelled' });
+    await connect(store.connection);
+    expect(orders()).toEqual([
+      'woocommerce:101, open, 1 LID Red, 3 LID',
+      'woocommerce:102, cancelled, 1 LID',
+    ]);
+    expect([shop.jobs.size, today()]).toEqual([3, []]);
+  });
+
+  it('write nothing if there are none, and are soon no longer read', async () => {
+    const { store, id, poll, entries, clock, failOver } = await withOrder([lid(2)]);
+    store.refund(id, 0, 1);
+    await poll();
+    entries.length = 0;
+    failOver();
+    const requests: string[] = [];
+    for (let n = 0; n < 3; n += 1) {
+      requests.length = 0;
+      store.onRequest = (request) => requests.push(request);
+      await poll();
+      clock.ms += 3 * MINUTE_MS;
+    }
+    expect([entries, requests.length]).toEqual([[], 2]);
+  });
+});
+
+describe('writing back', () => {
+  it('adds one note, even if the leader dies before it has recorded that', async () => {
+    const { shop, store, id, poll, failOver } = await withOrder([lid(4)], { writeBack: true });
+    const { notes } = store.orders.get(id)!;
+    expect(notes).toEqual([]);
+    const ready = shop.printPlates('J-0001').orders.get('O-0001')!;
+    await poll();
+    shop.commit([{ table: 'orders', id: ready.id, entity: ready }], []);
+    failOver();
+    await poll();
+    expect(notes).toEqual(['PrintRaft: parts ready']);
+    expect(shop.orders.get('O-0001')?.source?.told).toBe(true);
+  });
+
+  it('is off by default, and a read-only key stops no order', async () => {
+    const { shop, store, id, connect, poll, orders, today } = await withOrder([lid(4)]);
+    shop.printPlates('J-0001');
+    await poll();
+    expect(store.orders.get(id)?.notes).toEqual([]);
+    store.fault = 'readOnly';
+    store.place([lid(1)]);
+    await connect(store.connection, { writeBack: true });
+    expect([orders().length, today()]).toEqual([2, [expect.stringContaining('may not write')]]);
+  });
+});
+
+describe('a store in trouble', () => {
+  it.each(['down', 'login', 'throttled', 'redirect', 'hangingUp'] as const)(
+    'loses nothing when it is %s',
+    async (fault) => {
+      const { store, poll, orders, today, entries } = await withOrder([lid(1)]);
+      store.fault = fault;
+      store.place([lid(2)]);
+      await poll();
+      entries.length = 0;
+      await poll();
+      expect([today(9 * MINUTE_MS), today(10 * MINUTE_MS).length, entries]).toEqual([[], 1, []]);
+      store.fault = null;
+      await poll();
+      expect([orders().length, today(HOUR_MS)]).toEqual([2, []]);
+    },
+  );
+
+  it('says at once that a key is wrong, and gets past a host that drops the header', async () => {
+    const { store, connect, today } = await start();
+    await connect({ ...store.connection, secret: 'wrong' });
+    expect(today()).toEqual([expect.stringContaining('refused the key')]);
+    store.fault = 'noHeader';
+    await connect(store.connection);
+    expect(today(HOUR_MS)).toEqual([]);
+  });
+});
+
+it.each([
+  ['Shop.example/', 'https://shop.example'],
+  ['https://example.com/shop/wp-admin/admin.php?page=wc-settings', 'https://example.com/shop'],
+  ['https://admin.shopify.com/store/ada/orders', 'https://ada.myshopify.com'],
+  ['https://admin', 'https://admin'],
+  ['http://shop.example', undefined],
+  ['https://user:password@shop.example', undefined],
+])('reads the address %s', (url, expected) => {
+  expect(StoreConnection.safeParse({ kind: 'woocommerce', url, secret: 's' }).data?.url).toBe(expected);
+});

@@ -1,0 +1,224 @@
+/** WooCommerce's REST API, version 3. docs/development/stores.md lists what the real one was seen to do. */
+import { z } from 'zod';
+import { customerName, parseValues, splitName, withoutBuyersText } from '#shared/domain/stores/options.ts';
+import { hostOf, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
+import { SECOND_MS } from '#shared/lib/time.ts';
+import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
+import type { HttpResponse } from '../printers/drivers/http.ts';
+import { clean, type Connect, jsonOf, parse, REQUEST, toCents } from './connector.ts';
+
+const PAGE_SIZE = 100;
+/** Without this, the store would also send addresses, the buyer's note and a payment link. */
+const FIELDS =
+  'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,refunds,line_items,' +
+  'billing.first_name,billing.last_name,billing.company';
+
+const STATUSES = new Map<string, StoreOrder['status']>([
+  ['processing', 'paid'],
+  ['completed', 'shipped'],
+  ...['cancelled', 'refunded', 'trash'].map((name) => [name, 'cancelled'] as const),
+  ...['pending', 'on-hold', 'failed', 'checkout-draft', 'auto-draft'].map(
+    (name) => [name, 'unpaid'] as const,
+  ),
+]);
+
+const ENTITIES = new Map(Object.entries({ amp: '&', lt: '<', gt: '>', quot: '"', nbsp: ' ', ndash: '-' }));
+
+/** WordPress stores `Clip & hook` as `Clip &amp; hook`. */
+const decode = (text: string) =>
+  text.replace(/&(?:#(\d{1,5})|(\w+));/g, (all, code?: string, name = '') =>
+    code === undefined ? (ENTITIES.get(String(name)) ?? all) : String.fromCodePoint(Number(code)),
+  );
+
+const Text = z.string().transform((text) => clean(decode(text)));
+/** It has no `Z`, although it is in UTC. */
+const Time = z
+  .string()
+  .transform((text) => Date.parse(text.replace(/Z?$/, 'Z')))
+  .pipe(z.number())
+  .nullable()
+  .catch(null);
+
+/** What an order needs in order to be told apart. The rest may be unreadable. */
+const Header = z.object({
+  id: z.int(),
+  number: z.coerce.string().optional(),
+  status: z.string().catch(''),
+  date_created_gmt: Time,
+  date_modified_gmt: Time,
+  date_paid_gmt: Time,
+  billing: z.record(z.string(), Text.catch('')).catch({}),
+  refunds: z.array(z.unknown()).catch([]),
+  line_items: z.unknown().optional(),
+});
+
+/** A value that is not a text is a plugin's own record. */
+const Meta = z.object({
+  key: z.string(),
+  value: z.coerce.string().catch(''),
+  display_key: Text.optional().catch(undefined),
+  display_value: Text.optional().catch(undefined),
+});
+const Item = z.object({
+  id: z.int(),
+  name: Text,
+  product_id: z.int().catch(0),
+  quantity: z.int().nonnegative(),
+  sku: Text.nullish(),
+  price: z.coerce.number().catch(-1),
+  meta_data: z.array(Meta).default([]),
+});
+const Refunds = z.array(
+  z.object({ line_items: z.array(z.object({ quantity: z.number(), meta_data: z.array(Meta) })) }),
+);
+type RefundLines = z.output<typeof Refunds>[number]['line_items'];
+
+/** Keys that start with `_` are internal. WooCommerce itself notes a backorder, in the store's language. */
+const INTERNAL_KEY = /^_|^(?:backordered|nachbestellt|lieferrückstand)$/i;
+
+function toLine(host: string, item: z.output<typeof Item>, refunds: RefundLines): StoreLine {
+  const { title, variant } = splitName(item.name);
+  const inName = parseValues(variant).map(({ value }) => value);
+  const fields = item.meta_data
+    .filter(({ key }) => !INTERNAL_KEY.test(key))
+    .map(({ key, value: stored, display_key: name = key, display_value: value = clean(stored) }) => ({
+      option: { name: clean(name), value },
+      // A variation's attribute is stored under a slug, and what the buyer typed under its label.
+      isAttribute: /^pa_/.test(key) || inName.includes(value) || (/^[a-z\d%-]+$/.test(key) && key !== name),
+    }));
+  const optionsIf = (wanted: boolean) =>
+    fields.flatMap((one) => (one.isAttribute === wanted ? one.option : []));
+  const { options, personalised } = withoutBuyersText(optionsIf(true), optionsIf(false));
+  const refunded = refunds.filter(({ meta_data }) =>
+    meta_data.some(({ key, value }) => key === '_refunded_item_id' && value === String(item.id)),
+  );
+  return {
+    key: String(item.id),
+    sku: item.sku || null,
+    listing: item.product_id === 0 ? null : `${host}:${item.product_id}`,
+    title: options.some(({ value }) => inName.includes(value)) ? title : item.name,
+    options,
+    personalised,
+    quantity: Math.max(0, item.quantity - sumBy(refunded, ({ quantity }) => Math.abs(quantity))),
+    shipped: 0,
+    priceCents: toCents(item.price),
+  };
+}
+
+export const connect: Connect = (http, connection) => {
+  const { key, secret } = connection;
+  const headers = { authorization: `Basic ${Buffer.from(`${key}:${secret}`).toString('base64')}` };
+  let keysInQuery = {};
+
+  async function request(path: string, query: Record<string, string>, json?: object) {
+    const send = () =>
+      http.request(
+        json ? 'POST' : 'GET',
+        `/wp-json/wc/v3/orders${path}?${new URLSearchParams({ ...query, ...keysInQuery }).toString()}`,
+        { ...REQUEST, headers, json },
+      );
+    const response = await send();
+    if (response.status !== 401 || json || jsonOf(response) === undefined) return response;
+    // Some hosts drop the header.
+    keysInQuery = { consumer_key: key, consumer_secret: secret };
+    return send();
+  }
+
+  /** A line's quantity includes refunded units, which only the refunds list. Null if they cannot be read. */
+  async function readRefunds(id: number): Promise<RefundLines | null> {
+    try {
+      const response = await request(`/${id}/refunds`, {
+        per_page: String(PAGE_SIZE),
+        _fields: 'line_items',
+      });
+      return parse(response, Refunds).flatMap((refund) => refund.line_items);
+    } catch (cause) {
+      if (['badResponse', 'notFound'].includes(toDeliveryError(cause).problem.code)) return null;
+      throw cause;
+    }
+  }
+
+  async function toOrder(header: z.output<typeof Header>): Promise<StoreOrder> {
+    const { id, billing, date_modified_gmt: modifiedAt } = header;
+    const order: StoreOrder = {
+      ref: String(id),
+      number: clean(header.number ?? '', 64) || String(id),
+      status: STATUSES.get(header.status) ?? 'other',
+      modifiedAt: modifiedAt ?? 0,
+      // Cash on delivery has no payment yet.
+      paidAt: header.date_paid_gmt ?? header.date_created_gmt ?? modifiedAt ?? 0,
+      customer: clean(customerName([billing.first_name, billing.last_name].join(' '), billing.company), 80),
+      lines: [],
+    };
+    if (order.status !== 'paid') return order;
+    const items = z.array(Item).safeParse(header.line_items).data;
+    const refunds = header.refunds.length > 0 ? await readRefunds(id) : [];
+    if (items === undefined || refunds === null) return { ...order, status: 'unreadable' };
+    return { ...order, lines: items.map((item) => toLine(hostOf(connection), item, refunds)) };
+  }
+
+  /**
+   * An order that is edited moves to the end and shifts the pages, so this advances by time. `modified_after` is exclusive
+   * and in whole seconds. Only a page that lies within one second is followed by its number.
+   */
+  async function* list(status: string, start: number) {
+    let after = start;
+    let page = 1;
+    let previous = '';
+    for (;;) {
+      const response = await request('', {
+        status,
+        ...(after > 0 && { modified_after: new Date(after).toISOString().replace(/\.\d+/, '') }),
+        orderby: 'modified',
+        order: 'asc',
+        per_page: String(PAGE_SIZE),
+        page: String(page),
+        _fields: FIELDS,
+      });
+      const entries = parse(response, z.array(Header.nullable().catch(null)));
+      const orders: StoreOrder[] = [];
+      for (const entry of entries) if (entry !== null) orders.push(await toOrder(entry));
+      yield orders;
+      if (entries.length < PAGE_SIZE) return;
+      // A cache that ignores the query would keep this going for ever.
+      const refs = `${orders.map(({ ref }) => ref).join()}.`;
+      if (page > 1 && refs === previous) throw new DeliveryError('badResponse');
+      previous = refs;
+      const next = (orders.at(-1)?.modifiedAt ?? 0) - SECOND_MS;
+      page = next > after ? 1 : page + 1;
+      after = Math.max(after, next);
+    }
+  }
+
+  return {
+    async *changedAfter(time) {
+      // Orders in the bin are not among `any`. They join the first page after their time, or the last.
+      let binned: StoreOrder[] = [];
+      for await (const orders of list('trash', time)) binned.push(...orders);
+      for await (const orders of list('any', time)) {
+        const until = orders.at(-1)?.modifiedAt ?? 0;
+        yield [...binned.filter(({ modifiedAt }) => modifiedAt <= until), ...orders];
+        binned = binned.filter(({ modifiedAt }) => modifiedAt > until);
+      }
+      yield binned;
+    },
+    waiting: () => list('processing', 0),
+    async find(ref) {
+      const response = await request(`/${ref}`, { _fields: FIELDS });
+      return isGone(response) ? 'deleted' : toOrder(parse(response, Header));
+    },
+    async tell(ref, note) {
+      const response = await request(`/${ref}/notes`, { type: 'internal', _fields: 'note' });
+      if (isGone(response)) return;
+      // A repeat would add a second note, and an earlier leader may have added it.
+      if (parse(response, z.array(z.object({ note: Text }))).some((one) => one.note === note)) return;
+      const added = await request(`/${ref}/notes`, {}, { note, customer_note: false });
+      if (added.status === 401 || added.status === 403) throw new DeliveryError('rejected');
+      parse(added, z.object({}));
+    },
+  };
+};
+
+const UnknownOrder = z.object({ code: z.string().regex(/^woocommerce_rest_\w*invalid_id$/) });
+const isGone = (response: HttpResponse) => UnknownOrder.safeParse(jsonOf(response)).success;

@@ -1,0 +1,145 @@
+/** Command handlers for stores. Those that need a store's keys are internal. */
+import { z } from 'zod';
+import { distinct } from '../../lib/arrays.ts';
+import { DAY_MS } from '../../lib/time.ts';
+import { logAccessEvent } from '../access/actor.ts';
+import { newRecord, omitUndefined } from '../fields.ts';
+import { accept, ById, command, edit, refuse } from '../handler.ts';
+import { DeliveryProblem } from '../notifications/schema.ts';
+import { isActive, Sku } from '../orders/schema.ts';
+import { Timestamp } from '../quantities.ts';
+import { EncryptedSecret, storeSecret } from '../secrets/handlers.ts';
+import type { Draft } from '../state/draft.ts';
+import { Id, inIdOrder } from '../text.ts';
+import {
+  DEFAULT_STORE_SETTINGS,
+  hostOf,
+  isLasting,
+  NoticeReason,
+  type Store,
+  STORE_KINDS,
+  storeFields,
+  StoreSettings,
+} from './schema.ts';
+
+export const noSuchStore = (id: Id) => refuse({ code: 'notFound', params: { kind: 'store', id } });
+
+/** Early enough to hear what has become of the orders that came from a file, and to allow for a wrong clock. */
+function firstCursor(draft: Draft, kind: Store['kind'], at: number): number {
+  let oldest = at;
+  for (const order of draft.all('orders'))
+    if (isActive(order) && order.externalId?.startsWith(`${kind}:`))
+      oldest = Math.min(oldest, order.createdAt);
+  return Math.max(0, oldest - DAY_MS);
+}
+
+function removeSecret(draft: Draft, { secretName }: Store): void {
+  if (draft.get('secrets', secretName) !== undefined) draft.remove('secrets', secretName);
+}
+
+function choose(store: Store, refs: readonly string[]): Store {
+  const chosen = new Set([...(store.chosen ?? []), ...refs]);
+  return { ...store, chosen: [...chosen], earlier: store.earlier?.filter((ref) => !chosen.has(ref)) ?? null };
+}
+
+/** Connects a store, or changes it. New keys or a new address keep its place among the orders. */
+export const saveStore = command(
+  { permission: 'settings.manage' },
+  ById.extend({
+    settings: StoreSettings.partial(),
+    chosen: z.array(Id).optional(),
+    connection: z.object({ kind: z.enum(STORE_KINDS), url: z.string(), secret: EncryptedSecret }).optional(),
+  }),
+  (draft, { id, settings, chosen, connection }, meta) => {
+    let store = draft.get('stores', id);
+    if (connection !== undefined) {
+      const { kind, url, secret } = connection;
+      if (store !== undefined) removeSecret(draft, store);
+      const refusal = storeSecret(draft, secret);
+      if (refusal !== null) return refusal;
+      const start = store ?? {
+        id,
+        settings: DEFAULT_STORE_SETTINGS,
+        connectedAt: meta.at,
+        cursor: firstCursor(draft, kind, meta.at),
+      };
+      store = newRecord(storeFields, { ...start, kind, url, secretName: secret.id, problem: null });
+    }
+    if (store === undefined) return noSuchStore(id);
+    if (chosen !== undefined) store = choose(store, chosen);
+    draft.put('stores', { ...store, settings: { ...store.settings, ...omitUndefined(settings) } });
+    logAccessEvent(draft, meta, 'store.save', hostOf(store));
+    return accept(id);
+  },
+);
+
+export const removeStore = command({ permission: 'settings.manage' }, ById, (draft, { id }, meta) => {
+  const store = draft.get('stores', id);
+  if (store === undefined) return noSuchStore(id);
+  removeSecret(draft, store);
+  draft.remove('stores', id);
+  logAccessEvent(draft, meta, 'store.remove', hostOf(store));
+  return accept(id);
+});
+
+/** Records what a poll has found. A report about an earlier address or key is refused. */
+export const reportStore = command(
+  { permission: null },
+  ById.extend({
+    secretName: z.string(),
+    cursor: Timestamp.optional(),
+    problem: DeliveryProblem.nullable().optional(),
+    earlier: z.array(Id).optional(),
+    /** The chosen orders that have been dealt with. */
+    taken: z.array(Id).optional(),
+  }),
+  (draft, { id, secretName, cursor = 0, problem, earlier, taken }, { at }) => {
+    const store = draft.get('stores', id);
+    if (store?.secretName !== secretName) return noSuchStore(id);
+    const chosen = new Set(store.chosen);
+    const done = new Set(taken);
+    draft.put('stores', {
+      ...store,
+      cursor: Math.max(store.cursor, cursor),
+      earlier: store.earlier ?? earlier?.filter((ref) => !chosen.has(ref)) ?? null,
+      chosen: store.chosen?.filter((ref) => !done.has(ref)) ?? null,
+      ...(problem !== undefined && { problem: problem && { ...problem, since: store.problem?.since ?? at } }),
+    });
+    return accept(id);
+  },
+);
+
+/** Records that an order's store has been told that its parts are ready. */
+export const markTold = command({ permission: null }, ById, (draft, { id }) => {
+  const source = draft.get('orders', id)?.source;
+  return edit(draft, 'orders', id, { source: source && { ...source, told: true } });
+});
+
+export const dismissNotices = command(
+  { permission: 'jobs.manage', summary: "Dismiss what Today says about a store's orders." },
+  z.object({ store: Id, notices: NoticeReason }),
+  (draft, { store: id, notices: reason }) => {
+    const store = draft.get('stores', id);
+    if (store === undefined) return accept(id);
+    const notices = store.notices
+      .map((notice) => (notice.reason === reason ? { ...notice, dismissed: true } : notice))
+      .filter((notice) => !notice.dismissed || isLasting(notice));
+    draft.put('stores', { ...store, notices });
+    return accept(id);
+  },
+);
+
+export const ignoreSku = command(
+  {
+    permission: 'jobs.manage',
+    summary: 'Leave an item out of the orders that connected stores send from now on.',
+  },
+  z.object({ sku: Sku }),
+  (draft, { sku }) => {
+    for (const store of [...draft.all('stores')].sort(inIdOrder)) {
+      const ignoredSkus = distinct([...store.settings.ignoredSkus, sku]);
+      draft.put('stores', { ...store, settings: { ...store.settings, ignoredSkus } });
+    }
+    return accept('');
+  },
+);

@@ -1,0 +1,184 @@
+/**
+ * Makes our order follow the store's. One rule covers a new order, an edit, a refund, a cancellation, a reinstatement and an
+ * order that came from a file. Applying it again changes nothing, so an order may be read any number of times.
+ */
+import { z } from 'zod';
+import { sumBy } from '../../lib/arrays.ts';
+import { DAY_MS } from '../../lib/time.ts';
+import { isSameValue } from '../canonical.ts';
+import { newRecord } from '../fields.ts';
+import { accept, command, edit, refuse } from '../handler.ts';
+import { resolveSkusOf, updateOrder } from '../orders/handlers.ts';
+import { liveJobs } from '../orders/jobs.ts';
+import { resolveLines } from '../orders/lines.ts';
+import { findByExternalId } from '../orders/lookup.ts';
+import { isActive, neededParts, type Order, orderFields, type OrderSource } from '../orders/schema.ts';
+import type { Meta, Refusal } from '../results.ts';
+import type { Draft } from '../state/draft.ts';
+import { bySource } from '../state/keys.ts';
+import { Id } from '../text.ts';
+import { adoptLines, followLines } from './changes.ts';
+import { noSuchStore } from './handlers.ts';
+import { isLasting, type NoticeReason, type Store, StoreOrder } from './schema.ts';
+
+/** What a person should know about the order, if anything, or why the store's version cannot be applied. */
+type Outcome = NoticeReason | null | Refusal;
+
+/**
+ * Returns our order for the store's, if there is one, and the external id that it has or would get. That is the one from
+ * the store's export, unless another store has used the same number.
+ */
+export function findOrder(
+  draft: Draft,
+  store: Pick<Store, 'id' | 'kind'>,
+  { ref, number, paidAt }: StoreOrder,
+) {
+  const plain = `${store.kind}:${number}`;
+  const isSame = ({ source }: Order) =>
+    source === null ||
+    (source.ref === ref &&
+      (source.store === store.id || (source.paidAt === paidAt && !draft.get('stores', source.store))));
+  const namesake = findByExternalId(draft, plain);
+  const externalId = namesake === undefined || isSame(namesake) ? plain : `${plain}@${store.id}`;
+  const [linked] = draft.find('orders', bySource(store.id, ref));
+  return { externalId, order: linked ?? findByExternalId(draft, externalId) };
+}
+
+const dueAfter = ({ settings }: Store, start: number) => start + settings.leadDays * DAY_MS;
+
+/** Whether an order has parts that it no longer needs, on the shelf or on a printer. */
+const hasSurplus = (draft: Draft, order: Order) =>
+  order.items.some((item) => neededParts(order, item) < sumBy(liveJobs(draft, item.jobs), 'runningParts'));
+
+function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
+  if (isActive(order)) edit(draft, 'orders', order.id, { state: 'cancelled', cancelledAt: at });
+  return order.state !== 'cancelled' && hasSurplus(draft, { ...order, state: 'cancelled' })
+    ? 'printed'
+    : null;
+}
+
+function ship(draft: Draft, { id, state }: Order, at: number): NoticeReason | null {
+  if (state === 'ready') edit(draft, 'orders', id, { state: 'delivered', deliveredAt: at });
+  return state === 'open' ? 'shipped' : null;
+}
+
+/** Stores what the store has said. A later time alone is not worth a write. */
+function remember(
+  draft: Draft,
+  store: Store,
+  order: Order,
+  given: StoreOrder,
+  facts: Partial<OrderSource>,
+): void {
+  const { ref, number, status, paidAt, modifiedAt } = given;
+  const known = order.source ?? { paidAt, modifiedAt, customer: '', lines: [], told: false };
+  const source = { ...known, store: store.id, ref, number, status, ...facts };
+  if (!isSameValue(source, order.source))
+    edit(draft, 'orders', order.id, { source: { ...source, modifiedAt } });
+}
+
+function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
+  if (followLines(draft, store, { externalId, lines: [] }, [], given.lines).lines.length === 0) return null;
+  const order = newRecord(orderFields, {
+    id: draft.newId('orders'),
+    customer: given.customer || given.number,
+    dueAt: dueAfter(store, given.paidAt),
+    externalId,
+    lines: [],
+    createdAt: meta.at,
+  });
+  draft.put('orders', order);
+  return followPaid(draft, store, order, given, meta);
+}
+
+function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder, meta: Meta): Outcome {
+  const { source } = stored;
+  const adopted = source?.lines.length ? undefined : adoptLines(draft, stored, given.lines);
+  const order = { ...stored, lines: adopted?.lines ?? stored.lines };
+  const before = adopted?.seen ?? source?.lines ?? [];
+  const { lines, seen, isChanged, hasConflict } = followLines(draft, store, order, before, given.lines);
+  // The store has cancelled it, or refunded all of it, and has now taken that back.
+  const wasWithdrawn = source !== null && source.status !== 'paid';
+  const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
+  const facts = { customer: given.customer, lines: seen };
+  if (lines.length === 0) {
+    // The order keeps its lines, and so does what they are compared with.
+    remember(draft, store, stored, given, { status: 'cancelled' });
+    return wasWithdrawn ? null : cancel(draft, stored, meta.at);
+  }
+  if (!isActive(order) && !isReinstated) {
+    edit(draft, 'orders', order.id, { lines: order.lines });
+    remember(draft, store, order, given, facts);
+    return isChanged || source === null ? 'conflict' : null;
+  }
+  const contents = resolveLines(draft, lines, order);
+  if ('code' in contents) return contents;
+  const isRenamed = source !== null && given.customer !== '' && given.customer !== source.customer;
+  const edited: Order = {
+    ...order,
+    ...contents,
+    customer: isRenamed ? given.customer : order.customer,
+    ...(source === null && { dueAt: order.dueAt ?? dueAfter(store, given.paidAt) }),
+    ...(isReinstated && { state: 'open', cancelledAt: null, dueAt: dueAfter(store, meta.at) }),
+  };
+  if (!isSameValue(edited, stored)) {
+    const from: Order = isReinstated ? { ...order, state: 'open', items: [] } : order;
+    const result = updateOrder(draft, from, edited, meta);
+    if (!result.ok) return result.refusal;
+    // A product may have been added while it was cancelled.
+    if (isReinstated) resolveSkusOf(draft, draft.get('orders', order.id) ?? edited, meta);
+  }
+  remember(draft, store, stored, given, facts);
+  if (hasConflict || adopted?.hasOthers) return 'conflict';
+  return isChanged && hasSurplus(draft, edited) && hasLess(order, edited) ? 'printed' : null;
+}
+
+const hasLess = (before: Order, after: Order) =>
+  before.items.some(({ wanted }, position) => (after.items[position]?.wanted ?? 0) < wanted);
+
+function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outcome {
+  const { status, ref, modifiedAt } = given;
+  const { order, externalId } = findOrder(draft, store, given);
+  if (order === undefined) {
+    if (store.earlier?.includes(ref) !== false) return null;
+    if (status === 'other') return given.paidAt >= store.connectedAt ? 'otherStatus' : null;
+    if (status === 'paid') return create(draft, store, given, externalId, meta);
+    return status === 'unreadable' ? status : null;
+  }
+  const { source, state } = order;
+  if (status === 'unreadable') return isActive(order) ? status : null;
+  // A former leader may send what it read before its successor did.
+  if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
+  if (state === 'delivered' && (source === null || status === 'shipped')) return null;
+  if (status === 'paid') return followPaid(draft, store, order, given, meta);
+  if (status === source?.status) return null;
+  remember(draft, store, order, given, {});
+  if (status === 'shipped') return ship(draft, order, meta.at);
+  // A person may import an unpaid order on purpose.
+  return source === null && status === 'unpaid' ? null : cancel(draft, order, meta.at);
+}
+
+/** A lasting notice ends once the store's order no longer gives cause for it. */
+function notify(draft: Draft, store: Store, given: StoreOrder, reason: NoticeReason | null): void {
+  const { ref, number } = given;
+  const notices = store.notices.filter((one) => one.ref !== ref || !isLasting(one) || one.reason === reason);
+  if (reason !== null && !notices.some((one) => one.ref === ref && one.reason === reason)) {
+    const order = findOrder(draft, store, given).order?.id ?? null;
+    notices.push({ ref, number, order, reason, dismissed: false });
+  }
+  if (!isSameValue(notices, store.notices)) draft.put('stores', { ...store, notices });
+}
+
+/** It writes nothing to the draft if the order is up to date, so a dry run tells whether it needs to be sent. */
+export const syncOrder = command(
+  { permission: null },
+  z.object({ store: Id, order: StoreOrder }),
+  (draft, { store: id, order }, meta) => {
+    const store = draft.get('stores', id);
+    if (store === undefined) return noSuchStore(id);
+    const outcome = follow(draft, store, order, meta);
+    if (outcome !== null && typeof outcome === 'object') return refuse(outcome);
+    notify(draft, store, order, outcome);
+    return accept(id);
+  },
+);
