@@ -24,7 +24,7 @@ const orderFields = (lines: number) => `
   }`;
 
 /** A query may cost 1,000 points, and a line costs four. A longer order is therefore read on its own. */
-export const OPERATIONS = {
+const OPERATIONS = {
   list: `query ($query: String!, $after: String) {
     result: orders(first: 15, after: $after, query: $query, sortKey: UPDATED_AT) {
       pageInfo { hasNextPage endCursor }

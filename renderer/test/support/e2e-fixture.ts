@@ -16,7 +16,7 @@ export type E2eContext<C extends UiDriver = UiDriver> = Readonly<{
   ui: C;
 }>;
 
-export type E2eOptions = Pick<ShopOptions, 'names' | 'workstations'> &
+export type E2eOptions = Pick<ShopOptions, 'names' | 'workstations' | 'env'> &
   Readonly<{
     /** Prepares the data directories before any workstation starts. */
     prepare?: (shop: ShopProcesses) => Promise<void>;
