@@ -204,7 +204,7 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       ];
     }
     case 'earlierOrders':
-      return [t('stores.attention.earlierOrders', { count: item.count })];
+      return [t('stores.attention.earlier'), t('stores.attention.earlierOrders', { count: item.count })];
     case 'unknownSku':
     case 'missingParts':
     case 'lateOrder':

@@ -46,17 +46,18 @@ export function StoreDialog({ store, onClose }: Readonly<{ store?: Store; onClos
   const { leadDays, writeBack, ignoredSkus } = store?.settings ?? DEFAULT_STORE_SETTINGS;
   const submit = async (change: z.output<typeof StoreForm>) => {
     const { connection } = change;
-    if (connection !== undefined && !isSameValue(connection, tested?.connection)) {
-      const test = await send({ action: 'test', connection });
+    const test = connection && (await send({ action: 'test', connection }));
+    if (test?.ok === false) return test;
+    if (connection && test && store === undefined && !isSameValue(connection, tested?.connection)) {
       setChosen([]);
-      setTested(test.ok && store === undefined ? { connection, orders: test.orders } : null);
-      if (!test.ok || store === undefined) return test;
+      setTested({ connection, orders: test.orders });
+      return test;
     }
-    const answer = await send({
-      action: 'save',
-      id: store?.id,
-      change: { ...change, language, ...(tested && { chosen }) },
-    });
+    // Nobody has declined an order that was paid while the list was on screen.
+    const shown = new Set(tested?.orders.map(({ ref }) => ref));
+    const unseen = test?.orders.map(({ ref }) => ref).filter((ref) => !shown.has(ref)) ?? [];
+    const choice = tested && { chosen: [...chosen, ...unseen] };
+    const answer = await send({ action: 'save', id: store?.id, change: { ...change, language, ...choice } });
     if (answer.ok) onClose();
     return answer;
   };

@@ -35,9 +35,10 @@ it('tests and connects a store, and takes over the earlier order that was chosen
   await fill(dialog, { 'Consumer secret': secret });
   await button(dialog, 'Test connection').click();
   await dialog.getByRole('checkbox', { name: /Hook/ }).check();
+  store.place([{ name: 'Late', sku: 'LATE', quantity: 1 }], { paidAt: Date.now() - 5_000 });
   await submit(dialog, 'Connect');
 
   await goTo(page, 'Today');
-  await expectText(page.getByRole('main'), 'HOOK');
+  await expectText(page.getByRole('main'), 'HOOK', 'LATE');
   expect(await page.getByRole('main').innerText()).not.toMatch(/VASE|paid before/);
 });

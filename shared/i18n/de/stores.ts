@@ -34,10 +34,10 @@ export const stores: Translation<typeof english> = {
     ignoredSkus: 'Artikel, die nicht gedruckt werden',
   },
   earlier: {
-    action: 'Frühere Bestellungen wählen …',
+    action: 'Frühere Bestellungen wählen…',
     title: 'Bestellungen, die schon warten',
     description: 'Ankreuzen, welche PrintRaft drucken soll. Neue Bestellungen kommen von selbst an.',
-    loading: 'Der Onlineshop wird abgefragt …',
+    loading: 'Der Onlineshop wird abgefragt…',
     none: 'Die Verbindung funktioniert. Es warten keine Bestellungen.',
     all: 'Alle {{number}} Bestellungen',
     dialog: 'Frühere Bestellungen wählen',
@@ -64,8 +64,9 @@ export const stores: Translation<typeof english> = {
   },
   attention: {
     store: 'Verbindung zum Onlineshop',
-    earlierOrders_one: '1 Bestellung wurde vor dem Verbinden bezahlt',
-    earlierOrders_other: '{{count}} Bestellungen wurden vor dem Verbinden bezahlt',
+    earlier: 'Frühere Bestellungen',
+    earlierOrders_one: '1 Bestellung wurde vor dem Verbinden bezahlt.',
+    earlierOrders_other: '{{count}} Bestellungen wurden vor dem Verbinden bezahlt.',
     titles: {
       unreadable: 'Bestellung nicht lesbar',
       otherStatus: 'Bestellung mit unbekanntem Status',

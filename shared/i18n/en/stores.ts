@@ -55,8 +55,9 @@ export const stores = {
   },
   attention: {
     store: 'Connection to the store',
-    earlierOrders_one: '1 order was paid before you connected',
-    earlierOrders_other: '{{count}} orders were paid before you connected',
+    earlier: 'Earlier orders',
+    earlierOrders_one: '1 order was paid before you connected.',
+    earlierOrders_other: '{{count}} orders were paid before you connected.',
     titles: {
       unreadable: 'Order cannot be read',
       otherStatus: 'Order has an unknown status',
