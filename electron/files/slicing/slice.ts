@@ -3,7 +3,7 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { InternalCommand } from '#shared/domain/commands.ts';
-import type { LibraryFile, Mesh } from '#shared/domain/files/schema.ts';
+import type { LibraryFile, Mesh, Plate } from '#shared/domain/files/schema.ts';
 import { weightOf } from '#shared/domain/files/weight.ts';
 import { setupOf } from '#shared/domain/parts/files.ts';
 import { isInMaterial, mainMaterial } from '#shared/domain/parts/plates.ts';
@@ -16,7 +16,8 @@ import { CONVERT_ARGUMENTS, FILES, problemIn, profileName, sliceArguments, warni
 import { type RunOptions, runSlicer, SliceError, sliceError } from './program.ts';
 
 type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
-type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings'> & Readonly<{ path: string; name: string }>;
+type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings'> &
+  Readonly<{ path: string; name: string; plates: Plate[] }>;
 
 export type Work = RunOptions &
   Readonly<{
@@ -31,11 +32,16 @@ export type Work = RunOptions &
 /** Rejects with SliceError or LibraryError, with the signal's reason, or as a command does. `cwd` must be empty. */
 export async function carryOut(work: Work): Promise<void> {
   const { task, claim, mesh, library } = work;
-  const { path, name, ...result } = await (task.profile && mesh
+  const { path, name, plates, ...result } = await (task.profile && mesh
     ? slice(work, task.profile, mesh)
     : convert(work));
   await library.add(name, createReadStream(path), {
-    register: (file) => ({ type: 'slice.finish', ...claim, ...result, file }),
+    register: (file) => ({
+      type: 'slice.finish',
+      ...claim,
+      ...result,
+      file: { ...file, metadata: { ...file.metadata, plates } },
+    }),
   });
 }
 
@@ -60,7 +66,7 @@ async function convert(work: Work): Promise<Result> {
   } = work;
   await library.writeGeometry(part.model.fileId, join(cwd, FILES.step), AS_DRAWN, signal);
   const output = await produce(work, CONVERT_ARGUMENTS, FILES.mesh);
-  return { ...output, name: fileName([part.name], 'stl'), quantity: 1, isFull: false };
+  return { ...output, name: fileName([part.name], 'stl'), plates: [], quantity: 1, isFull: false };
 }
 
 async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Result> {
@@ -77,9 +83,10 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
 
   async function sliceCopies(count: number): Promise<Result> {
     const output = await produce(work, sliceArguments(profile, mesh, settings, count), FILES.plate);
-    const quantity = await countCopies(work, output.path, profile, count);
+    const scanned = await scanOutput(work, output.path, profile, count);
+    const { quantity } = scanned;
     const words = [part.name, `x${quantity}`, mainMaterial(setupOf(profile).filaments), profile.printerModel];
-    return { ...output, name: fileName(words, profile.format), quantity, isFull: quantity < copies };
+    return { ...output, ...scanned, name: fileName(words, profile.format), isFull: quantity < copies };
   }
   // Some profiles take only one object, as in vase mode, and a plate of many may exceed a limit.
   return sliceCopies(copies).catch((error: unknown) => {
@@ -91,12 +98,12 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
 }
 
 /** The slicer leaves out the copies that do not fit without a word, so only what our own scan reads counts. */
-async function countCopies(
+async function scanOutput(
   { library }: Work,
   path: string,
   profile: LibraryFile,
   asked: number,
-): Promise<number> {
+): Promise<Pick<Result, 'plates' | 'quantity'>> {
   const { plate } = await library
     .inspect(FILES.plate, createReadStream(path), null)
     .catch((error: unknown) => {
@@ -111,5 +118,5 @@ async function countCopies(
     plate.filaments.some((filament) => weightOf(filament, filament.material)) &&
     isInMaterial(setupOf(profile), mainMaterial(plate.filaments));
   if (!isPrintable || quantity > asked) throw sliceError('badOutput');
-  return quantity;
+  return { plates: [plate], quantity };
 }
