@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { RECORDS } from '#shared/contract/v2.ts';
 import { binaryStlOf, box } from '../../../files/models/testing/models.ts';
 import { slicerScript } from '../../../files/slicing/testing/slicing-shop.ts';
+import { WooStore } from '../../../stores/testing/woo-store.ts';
 import { createTempDir } from '../../support/fixtures.ts';
 import { openPrinterShop, SPOOL_MG, Written } from '../../support/printer-shop.ts';
 import type { ShopOptions } from '../../support/shop-processes.ts';
@@ -103,5 +104,35 @@ describe.skipIf(lacksSlicer)('an order for a part that has only a model', () => 
     });
     await shop.kill(await slicingWorkstation());
     await expectReady(7);
+  });
+
+  it('arrives from a store, and is ready in its colour with no person, although each workstation is killed once', async () => {
+    const store = await WooStore.start();
+    const farm = await openFarm({ env: () => store.env });
+    const { shop, send, execute, fileId, prints } = farm;
+    const parts = [{ fileId, quantity: 1, material: 'PLA' }];
+    await execute({ type: 'product.create', sku: 'CLIP', name: 'Clip', colours: ['Black', 'Red'], parts });
+    store.place([{ name: 'Clip', sku: 'CLIP', quantity: 14, attributes: { Colour: 'Red' } }], { paidAt: Date.now() + 60_000 });
+    await send('POST', '/stores', store.connection);
+
+    const first = await farm.slicingWorkstation();
+    const [second = 0, third = 0] = shop.numbers.filter((number) => number !== first);
+    const count = async (outcome: string) => (await prints()).filter((print) => print.outcome === outcome).length;
+    /** Leaves the workstation off until the others have got on with the order. */
+    async function killUntil(number: number, outcome: string) {
+      const before = await count(outcome);
+      await shop.kill(number);
+      await expect.poll(async () => (await count(outcome)) > before || JSON.stringify(await send('GET', '/attention')), NIGHT).toBe(true);
+      await shop.start(number);
+      await shop.waitForLeader();
+    }
+    await killUntil(first, 'running');
+    await killUntil(second, 'done');
+    await killUntil(third, 'done');
+
+    await farm.expectReady(14);
+    const red = { madeOf: { material: 'PLA', colours: [{ colour: 'Red' }] }, substitute: false };
+    for (const print of await prints()) expect(print).toMatchObject(red);
+    expect(await send('GET', '/orders')).toMatchObject({ items: [{ lines: [{ sku: 'CLIP', colour: 'Red' }] }] });
   });
 });
