@@ -11,6 +11,7 @@ import { metadata } from './metadata.ts';
 import { printers } from './printers.ts';
 import { executeAll } from './printraft.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
+import { quote } from './quote.ts';
 import { replication } from './replication.ts';
 import { modelPicture } from './model-picture.ts';
 import { usageProfile } from './usage-profile.ts';
@@ -53,6 +54,7 @@ export const BENCHMARKS: readonly Benchmark[] = [
   { name: 'planning', supportsEtcd: false, inProcess: true, round: planning },
   { name: 'plates', supportsEtcd: false, inProcess: true, round: plates },
   { name: 'estimate', supportsEtcd: false, inProcess: true, round: estimate },
+  { name: 'quote', supportsEtcd: false, round: quote },
   { name: 'dispatch', supportsEtcd: false, round: dispatch },
   { name: 'replication', supportsEtcd: false, round: replication },
   { name: 'failover', supportsEtcd: true, round: failover },

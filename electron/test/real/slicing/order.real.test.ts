@@ -112,17 +112,25 @@ describe.skipIf(lacksSlicer)('an order for a part that has only a model', () => 
     const { shop, send, execute, fileId, prints } = farm;
     const parts = [{ fileId, quantity: 1, material: 'PLA' }];
     await execute({ type: 'product.create', sku: 'CLIP', name: 'Clip', colours: ['Black', 'Red'], parts });
-    store.place([{ name: 'Clip', sku: 'CLIP', quantity: 14, attributes: { Colour: 'Red' } }], { paidAt: Date.now() + 60_000 });
+    store.place([{ name: 'Clip', sku: 'CLIP', quantity: 14, attributes: { Colour: 'Red' } }], {
+      paidAt: Date.now() + 60_000,
+    });
     await send('POST', '/stores', store.connection);
 
     const first = await farm.slicingWorkstation();
     const [second = 0, third = 0] = shop.numbers.filter((number) => number !== first);
-    const count = async (outcome: string) => (await prints()).filter((print) => print.outcome === outcome).length;
+    const count = async (outcome: string) =>
+      (await prints()).filter((print) => print.outcome === outcome).length;
     /** Leaves the workstation off until the others have got on with the order. */
     async function killUntil(number: number, outcome: string) {
       const before = await count(outcome);
       await shop.kill(number);
-      await expect.poll(async () => (await count(outcome)) > before || JSON.stringify(await send('GET', '/attention')), NIGHT).toBe(true);
+      await expect
+        .poll(
+          async () => (await count(outcome)) > before || JSON.stringify(await send('GET', '/attention')),
+          NIGHT,
+        )
+        .toBe(true);
       await shop.start(number);
       await shop.waitForLeader();
     }
@@ -133,6 +141,8 @@ describe.skipIf(lacksSlicer)('an order for a part that has only a model', () => 
     await farm.expectReady(14);
     const red = { madeOf: { material: 'PLA', colours: [{ colour: 'Red' }] }, substitute: false };
     for (const print of await prints()) expect(print).toMatchObject(red);
-    expect(await send('GET', '/orders')).toMatchObject({ items: [{ lines: [{ sku: 'CLIP', colour: 'Red' }] }] });
+    expect(await send('GET', '/orders')).toMatchObject({
+      items: [{ lines: [{ sku: 'CLIP', colour: 'Red' }] }],
+    });
   });
 });
