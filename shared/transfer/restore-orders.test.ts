@@ -191,7 +191,8 @@ it('uploads every open order, and the latest thousand of the others with a warni
   for (let n = 0; n < 1_002; n += 1)
     shop.do(order(`O${n}`, [{ sku: 'X', quantity: 1 }]), { type: 'order.cancel', id: `O${n}` });
   const { orders } = JSON.parse(exported(shop)) as { orders: { id: string }[] };
-  expect([orders.length, orders[0]?.id, orders[1]?.id]).toEqual([1_001, 'open', 'O2']);
+  const latest = Array.from({ length: 1_000 }, (_, n) => `O${n + 2}`);
+  expect(orders.map(({ id }) => id).sort()).toEqual([...latest, 'open'].sort());
   const codesFor = (source: Tables) =>
     drain(
       planFileSteps('everything', new TextEncoder().encode(exported(source)), new ShopFixture()),
