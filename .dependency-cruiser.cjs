@@ -108,7 +108,9 @@ const PARTS = [...COMPOSITION, ...Object.keys(MODULES), 'platform', ...LEAVES];
 
 /** The features in shared/domain/, highest row first. A feature imports logic only from lower rows. */
 const DOMAIN_ROWS = [
-  ['bookkeeping', 'notifications', 'slicing', 'stores', 'undo'],
+  ['bookkeeping', 'notifications', 'undo'],
+  ['slicing'],
+  ['stores'],
   ['folder', 'orders', 'power', 'spoolman'],
   ['dispatch'],
   ['printers'],
