@@ -214,12 +214,7 @@ describe('a model that an order waits for', () => {
   it('is on Today with the reason for each wait, until it has a job', () => {
     const shop = ordered();
     expect(rows(shop)).toEqual([
-      [
-        'task',
-        'openPart',
-        'To slice',
-        'Slice it by hand, or choose a PLA file to slice new parts like. · Ada',
-      ],
+      ['task', 'openPart', 'To slice', 'Slice it by hand, or add a profile for PLA in Settings. · Ada'],
     ]);
     expect(rows(shop.addProfile('review'))).toEqual([
       ['notice', 'openPart', 'To slice', 'Slicing, 0% · Ada'],

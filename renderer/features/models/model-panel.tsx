@@ -53,7 +53,7 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
           <ModelSize part={part} />
         </p>
         <ModelWarnings part={part} />
-        {state?.code !== 'noProfile' && <SliceSettingsFields part={part} scope={scope} />}
+        <SliceSettingsFields part={part} scope={scope} byHand={state?.code === 'noProfile'} />
         {slicesToReview(shop, part).map((plate) => (
           <Slice key={plate.fileId} plate={plate} />
         ))}

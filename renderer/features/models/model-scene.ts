@@ -31,7 +31,7 @@ export type ModelScene = ReturnType<typeof createScene>;
 export function createScene(canvas: HTMLCanvasElement, context: WebGL2RenderingContext, stl: ArrayBuffer) {
   const geometry = new STLLoader().parse(stl).center();
   geometry.computeBoundingSphere();
-  const model = new Mesh(geometry, new MeshLambertMaterial({ color: '#e08a3c', flatShading: true }));
+  const model = new Mesh(geometry, new MeshLambertMaterial({ color: '#8fa9c4', flatShading: true }));
   model.scale.setScalar(1 / (geometry.boundingSphere?.radius ?? 1));
   const bed = new GridHelper(2, 10, '#918d83', '#918d83');
   const camera = new PerspectiveCamera(30, 1, 0.1, 20);

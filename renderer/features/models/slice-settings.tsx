@@ -31,7 +31,12 @@ function Setting({ label, children }: Readonly<{ label: string; children: (id: s
   );
 }
 
-export function SliceSettingsFields({ part, scope }: ModelProps & Readonly<{ scope: string }>) {
+/** @param byHand leaves out what a person chooses in their slicer */
+export function SliceSettingsFields({
+  part,
+  scope,
+  byHand,
+}: ModelProps & Readonly<{ scope: string; byHand: boolean }>) {
   const { t, number } = useTranslator();
   const run = useRunCommand();
   const settings = useSliceSettings(part);
@@ -68,12 +73,14 @@ export function SliceSettingsFields({ part, scope }: ModelProps & Readonly<{ sco
   return (
     <fieldset className="slice-settings" disabled={!mayChange}>
       {select('down', SIDES, (side) => t(`slicing.sides.${side}`))}
-      {select('supports', [null, true, false], (on) =>
-        t(on ? 'slicing.settings.on' : 'slicing.settings.off'),
-      )}
-      {select('infillPercent', distinct([null, ...INFILLS, settings.infillPercent]), (percent) =>
-        t('slicing.settings.percent', { percent: number(percent) }),
-      )}
+      {!byHand &&
+        select('supports', [null, true, false], (on) =>
+          t(on ? 'slicing.settings.on' : 'slicing.settings.off'),
+        )}
+      {!byHand &&
+        select('infillPercent', distinct([null, ...INFILLS, settings.infillPercent]), (percent) =>
+          t('slicing.settings.percent', { percent: number(percent) }),
+        )}
       <Setting label={t('slicing.settings.scalePercent')}>
         {(id) => (
           <input

@@ -69,6 +69,9 @@ function Figures({ estimate, now }: EstimateProps) {
         {margin.cents === null && suggestedPrice.cents !== null && (
           <p className="muted">{t('estimate.suggested', { amount: cost(suggestedPrice) })}</p>
         )}
+        {summary.expectedCost.cents === null && !estimate.order.items.some(({ toSlice }) => toSlice) && (
+          <p className="muted">{t('estimate.noPrices')}</p>
+        )}
         {margin.cents !== null && (
           <p className="job-tone" data-tone={margin.cents < 0 ? 'trouble' : 'quiet'}>
             {t('estimate.margin', { amount: `${margin.complete ? '' : '≤\u00a0'}${money(margin.cents)}` })}

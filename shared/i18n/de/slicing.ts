@@ -21,7 +21,7 @@ export const slicing: Translation<typeof english> = {
   setUp: 'Slicen einrichten',
   quoted: 'Geslict. Vor dem Druck wird es unter „Heute“ geprüft.',
   noQuote:
-    'Noch kein Angebot, weil es für dieses Material kein Profil gibt. Nach dem Speichern wartet die Bestellung unter „Heute“.',
+    'Noch kein Angebot, weil es dafür kein Profil gibt. Nach dem Speichern wartet die Bestellung unter „Heute“.',
   warnings: {
     inches: 'Das ist winzig. Vermutlich wurde es in Zoll gezeichnet.',
     metres: 'Das ist winzig. Vermutlich wurde es in Metern gezeichnet.',
@@ -65,8 +65,8 @@ export const slicing: Translation<typeof english> = {
   states: {
     slicing: 'Wird geslict, {{percent}} %',
     review: 'Gedruckt wird nach der Freigabe.',
-    noProfile: 'Von Hand slicen oder eine Datei als Vorlage für neue Teile wählen.',
-    noProfileFor: 'Von Hand slicen oder eine {{material}}-Datei als Vorlage für neue Teile wählen.',
+    noProfile: 'Von Hand slicen oder in den Einstellungen ein Profil hinzufügen.',
+    noProfileFor: 'Von Hand slicen oder in den Einstellungen ein Profil für {{material}} hinzufügen.',
     noSlicer: 'Kein eingeschalteter Computer hat PrusaSlicer. Installieren oder von Hand slicen.',
     oldSlicer:
       'Kein eingeschalteter Computer hat PrusaSlicer {{version}} oder neuer. Aktualisieren oder von Hand slicen.',

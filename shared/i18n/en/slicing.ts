@@ -18,7 +18,7 @@ export const slicing = {
   openIn: 'Open in {{slicer}}',
   setUp: 'Set up slicing',
   quoted: 'Sliced. You check it on Today before it prints.',
-  noQuote: 'No quote yet, because no profile slices this material. Save the order, and it waits on Today.',
+  noQuote: 'No quote yet, because the shop has no slicing profile for it. The order can wait on Today.',
   warnings: {
     inches: 'This is tiny. It was probably drawn in inches.',
     metres: 'This is tiny. It was probably drawn in metres.',
@@ -40,7 +40,7 @@ export const slicing = {
   profiles: {
     title: 'Profiles',
     description: 'PrintRaft slices models with the settings of files that already print well.',
-    hint: 'Any file that PrusaSlicer sliced can be a profile, one for each printer model and material.',
+    hint: 'Any library file that PrusaSlicer sliced can be a profile, one for each printer model and material.',
     add: 'Add a profile',
     use: 'Slice new parts like this',
     stop: 'Stop slicing like this',
@@ -62,8 +62,8 @@ export const slicing = {
   states: {
     slicing: 'Slicing, {{percent}}%',
     review: 'It prints once you approve it.',
-    noProfile: 'Slice it by hand, or choose a file to slice new parts like.',
-    noProfileFor: 'Slice it by hand, or choose a {{material}} file to slice new parts like.',
+    noProfile: 'Slice it by hand, or add a profile in Settings.',
+    noProfileFor: 'Slice it by hand, or add a profile for {{material}} in Settings.',
     noSlicer: 'No computer that is on has PrusaSlicer. Install it, or slice this by hand.',
     oldSlicer:
       'No computer that is on has PrusaSlicer {{version}} or later. Update it, or slice this by hand.',

@@ -175,9 +175,8 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
             <X size={15} />
           </button>
           {choice && hasModel(part) ? (
-            <div className="order-line-details">
-              <div className="model-line">
-                <ModelWarnings part={part} />
+            <div className="model-line">
+              <div className="model-quote">
                 {isOpen && <Quote part={part} material={choice.material} quantity={isSaved ? 0 : toPrint} />}
               </div>
               <MaterialField
@@ -186,6 +185,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
                 placeholder={t('forms.any')}
               />
               {suggested !== null && <SuggestedPrice line={line} cents={suggested} />}
+              <ModelWarnings part={part} />
             </div>
           ) : (
             choice && <PartDetails line={line} choice={choice} />
@@ -205,7 +205,7 @@ function SuggestedPrice({ line, cents }: Readonly<{ line: string; cents: number 
   const money = useMoney();
   const use = () => setValues(() => ({ [lineField(line, 'priceCents')]: formatPriceInput(cents, decimal) }));
   return (
-    <button type="button" className="button suggested-price" title={t('estimate.markup')} onClick={use}>
+    <button type="button" className="button" title={t('estimate.markup')} onClick={use}>
       {t('estimate.usePrice', { amount: money(cents) })}
     </button>
   );
