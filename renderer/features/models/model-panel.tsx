@@ -95,7 +95,7 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
 
 function Slice({ plate: { file, plate, quantity, filaments, slice } }: Readonly<{ plate: LibraryPlate }>) {
   const { t, modelName, number, duration, roundedWeight } = useTranslator();
-  const [{ material = null, weightMg = null } = {}] = filaments;
+  const { material, weightMg } = filaments[0] ?? {};
   return (
     <div className="model-slice">
       <Thumbnail file={file} />
@@ -105,7 +105,7 @@ function Slice({ plate: { file, plate, quantity, filaments, slice } }: Readonly<
           {joinFacts(
             t('orderScreens.form.perPlate', { number: number(quantity) }),
             plate.estimateSeconds !== null && duration(plate.estimateSeconds * 1_000),
-            weightMg !== null && roundedWeight(weightMg),
+            typeof weightMg === 'number' && roundedWeight(weightMg),
             material,
           )}
         </p>

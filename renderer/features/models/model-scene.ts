@@ -35,9 +35,9 @@ export function createScene(canvas: HTMLCanvasElement, context: WebGL2RenderingC
   model.scale.setScalar(1 / (geometry.boundingSphere?.radius ?? 1));
   const bed = new GridHelper(2, 10, '#918d83', '#918d83');
   const camera = new PerspectiveCamera(30, 1, 0.1, 20);
-  camera.position.set(2, 2.2, 3.2);
+  camera.position.set(2.3, 2.3, 3.6);
   const lamp = new DirectionalLight('white', 1.8);
-  lamp.position.set(-2, 2, 0);
+  lamp.position.set(-1, 2, 0);
   camera.add(lamp);
   const scene = new Scene().add(model, bed, camera, new HemisphereLight('white', 'grey', 1.4));
   const renderer = new WebGLRenderer({ canvas, context });

@@ -3,6 +3,7 @@ import { Parts } from '#shared/domain/quantities.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
+import { useRecord } from '../../store/replica/replica-store.ts';
 import { type ModelProps, SlicingStatus, useSlicingState } from './model-facts.tsx';
 
 /** Longer than the gap between the digits of a quantity. */
@@ -22,6 +23,7 @@ export function Quote({ part, material, quantity }: QuoteProps) {
   const state = useSlicingState(part, material);
   const canSlice = state?.code !== 'noProfile' && state?.code !== 'noSlicer';
   const { id } = part;
+  const claim = useRecord('slicings', id)?.attempts.find(({ problem }) => problem === null);
   // If this is lost, saving the order asks for the same.
   const request = useEffectEvent(() =>
     commandClient.send({ type: 'part.slice', id, quantity, material }, newKey()),
@@ -31,6 +33,9 @@ export function Quote({ part, material, quantity }: QuoteProps) {
     const timer = setTimeout(() => void request(), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [id, material, quantity, canSlice]);
+  // After a change of quantity, the part has a plate already, but the quote is going to change.
+  if (claim && canSlice)
+    return <SlicingStatus state={{ code: 'slicing', percent: claim.percent }} material={material} />;
   if (state === null) return null;
   if (state.code === 'review') return <p className="muted">{t('slicing.quoted')}</p>;
   if (state.code !== 'noProfile') return <SlicingStatus state={state} material={material} />;

@@ -68,8 +68,8 @@ export function ToSliceAction({ item: { subject, state } }: Readonly<{ item: Ite
   if (!hasModel(part)) return null;
   if (state.code === 'noProfile' || state.code === 'noSlicer')
     return <SliceByHand part={part} scope="page" />;
-  // The same model would be too large again.
-  if (state.code === 'failed' && state.problem.code !== 'tooLarge')
+  // The slicer would refuse the same model again, so its refusals lead to the settings.
+  if (state.code === 'failed' && !['tooLarge', 'failed'].includes(state.problem.code))
     return (
       <>
         <Runs needs="jobs.manage" command={{ type: 'part.slice', id }}>

@@ -13,7 +13,7 @@ export const slicing: Translation<typeof english> = {
   cancel: 'Slicen abbrechen',
   check: 'Prüfen…',
   adjust: 'Anpassen…',
-  checkTitle: 'Slicing von {{name}} prüfen',
+  checkTitle: 'So wird {{name}} geslict',
   approve: 'Freigeben',
   download: 'Modell herunterladen',
   open: 'Im Slicer öffnen',

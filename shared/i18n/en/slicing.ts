@@ -11,7 +11,7 @@ export const slicing = {
   cancel: 'Cancel slicing',
   check: 'Check…',
   adjust: 'Adjust…',
-  checkTitle: 'Check the slice of {{name}}',
+  checkTitle: 'How {{name}} is sliced',
   approve: 'Approve',
   download: 'Download model',
   open: 'Open in slicer',
