@@ -16,6 +16,9 @@ export type PagePolicy = Readonly<{
 const isMissingPicture = (url: string, isNotFound: boolean) =>
   isNotFound && /\/api\/v2\/prints\/[^/]+\/thumbnail$/.test(url);
 
+/** Without a GPU, Chromium itself reads each WebGL frame back, and warns that this is slow. */
+const SOFTWARE_RENDERING = /GL Driver Message \(OpenGL, Performance.*GPU stall due to ReadPixels/;
+
 /** Reports the faults of all current and future pages. */
 export function watchPages(
   context: BrowserContext,
@@ -26,6 +29,7 @@ export function watchPages(
   const isUnexpected = (message: ConsoleMessage) =>
     ['error', 'warning'].includes(message.type()) &&
     ignoredMessages?.test(message.text()) !== true &&
+    !SOFTWARE_RENDERING.test(message.text()) &&
     !isMissingPicture(message.location().url, message.text().includes('404'));
 
   context.on('request', (request) => {
