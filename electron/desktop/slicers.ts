@@ -7,6 +7,7 @@ import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { SLICER_NAMES, type SlicerName } from '#shared/contract/desktop.ts';
 import type { State } from '#shared/domain/model.ts';
+import { nameForSlicer } from '#shared/domain/parts/suggestions.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { type Library, LibraryError } from '../api/library-interface.ts';
 import { listDirectory } from '../platform/files.ts';
@@ -111,7 +112,8 @@ export class Slicers {
       isAsDrawn ? fileId : (meshId ?? fileId),
       settings,
     );
-    const path = join(folder, copyName(part.name, file.format === 'step' ? 'step' : 'stl'));
+    const name = nameForSlicer(workstation.shop, part);
+    const path = join(folder, copyName(name, file.format === 'step' ? 'step' : 'stl'));
     await pipeline(stream, createWriteStream(path));
     return { folder, path };
   }

@@ -158,7 +158,7 @@ function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice
     : next;
 }
 
-/** Like `followPlate`. A material or colour that was left to the plate is written down if the plate now has another. */
+/** Like `followPlate`. A material or colour that was left to the plate is written down if the plate now has another, or is to be sliced again. */
 function followChoice<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const { anyColour } = draft.settings;
   const asked = wantedBy(before, choice, anyColour);
@@ -166,7 +166,9 @@ function followChoice<T extends PartChoice>(draft: Draft, before: Library, choic
   const wantedNow = (one: PartChoice) => wantedBy(libraryOf(draft), one, anyColour);
   const moved = followPlate(draft, before, choice);
   // The material decides the plate, and so which colour that has.
-  const next = canBeSame(material, mainMaterial(wantedNow(moved))) ? moved : { ...moved, material };
+  const keepsMaterial =
+    canBeSame(material, mainMaterial(wantedNow(moved))) && !awaitsSlicing(libraryOf(draft), moved);
+  const next = keepsMaterial ? moved : { ...moved, material };
   const current = wantedNow(next);
   // Another of the same colours may be the main one on a plate that has about as much of each.
   const isSame = current[0]?.colour === colour || sameAs(madeOf(asked))(madeOf(current));

@@ -8,7 +8,7 @@ import { Hex } from '../filaments/schema.ts';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { accept, ById, command, edit, notFound } from '../handler.ts';
 import { isOwned } from '../jobs/schema.ts';
-import { getPart, type Library, libraryOf } from '../parts/plates.ts';
+import { awaitsSlicing, getPart, type Library, libraryOf } from '../parts/plates.ts';
 import type { MadeOf, Part, PartChoice } from '../parts/schema.ts';
 import {
   countOf,
@@ -121,6 +121,7 @@ function stockJobsOf(draft: Draft, part: Id) {
  */
 export function restock(draft: Draft, part: Id, meta: Meta): void {
   for (const [key, minimum] of minimumsIn(draft, part)) {
+    if (awaitsSlicing(libraryOf(draft), minimum.choice)) continue;
     const jobs = stockJobsOf(draft, part).get(key) ?? [];
     const request = {
       choice: minimum.choice,

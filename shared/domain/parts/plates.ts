@@ -128,7 +128,8 @@ export function awaitsSlicing(library: Library, { part: id, material = null }: P
 
 /**
  * The plate that stands for a choice until a printer is known: the named one or else the first that states enough,
- * preferably in the chosen material. Undefined if the part has no plates.
+ * preferably in the chosen material. Undefined if the part has no plates. A model is sliced for each material, so only a
+ * named plate stands in for another material's.
  */
 export function defaultPlate(library: Library, choice: Partial<PartChoice>): LibraryPlate | undefined {
   const { fileId = null, plateIndex = null, material = null } = choice;
@@ -137,12 +138,9 @@ export function defaultPlate(library: Library, choice: Partial<PartChoice>): Lib
   const plates = platesOf(library, part);
   const statesEnough = ({ filaments }: LibraryPlate) =>
     filaments.every((one) => weightOf(one, 'PLA') && (one.material ?? material));
-  const candidates = [
-    ...plates.filter((plate) => isSamePlate(plate, named)),
-    ...plates.filter(statesEnough),
-    ...plates,
-  ];
-  return candidates.find((plate) => isInMaterial(plate, material)) ?? candidates[0];
+  const own = plates.filter((plate) => isSamePlate(plate, named));
+  const candidates = [...own, ...plates.filter(statesEnough), ...plates];
+  return candidates.find((plate) => isInMaterial(plate, material)) ?? (part?.model ? own : candidates)[0];
 }
 
 /** The plates that can print a choice: its default plate, and the others in its material. */

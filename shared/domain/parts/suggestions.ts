@@ -23,6 +23,15 @@ export type Suggestion = readonly Match[];
 const partKey = weakMemo(({ name }: Part) => nameKey(name.replace(/ #\d+$/, '')));
 const fileKey = weakMemo((file: LibraryFile) => nameKey(partName(file.name, file)));
 
+const nameWithId = ({ name, id }: Part) => `${name} ${id}`;
+
+/** What to call a model that is sliced by hand, so that the result is offered to its own part and not to a namesake. */
+export function nameForSlicer({ parts }: Pick<Shop, 'parts'>, part: Part): string {
+  const isNamesake = (other: Part) =>
+    other.id !== part.id && other.model !== null && partKey(other) === partKey(part);
+  return [...parts.values()].some(isNamesake) ? nameWithId(part) : part.name;
+}
+
 /** The plates of one project have the same name but are different things, so a key includes the plate's number. */
 function keysOf({ files }: Library, part: Part): string[] {
   const refs = part.model ? [{ ...part.model, plateIndex: 1 }, ...part.plates] : part.plates;
@@ -31,7 +40,8 @@ function keysOf({ files }: Library, part: Part): string[] {
     return file ? `${fileKey(file)}#${plateIndex}` : [];
   });
   const own = `${partKey(part)}#${refs[0]?.plateIndex}`;
-  return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles];
+  const ofModel = part.model ? [`${nameKey(nameWithId(part))}#1`] : [];
+  return [ofFiles.includes(own) ? own : `${partKey(part)}#1`, ...ofFiles, ...ofModel];
 }
 
 /** Returns the open questions, the one with the newest part last. A renamed part is also known by its files' names. */

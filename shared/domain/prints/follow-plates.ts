@@ -5,7 +5,7 @@ import { withCurrentPlate } from '../jobs/files.ts';
 import { askForApproval } from '../jobs/approval.ts';
 import { releaseWaiting, reserveWaiting } from '../jobs/reservations.ts';
 import type { Job } from '../model.ts';
-import { entryOf, libraryOf, partOf, platesOf } from '../parts/plates.ts';
+import { entryOf, hasOtherPlates, libraryOf, partOf, platesOf } from '../parts/plates.ts';
 import { isSamePlate } from '../parts/schema.ts';
 import type { Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
@@ -30,19 +30,20 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
     const { part, name, namedPlate } = next;
     if (job.completedAt === null) followOpenJob(draft, job, next);
     else edit(draft, 'jobs', id, { part, name, namedPlate });
-    const hasOtherPlates =
-      draft.original('parts', job.part ?? '')?.plates !== draft.get('parts', part ?? '')?.plates;
-    if (hasOtherPlates && needsApproval(draft, meta)) askForApproval(draft, id);
+    const isChanged = hasOtherPlates(draft.original('parts', job.part ?? ''), draft.get('parts', part ?? ''));
+    if (isChanged && needsApproval(draft, meta)) askForApproval(draft, id);
   }
 }
 
-/** Whoever queues one plate may get any other of its part, so a submitter's choice of those waits for approval too. */
+/** Whoever queues one plate may get any other of its part, or a slice of its model, so a submitter's choice of those waits for approval too. */
 function markUnreviewed(draft: Draft, ids: ReadonlySet<Id>, meta: Meta): void {
   const parts = [...ids].flatMap((id) => draft.get('parts', id) ?? []);
   const isUnreviewed = needsApproval(draft, meta) || parts.some(({ unreviewed }) => unreviewed);
-  for (const { id, plates } of isUnreviewed ? parts : [])
-    if (plates.length > 1 && plates !== draft.original('parts', id)?.plates)
-      edit(draft, 'parts', id, { unreviewed: true });
+  for (const part of isUnreviewed ? parts : []) {
+    const choices = part.plates.length + (part.model ? 1 : 0);
+    if (choices > 1 && hasOtherPlates(draft.original('parts', part.id), part))
+      edit(draft, 'parts', part.id, { unreviewed: true });
+  }
 }
 
 function followOpenJob(draft: Draft, job: Job, next: Job): void {

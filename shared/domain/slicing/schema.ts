@@ -11,7 +11,16 @@ export const slicerFields = {
 
 /** Why a model gave no plate. `detail` is in the slicer's words, or empty. */
 export const SliceProblem = z.strictObject({
-  code: z.enum(['tooLarge', 'failed', 'badOutput', 'timeout', 'outOfMemory', 'cancelled', 'unavailable']),
+  code: z.enum([
+    'tooLarge',
+    'failed',
+    'badOutput',
+    'timeout',
+    'outOfMemory',
+    'cancelled',
+    'unavailable',
+    'noFile',
+  ]),
   detail: line(500),
 });
 export type SliceProblem = Readonly<z.output<typeof SliceProblem>>;

@@ -5,9 +5,11 @@ import { plateFile } from '../testing/parts.ts';
 import { PEOPLE, SUBMITTER } from '../testing/people.ts';
 import { printer } from '../testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
+import { mainMaterial, materialOf } from '../parts/plates.ts';
 import { AS_DRAWN } from '../parts/schema.ts';
+import { nameForSlicer, suggestions } from '../parts/suggestions.ts';
 import { likelyUnit, modelWarnings, printedSize } from './models.ts';
-import { profilesOf, type Task, tasksOf } from './tasks.ts';
+import { demandsOf, profilesOf, slicingState, type Task, tasksOf } from './tasks.ts';
 
 const clips = (quantity: number, id = 'O', material: string | null = 'PLA') =>
   order(id, [{ fileId: CLIP, quantity, material }]);
@@ -50,6 +52,16 @@ describe('a model', () => {
     expect(jobsIn(shop)).toEqual([[5, 2]]);
     shop.undo();
     expect(shop.order('O')).toMatchObject({ missing: 0, openJobs: [], items: [{ toSlice: true }] });
+  });
+
+  it('is offered its own sliced file when a newer model has the same name', () => {
+    const shop = new ModelShop();
+    expect(nameForSlicer(shop, shop.clip())).toBe('clip');
+    shop.do({ ...model('other.stl'), name: 'Clip (1).stl' });
+    const name = `${nameForSlicer(shop, shop.clip())}_0.4n_0.2mm_PLA_MK4S_48m.gcode`;
+    expect(suggestions(shop.do({ ...plateFile('mine'), name }))).toMatchObject([
+      [{ part: { id: CLIP_PART } }],
+    ]);
   });
 
   it('takes its orders along when it joins another part, and back again', () => {
@@ -142,7 +154,7 @@ describe('automatic slicing', () => {
   it('fills the plate, and slices the rest of the order so that nothing is left over', () => {
     const shop = new ModelShop().addProfile('automatic').do(clips(20));
     expect(shop.sliceAll()).toEqual(['MK4S 20']);
-    const [{ id = '' } = {}] = shop.openJobs();
+    const id = shop.openJobs()[0]?.id ?? '';
     expect(shop.printPlates(id, 2).sliceAll()).toEqual(['MK4S 2']);
     shop.printPlates(id);
     expect([shop.order('O').state, shop.stock(CLIP_PART)]).toEqual(['ready', 0]);
@@ -196,7 +208,7 @@ describe('automatic slicing', () => {
   it('prints no more of a plate once the settings change, but counts the running print', () => {
     const shop = new ModelShop().addProfile('review').do(clips(20));
     shop.sliceAll();
-    const [{ id = '' } = {}] = shop.do(approve).openJobs();
+    const id = shop.do(approve).openJobs()[0]?.id ?? '';
     shop.start(id).do({ type: 'part.slice', id: CLIP_PART, settings: { supports: true } });
     expect(shop.job(id)).toMatchObject({ copies: 1, running: 1 });
     expect(shop.do({ type: 'job.finish', id }).order('O')).toMatchObject({
@@ -256,6 +268,73 @@ describe('automatic slicing', () => {
     shop.as().sliceAll();
     expect(shop.openJobs()).toMatchObject([{ approval: 'pending', submittedBy: SUBMITTER.id }]);
     expect(shop.as(SUBMITTER).do({ type: 'order.cancel', id: 'O' }).openJobs()).toEqual([]);
+  });
+});
+
+describe('a model in two materials', () => {
+  const twoProfiles = () => new ModelShop().addProfile('automatic').addProfile('automatic', 'MK4S', 'PETG');
+  const addSupports = { type: 'part.slice', id: CLIP_PART, settings: { supports: true } } as const;
+  /** For each open job, its material and that of its plate. */
+  const materialsIn = (shop: ModelShop) =>
+    shop.openJobs().map((job) => `${mainMaterial(job.materials)} from ${materialOf(shop, job)}`);
+
+  it('fills a minimum stock only with a plate in its material', () => {
+    const shop = twoProfiles().do(clips(1));
+    shop.sliceAll();
+    shop.do(product({ parts: [{ fileId: CLIP, quantity: 1, material: 'PETG' }], minimumStock: 3 }));
+    expect(materialsIn(shop)).toEqual(['PLA from PLA']);
+    shop.sliceAll();
+    expect(materialsIn(shop)).toEqual(['PLA from PLA', 'PETG from PETG']);
+  });
+
+  it('keeps a job’s material while it is sliced again', () => {
+    const shop = twoProfiles().do(clips(1), clips(1, 'other', 'PETG'));
+    shop.sliceAll();
+    shop.do({ type: 'order.cancel', id: 'other' });
+    shop.do({ type: 'job.create', fileId: fileId('slice-2') }, addSupports).sliceAll();
+    expect(materialsIn(shop)).toEqual(['PETG from PETG', 'PLA from PLA']);
+  });
+
+  it('finishes an order without a material in the one that it began in', () => {
+    const shop = twoProfiles().do(clips(1, 'first', 'PETG'));
+    shop.sliceAll();
+    shop.do({ type: 'order.cancel', id: 'first' }, clips(2, 'O', null), addSupports).sliceAll();
+    expect(materialsIn(shop)).toEqual(['PETG from PETG']);
+  });
+});
+
+describe('a submitter', () => {
+  it('needs approval again after giving an approved part a model', () => {
+    const shop = new ModelShop().do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
+    shop.as(SUBMITTER).do({ type: 'job.create', id: 'J', fileId: fileId('lid'), parts: 8 });
+    shop.as().do({ type: 'job.approve', id: 'J' });
+    shop.as(SUBMITTER).do({ type: 'part.merge', id: 'PT-0001', parts: [CLIP_PART] });
+    expect(shop.job('J').approval).toBe('pending');
+    expect(shop.parts.get('PT-0001')?.unreviewed).toBe(true);
+  });
+});
+
+describe('a model from a full export', () => {
+  const step = file('bracket.step', { ...NO_SLICER, format: 'step' });
+  function imported() {
+    const part = { id: 'bracket', name: 'bracket', createdAt: 1, plates: [], stock: [], printed: 0 };
+    const model = { fileId: step.id, meshId: fileId('lost.stl'), settings: AS_DRAWN, reviewed: true };
+    return new ModelShop()
+      .addProfile('automatic')
+      .do({ type: 'part.import', ...part, printCost: { millicents: 0, gaps: 0 }, model })
+      .do(order('O', [{ part: 'bracket', quantity: 1 }]));
+  }
+
+  it('says that its file is missing, and starts no slicer', () => {
+    const shop = imported();
+    expect(tasksOf(shop)).toEqual([]);
+    expect(demandsOf(shop).map((demand) => slicingState(shop, demand, () => true))).toMatchObject([
+      { code: 'failed', problem: { code: 'noFile' } },
+    ]);
+  });
+
+  it('is converted again once its STEP file is back', () => {
+    expect(onlyTask(imported().do(step)).profile).toBeNull();
   });
 });
 

@@ -21,6 +21,7 @@ import {
 import { awaitsReview, isOutdated, MAX_PART_PLATES, type PartModel, sourceOf } from '../parts/schema.ts';
 import { isSameSetup } from '../parts/suggestions.ts';
 import { type Id, inIdOrder } from '../text.ts';
+import { meshOf } from './models.ts';
 import { type Attempt, hasFailed, type SlicingState } from './schema.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
@@ -129,13 +130,14 @@ export const attemptAt = (
 export function tasksOf(shop: Shop): Task[] {
   const conversions = [...shop.parts.values()]
     .filter(hasModel)
-    .flatMap((part) => (part.model.meshId === null ? { part, profile: null, copies: 1 } : []));
+    .filter((part) => shop.files.has(part.model.fileId) && meshOf(shop, part) === null)
+    .map((part) => ({ part, profile: null, copies: 1 }));
   const profiles = profilesOf(shop);
   const demands = distinctBy(demandsOf(shop), ({ part, material, quantity }) =>
     [part.id, material, quantity].join(),
   );
   const plates = demands.flatMap((demand) =>
-    (demand.part.model.meshId === null ? [] : profilesFor(shop, demand, profiles)).flatMap((profile) => {
+    (meshOf(shop, demand.part) ? profilesFor(shop, demand, profiles) : []).flatMap((profile) => {
       const copies = copiesFor(shop, demand, profile);
       return copies === null ? [] : { part: demand.part, profile, copies };
     }),
@@ -161,9 +163,11 @@ export function slicingState(shop: Shop, wanted: Wanted, isOnline: (id: Id) => b
   const { part, material } = wanted;
   if (slicesToReview(shop, part).some((plate) => isInMaterial(plate, material))) return { code: 'review' };
   if (!awaitsSlicing(shop, { part: part.id, material })) return null;
+  // A full export brings back a part without its files.
+  if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
   const profiles = profilesFor(shop, wanted);
   if (profiles.length === 0) return { code: 'noProfile' };
-  const steps = (part.model.meshId === null ? [null] : profiles).map((profile) => ({
+  const steps = (meshOf(shop, part) ? profiles : [null]).map((profile) => ({
     ...attemptAt(shop, { part, profile }),
     file: profile,
   }));

@@ -78,6 +78,7 @@ export const slicing: Translation<typeof english> = {
     timeout: 'Das Slicen dauerte zu lange und wurde beendet.',
     outOfMemory: 'Das Slicen brauchte zu viel Speicher und wurde beendet.',
     unavailable: 'Es lässt sich gerade nicht slicen. PrintRaft versucht es weiter.',
+    noFile: 'Das Modell fehlt in der Bibliothek. Die Datei erneut hinzufügen.',
     cancelled: 'Das Slicen wurde abgebrochen.',
   },
   refusals: {

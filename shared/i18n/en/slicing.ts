@@ -75,6 +75,7 @@ export const slicing = {
     timeout: 'Slicing took too long and was stopped.',
     outOfMemory: 'Slicing needed too much memory and was stopped.',
     unavailable: 'It cannot be sliced at the moment. PrintRaft keeps trying.',
+    noFile: 'Its model is not in the library. Add the file again.',
     cancelled: 'Slicing was cancelled.',
   },
   refusals: {
