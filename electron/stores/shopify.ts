@@ -203,6 +203,8 @@ export const connect: Connect = (http, connection) => {
     waiting: () => list('status:open'),
     find,
     // A tag that the order has already is not added twice.
-    tell: async (ref, tag) => void (await run('tag', { id: idOf(ref), tags: [tag] }, z.object({}))),
+    async tell(ref, tag) {
+      await run('tag', { id: idOf(ref), tags: [tag] }, z.object({}));
+    },
   };
 };

@@ -72,7 +72,8 @@ describe('new orders', () => {
 
   it('wait for a person if they were paid before the store was connected', async () => {
     const { shop, store, connect, send, poll, orders, today } = await start();
-    const [first, second] = [store.place([lid(1)], EARLIER), store.place([lid(2)], EARLIER)];
+    const first = store.place([lid(1)], EARLIER);
+    const second = store.place([lid(2)], EARLIER);
     const test = await send({ action: 'test', connection: store.connection });
     expect(test).toMatchObject({ orders: [{ number: '101' }, { number: '102' }] });
     await connect(store.connection);

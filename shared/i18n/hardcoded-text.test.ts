@@ -14,6 +14,7 @@ const ENGLISH_ONLY = new Set([
   'shared/contract/controls.ts',
   'shared/contract/imports.ts',
   'shared/contract/requests.ts',
+  'shared/contract/stores.ts',
 ]);
 /** Lists of the CSV headers that other programs use. */
 const HEADER_LISTS = new Set([

@@ -112,7 +112,7 @@ export function ChooseProduct({ sku }: SkuProps) {
 function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
   const { t } = useTranslator();
   const id = useWatch<Values>({ name: 'product' });
-  const product = useTable('products').get(id ?? '');
+  const product = useTable('products').get(id);
   return (
     <>
       {product && (
