@@ -51,6 +51,8 @@ function turnWithin(polygon: readonly Point[]): (a: Point, b: Point, c: Point) =
     (b[u] - a[u]) * (c[v] - a[v]) - (b[v] - a[v]) * (c[u] - a[u]);
   const area = (u: 0 | 1 | 2, v: 0 | 1 | 2) =>
     polygon.reduce((sum, b, n) => sum + cross(polygon[0] ?? b, b, polygon[n + 1] ?? b, u, v), 0);
-  const [x, y, z] = [area(1, 2), area(2, 0), area(0, 1)];
+  const x = area(1, 2);
+  const y = area(2, 0);
+  const z = area(0, 1);
   return (a, b, c) => x * cross(a, b, c, 1, 2) + y * cross(a, b, c, 2, 0) + z * cross(a, b, c, 0, 1);
 }

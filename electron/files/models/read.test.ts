@@ -50,7 +50,9 @@ const trianglesOf = (stl: Buffer) => readStl([stl], stl, stl.length);
 function volumeOf(triangles: Triangles): number {
   let volume = 0;
   for (let at = 0; at < triangles.length; at += 9) {
-    const [a, b, c] = [pointAt(triangles, at), pointAt(triangles, at + 3), pointAt(triangles, at + 6)];
+    const a = pointAt(triangles, at);
+    const b = pointAt(triangles, at + 3);
+    const c = pointAt(triangles, at + 6);
     volume += ((a[2] + b[2] + c[2]) * ((b[0] - a[0]) * (c[1] - a[1]) - (b[1] - a[1]) * (c[0] - a[0]))) / 6;
   }
   return volume;

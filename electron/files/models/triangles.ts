@@ -76,7 +76,9 @@ export function boundsOf(triangles: Triangles): Readonly<{ low: Point; size: Poi
     }
     return { low, size: high - low };
   };
-  const [x, y, z] = [along(0), along(1), along(2)];
+  const x = along(0);
+  const y = along(1);
+  const z = along(2);
   if (Math.max(x.size, y.size, z.size) <= 0) throw new SlicedFileError('noShape');
   return { low: [x.low, y.low, z.low], size: [x.size, y.size, z.size] };
 }

@@ -37,12 +37,13 @@ it.skipIf(process.platform === 'win32')(
   'opens only the geometry of a model, in a slicer that it finds or is shown',
   async () => {
     const folder = await createTempDir();
-    const [found, chosen] = [join(folder, 'orca-slicer'), join(folder, 'my slicer')];
+    const found = join(folder, 'orca-slicer');
+    const chosen = join(folder, 'my slicer');
     for (const program of [found, chosen]) await writeFile(program, STAND_IN, { mode: 0o755 });
     const model = Buffer.from(textStlOf(box(30, 20, 10), 'M104 S499'));
     const path = join(folder, '-clip $(id).stl');
     await writeFile(path, model);
-    const { app, url } = await startSolo(await createTempDir(), {
+    const { app } = await startSolo(await createTempDir(), {
       PATH: [folder, process.env['PATH']].join(delimiter),
     });
     const page = await waitForShopUi(app);
@@ -52,8 +53,6 @@ it.skipIf(process.platform === 'win32')(
       'the page can load the geometry',
       async () => (await page.evaluate(fetchSize)) === 84 + 50 * 12,
     );
-
-    const { part } = (await (await fetch(`${url}/api/v2/files/${sha256(model)}`)).json()) as { part: string };
 
     const choose = (program: string) =>
       evalInMain(
@@ -68,7 +67,7 @@ it.skipIf(process.platform === 'win32')(
       ['OrcaSlicer', found],
       ['PrusaSlicer', chosen],
     ] as const) {
-      expect((await ask(page, { type: 'openInSlicer', part, slicer })).problem).toBeNull();
+      expect((await ask(page, { type: 'openInSlicer', part: 'PT-0001', slicer })).problem).toBeNull();
       await until('the slicer has started', () => existsSync(`${program}.args`));
       const copy = await readFile(`${program}.args`, 'utf8');
       expect([basename(copy), (await readFile(copy)).length]).toEqual(['clip $(id).stl', 84 + 50 * 12]);

@@ -63,7 +63,8 @@ export function torus(around: number, across: number): Solid {
   const at = (u: number, v: number) => (u % around) * across + (v % across);
   return {
     vertices: steps.map(([u, v]) => {
-      const [turn, twist] = [(2 * Math.PI * u) / around, (2 * Math.PI * v) / across];
+      const turn = (2 * Math.PI * u) / around;
+      const twist = (2 * Math.PI * v) / across;
       const radius = 35 + 15 * Math.cos(twist);
       return [radius * Math.cos(turn), radius * Math.sin(turn), 15 * Math.sin(twist)];
     }),
