@@ -272,6 +272,19 @@ it('dispatches soon after news, although it ticks slowly when alone', async () =
   }
 });
 
+it('keeps time when news keeps interrupting its slow ticks', async () => {
+  const { solo, world, a, b, c } = await setUp();
+  world.leader = 'a';
+  for (const service of [b, c]) await service.stop();
+  vi.spyOn(world.channels[0] ?? expect.unreachable(), 'connected').mockReturnValue(new Set());
+  world.deaf = NODES;
+  for (let n = 0; n < 5; n++) {
+    await solo.execute(spool(`S${n}`));
+    await pass(1_200);
+  }
+  expect(a.statuses().get(ID)?.stale).toBe(true);
+});
+
 it('connects and controls a printer promptly after a time without any', async () => {
   const { solo, c, status } = await setUp();
   await solo.execute({ type: 'printer.disconnect', id: ID });

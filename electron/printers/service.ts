@@ -102,6 +102,8 @@ export class PrinterService implements Printers {
   #tickMs = TICK_MS;
   /** The total duration of all ticks so far. */
   #tickedMs = 0;
+  /** When the last tick ran, in monotonic ms, and how much of a slow tick had passed when news cut it short. */
+  #lastTick = { at: 0, cutMs: 0 };
   /** Whether the records have changed, or a printer has had an event, since the last tick. */
   #hasNews = false;
   #isRunning = false;
@@ -388,11 +390,14 @@ export class PrinterService implements Printers {
   /** Brings the next tick forward, so that the dispatcher and the assigner soon act on a change. */
   #noteNews(): void {
     this.#hasNews = true;
-    if (this.#isRunning && this.#tickMs !== TICK_MS) this.#tickEvery(TICK_MS);
+    if (!this.#isRunning || this.#tickMs === TICK_MS) return;
+    this.#lastTick.cutMs = Math.min(performance.now() - this.#lastTick.at, CALM_TICK_MS);
+    this.#tickEvery(TICK_MS);
   }
 
   #tick(): void {
-    const tickMs = this.#tickMs;
+    const tickMs = this.#tickMs + this.#lastTick.cutMs;
+    this.#lastTick = { at: performance.now(), cutMs: 0 };
     this.#tickedMs += tickMs;
     const isDue = (intervalMs: number) => this.#tickedMs % intervalMs < tickMs;
     this.#router.tick();
