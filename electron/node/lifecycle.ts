@@ -128,6 +128,10 @@ export class NodeLifecycle {
     return this.#current.kind === 'member' ? this.#current.workstation.prepareRestart(options) : true;
   }
 
+  async handOver(): Promise<void> {
+    if (this.#current.kind === 'member') await this.#current.workstation.handOver();
+  }
+
   sleep(): void {
     if (this.#current.kind === 'member') this.#current.workstation.sleep();
   }

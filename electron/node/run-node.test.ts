@@ -3,6 +3,8 @@ import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { MembershipService } from '../cluster/service/membership-service.ts';
+import { SessionStore } from '../http/auth/session-store.ts';
 import { NotificationService } from '../notifications/service.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { PrinterService } from '../printers/service.ts';
@@ -73,6 +75,20 @@ describe('servers that start after the node', () => {
     await takePort();
     await expect(node.serve()).rejects.toThrow('in use');
     await expect(stat(join(directory, 'printraft.pid'))).rejects.toThrow('ENOENT');
+  });
+
+  it.each([
+    ['a locked file of sessions', () => vi.spyOn(SessionStore.prototype, 'flush')],
+    ['a service that is slow to stop', () => vi.spyOn(PrinterService.prototype, 'stop')],
+  ])('do not hold up the hand-over, nor does %s', async (_, spyOnStep) => {
+    const { node } = await start(true);
+    let release: () => void = () => undefined;
+    spyOnStep().mockReturnValueOnce(new Promise<void>((resolve) => (release = resolve)));
+    const handOver = vi.spyOn(MembershipService.prototype, 'handOver');
+    onTestFinished(() => void vi.restoreAllMocks());
+    const stopped = node.stop();
+    await vi.waitFor(() => expect(handOver).toHaveBeenCalled()).finally(release);
+    await stopped;
   });
 
   it.each([

@@ -303,6 +303,8 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
       wake: () => lifecycle.wake(),
       prepareRestart: lifecycle.prepareRestart.bind(lifecycle),
       stop: async () => {
+        // A busy client or a locked file can hold up the steps below for longer than a shutdown waits.
+        lifecycle.handOver().catch((err: unknown) => log.warn({ err }, 'Could not hand over.'));
         // No server may start after this.
         served ??= Promise.resolve(null);
         await Promise.allSettled([served]);

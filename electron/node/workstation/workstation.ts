@@ -30,6 +30,8 @@ export type RunningWorkstation = Workstation &
     sleep: () => void;
     wake: () => void;
     prepareRestart: PrepareRestart;
+    /** Passes on the vote and the leadership ahead of `stop`. */
+    handOver: () => Promise<void>;
     stop(): Promise<void>;
   }>;
 
@@ -105,6 +107,7 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
     request: serveRequests({ ...handlers, manage } satisfies Omit<RequestHandlers, 'lan'>),
     resultsByKeyPrefix: (prefix) => replica.resultsByKeyPrefix(prefix),
     prepareRestart: (request) => restart.prepare(request),
+    handOver: () => membership.handOver(DRAIN_TIMEOUT_MS),
     sleep() {
       void printers.sleep();
       membership.sleep();
