@@ -16,8 +16,9 @@ export type PagePolicy = Readonly<{
 const isMissingPicture = (url: string, isNotFound: boolean) =>
   isNotFound && /\/api\/v2\/prints\/[^/]+\/thumbnail$/.test(url);
 
-/** Without a GPU, Chromium itself reads each WebGL frame back, and warns that this is slow. */
-const SOFTWARE_RENDERING = /GL Driver Message \(OpenGL, Performance.*GPU stall due to ReadPixels/;
+/** Without a GPU, Chromium warns that it draws WebGL in software, and that reading the frames back is slow. */
+const SOFTWARE_RENDERING =
+  /GL Driver Message \(OpenGL, Performance.*GPU stall due to ReadPixels|fallback to software WebGL/;
 
 /** Reports the faults of all current and future pages. */
 export function watchPages(
