@@ -83,13 +83,13 @@ export function closeDialog(): void {
 }
 
 /** If another dialog has taken the place of this one, opens it again once that closes. */
-export function reopenAfterwards(dialog: OpenDialog): void {
+export function reopenAfterwards(dialog: OpenDialog, draft: Draft | null = null): void {
   const other = useUiStore.getState().dialog;
   if (other?.form === dialog.form) return;
   const stop = useUiStore.subscribe((ui) => {
     if (ui.dialog === other) return;
     stop();
-    if (ui.dialog === null) openDialog(dialog);
+    if (ui.dialog === null) useUiStore.setState({ dialog, draft, draftId: newKey() });
   });
 }
 

@@ -225,7 +225,7 @@ describe('a model that an order waits for', () => {
     ]);
     shop.sliceAll();
     expect(rows(shop)).toEqual([
-      ['task', 'review', 'Check the slice', 'It prints once you approve it. · Ada'],
+      ['task', 'review', 'Check the slice', 'Sliced. It prints once you approve it. · Ada'],
     ]);
     expect(rows(shop.do({ type: 'part.approve', id: CLIP_PART }))).toEqual([]);
   });

@@ -79,7 +79,9 @@ export const oneLine = (text: string): string =>
 export function warningsIn(stdout: string): string[] {
   const messages = stdout.split(/^(?=\d+ => |\w+ warning: |Slicing result)/m);
   const warnings = messages.flatMap((message) => /^\w+ warning: (.+)/s.exec(message)?.[1] ?? []);
-  const lines = warnings.map((warning) => oneLine(warning.replaceAll(FILES.mesh, '')));
+  const lines = warnings.map((warning) =>
+    oneLine(warning.replaceAll(FILES.mesh, '').replace(/(?<=\w)\r?\n\s*(?=[A-Z])/g, '. ')),
+  );
   return distinct(lines.filter(Boolean)).slice(0, MAX_SLICER_WARNINGS);
 }
 

@@ -117,6 +117,6 @@ it('reads a warning of several lines', () => {
   const stdout =
     '69 => Alert if supports needed\nprint warning: Detected print stability issues:\n\npart.stl\nFloating object part\n\nConsider enabling supports.\n88 => Estimating\n';
   expect(warningsIn(stdout)).toEqual([
-    'Detected print stability issues: Floating object part Consider enabling supports.',
+    'Detected print stability issues: Floating object part. Consider enabling supports.',
   ]);
 });

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { Parts } from '#shared/domain/quantities.ts';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { newKey } from '../../store/commands/command-client.ts';
 import { useClients } from '../../store/clients.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
@@ -37,7 +38,15 @@ export function Quote({ part, material, quantity }: QuoteProps) {
   if (claim && canSlice)
     return <SlicingStatus state={{ code: 'slicing', percent: claim.percent }} material={material} />;
   if (state === null) return null;
-  if (state.code === 'review') return <p className="muted">{t('slicing.quoted')}</p>;
-  if (state.code !== 'noProfile') return <SlicingStatus state={state} material={material} />;
-  return <p className="muted">{t('slicing.noQuote')}</p>;
+  if (state.code === 'noProfile') return <p className="muted">{t('slicing.noQuote')}</p>;
+  return (
+    <div className="button-row">
+      <SlicingStatus state={state} material={material} />
+      {canSlice && (
+        <DialogButton needs="part.approve" dialog={{ form: 'part.approve', id }} returns>
+          {t(state.code === 'review' ? 'slicing.check' : 'slicing.adjust')}
+        </DialogButton>
+      )}
+    </div>
+  );
 }

@@ -9,6 +9,7 @@ import { keepsSpools } from '#shared/domain/jobs/allocation.ts';
 import { Swatch } from '../../components/swatch.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useReplica, useShopSetting } from '../../store/replica/replica-store.ts';
+import { CostGaps } from '../reports/cost-gaps.tsx';
 import { useReportFormats } from '../reports/formats.ts';
 import { PlateAdvice } from './plate-advice.tsx';
 import type { EstimateState } from './use-estimate.ts';
@@ -29,6 +30,7 @@ export function DeliveryEstimate({ result, isStale }: EstimateState) {
       ) : result.estimated.ok ? (
         <>
           <Figures estimate={result.estimated} now={result.now} />
+          <CostGaps open={result.estimated.summary.openJobs} />
           {result.estimated.missingPlates && (
             <PlateAdvice missing={result.estimated.missingPlates} now={result.now} />
           )}
@@ -58,6 +60,7 @@ function Figures({ estimate, now }: EstimateProps) {
   const { summary, toBuy, makesLate } = estimate;
   const { margin, fromStock, suggestedPrice } = summary;
   const hasSpools = useReplica(({ tables }) => keepsSpools(tables));
+  const none = t(estimate.order.items.some((item) => item.toSlice) ? 'reports.unknown' : 'estimate.nothing');
   return (
     <dl>
       <Figure label={t('estimate.finish')}>
@@ -80,7 +83,7 @@ function Figures({ estimate, now }: EstimateProps) {
       </Figure>
       {hasSpools && (
         <Figure label={t('estimate.toBuy')}>
-          {toBuy.length === 0 && <p>{t('estimate.nothing')}</p>}
+          {toBuy.length === 0 && <p>{none}</p>}
           {toBuy.map(({ material, colour, shortMg }) => (
             <p key={`${material} ${colour}`} className="job-tone" data-tone="task">
               {colour !== null && <Swatch colour={colour} />}
@@ -90,7 +93,7 @@ function Figures({ estimate, now }: EstimateProps) {
         </Figure>
       )}
       <Figure label={t('estimate.makesLate')}>
-        {makesLate.length === 0 && <p>{t('estimate.nothing')}</p>}
+        {makesLate.length === 0 && <p>{none}</p>}
         {makesLate.slice(0, MAX_DELAYS).map((delay) => (
           <Delayed key={`${delay.kind} ${delay.id}`} delay={delay} />
         ))}

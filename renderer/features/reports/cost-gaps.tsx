@@ -1,18 +1,21 @@
 import { formatMaterial } from '#shared/contract/blocker-messages.ts';
 import { productName } from '#shared/contract/refusal-messages.ts';
+import type { Job } from '#shared/domain/model.ts';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
 import { useDeepSelector } from '../../store/replica/use-deep-selector.ts';
 import { findCostGaps } from './find-cost-gaps.ts';
 
+type CostGapsProps = Readonly<{ jobs?: readonly string[]; open: readonly Job[]; printer?: string }>;
+
 /** Names what the cost of these jobs lacks, each with the button that supplies it. */
-export function CostGaps({ jobs, printer }: Readonly<{ jobs: readonly string[]; printer?: string }>) {
+export function CostGaps({ jobs = [], open, printer }: CostGapsProps) {
   const translator = useTranslator();
   const { t, andList } = translator;
   const table = useTable('filaments');
   const { filaments, rates, unstocked, untimed, unmeasured } = useDeepSelector(({ tables }) =>
-    findCostGaps(tables, jobs, printer),
+    findCostGaps(tables, jobs, open, printer),
   );
   const prices = [
     ...filaments
@@ -50,11 +53,11 @@ export function CostGaps({ jobs, printer }: Readonly<{ jobs: readonly string[]; 
         dialog: { form: 'print.show', id: unmeasured },
       } as const),
   ].flatMap((gap) => gap || []);
-  if (gaps.length === 0) return <p className="hint">{t('reports.gaps.archived')}</p>;
+  if (gaps.length === 0 && jobs.length > 0) return <p className="hint">{t('reports.gaps.archived')}</p>;
   return gaps.map(({ text, action, ...button }) => (
     <p key={action} className="cost-gap">
       <span className="hint">{text}</span>
-      <DialogButton {...button} className="button small">
+      <DialogButton {...button} className="button small" returns>
         {action}
       </DialogButton>
     </p>

@@ -1,4 +1,4 @@
-import type { Shop } from '#shared/domain/model.ts';
+import type { Job, Shop } from '#shared/domain/model.ts';
 import { centsPerKgFor, rateFor } from '#shared/domain/prints/first-prices.ts';
 import { meanCentsPerKg, spoolsFor } from '#shared/domain/prints/job-cost.ts';
 import { ratesOf } from '#shared/domain/prints/prices.ts';
@@ -7,11 +7,11 @@ import { settingsOf } from '#shared/domain/settings/schema.ts';
 import { distinct } from '#shared/lib/arrays.ts';
 
 /**
- * What keeps the cost of these jobs from being complete, for their ended prints and for the copies to come.
+ * What keeps the cost from being complete, for the ended prints of `ids` and for the copies to come of `open`.
+ * @param open may be those of an order that has not been saved
  * @param printer whose rates apply, if a job names none
  */
-export function findCostGaps(shop: Shop, ids: readonly string[], printer?: string) {
-  const open = ids.flatMap((id) => shop.jobs.get(id) ?? []).filter(({ completedAt }) => completedAt === null);
+export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly Job[], printer?: string) {
   const ended = [...shop.prints.values()].filter(
     ({ job, endedAt }) => endedAt !== null && ids.includes(job ?? ''),
   );
@@ -41,7 +41,7 @@ export function findCostGaps(shop: Shop, ids: readonly string[], printer?: strin
     /** A material that no spool on record could give a price to. */
     unstocked: needed.find((entry) => spoolsFor(shop, entry).length === 0),
     /** A job without a print time. */
-    untimed: open.find(({ estimateSeconds }) => estimateSeconds === null)?.id,
+    untimed: open.find(({ id, estimateSeconds }) => estimateSeconds === null && ids.includes(id))?.id,
     /** A print whose spool, amount or time is not known. */
     unmeasured: ended.find(
       ({ usage, duration }) =>

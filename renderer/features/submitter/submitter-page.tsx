@@ -1,6 +1,7 @@
 import { FileUp } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import type { Job, Order } from '#shared/domain/model.ts';
+import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { canCancelOrder } from '#shared/domain/orders/handlers.ts';
 import { BusyButton } from '../../components/busy-button.tsx';
@@ -30,6 +31,13 @@ import { PartThumbnail } from '../files/thumbnail.tsx';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { addFiles } from '../files/uploads/upload-context.ts';
 import { UploadPanel } from '../files/uploads/upload-panel.tsx';
+import {
+  type ModelProps,
+  ModelSize,
+  ModelWarnings,
+  SlicingStatus,
+  useSlicingState,
+} from '../models/model-facts.tsx';
 import { ORDER_STAGES, ownWork, type Stage, stageOf } from './own-jobs.ts';
 import { currentPrincipal, useIdentity } from '../../store/access/auth-store.ts';
 import { Runs } from '../today/buttons.tsx';
@@ -105,6 +113,7 @@ type RowProps = Readonly<{
 
 function Row({ name, part, stage, detail, children }: RowProps) {
   const { t } = useTranslator();
+  const record = useRecord('parts', part ?? '');
   return (
     <li aria-label={name} data-stage={stage}>
       <PartThumbnail part={part} />
@@ -114,9 +123,27 @@ function Row({ name, part, stage, detail, children }: RowProps) {
           <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
         </p>
         <p className="muted">{detail}</p>
+        {stage === 'toSlice' && hasModel(record) && <ModelNotes part={record} />}
       </div>
       {children}
     </li>
+  );
+}
+
+/** Only the person who drew a model knows how large it should be, and can draw it again. */
+function ModelNotes({ part }: ModelProps) {
+  const state = useSlicingState(part, null);
+  return (
+    <>
+      <p className="muted">
+        <ModelSize part={part} />
+      </p>
+      {state?.code === 'failed' ? (
+        <SlicingStatus state={state} material={null} />
+      ) : (
+        <ModelWarnings part={part} />
+      )}
+    </>
   );
 }
 

@@ -1,9 +1,19 @@
 /** An unknown cost says what it lacks, and takes it there. */
 import { expect, it } from 'vitest';
+import { samplePath } from '#electron/files/slicer/testing/files.ts';
 import { seedAsOwner } from '#electron/test/support/owner.ts';
 import { job, printer } from '#shared/domain/testing/shop-fixture.ts';
+import { dropFiles } from '../support/drop-files.ts';
 import { setupE2e } from '../support/e2e-fixture.ts';
-import { button, expectText, fill, openByButton, submit, waitForDetached } from '../support/pages.ts';
+import {
+  button,
+  expectText,
+  fieldOf,
+  fill,
+  openByButton,
+  submit,
+  waitForDetached,
+} from '../support/pages.ts';
 
 const fixture = setupE2e([printer('P1'), job('J', { weightMg: 100_000 })], { workstations: 1 });
 
@@ -34,4 +44,19 @@ it('leads from an unknown cost to a complete one, also for a print that has ende
   await submit(dialog, 'Save');
   await waitForDetached(button(cost, 'Fill in…'));
   expect(await cost.innerText()).not.toMatch(/Unknown|≥/);
+});
+
+it('says what a quote lacks, and returns to the unsaved order', async () => {
+  const page = await fixture().ui.open(1);
+  await page.evaluate(() => (location.hash = '#/orders'));
+  const form = await openByButton(page, 'New order', 'New order');
+  await fill(form, { Customer: 'Ada' });
+  await dropFiles(page, samplePath('corner-bracket.gcode'));
+  await expectText(form, /PETG.* has no price/);
+  await button(form, 'Add spool').click();
+  await waitForDetached(form);
+  await page.keyboard.press('Escape');
+  await expectText(form, 'corner-bracket');
+  expect(await fieldOf(form, 'Customer').inputValue()).toBe('Ada');
+  await submit(form, 'Create order');
 });

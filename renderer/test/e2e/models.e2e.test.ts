@@ -49,7 +49,7 @@ it('orders a dropped model, lists it as to slice, and gives it the sliced file t
   await expectText(form, 'wall hook', '40 × 20 × 10', 'No quote yet');
   await fill(form, { Customer: 'Ada', Quantity: '8' });
   await submit(form, 'Create order');
-  await expectText(page.getByRole('main'), 'To slice: wall hook');
+  await expectText(page.getByRole('main'), 'To slice: wall hook', 'The cost leaves out');
 
   await goTo(page, 'Today');
   const row = todayRow(page, /wall hook/);

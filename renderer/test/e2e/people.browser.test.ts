@@ -57,7 +57,7 @@ it("turns a submitter's model into an order in their name, which they can withdr
     await chooser
   ).setFiles({ name: 'rocket.stl', mimeType: 'model/stl', buffer: binaryStlOf(box(20, 20, 60)) });
   const row = sam.getByRole('listitem', { name: 'rocket' });
-  await expectText(row, 'Waiting to be sliced');
+  await expectText(row, 'Waiting to be sliced', '20 × 20 × 60');
   await goTo(ada, 'Today');
   await expectText(todayRow(ada, /rocket/), 'To slice', 'Sam');
   await button(row, 'Withdraw').click();

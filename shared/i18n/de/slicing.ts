@@ -19,7 +19,6 @@ export const slicing: Translation<typeof english> = {
   open: 'Im Slicer öffnen',
   openIn: 'In {{slicer}} öffnen',
   setUp: 'Slicen einrichten',
-  quoted: 'Geslict. Vor dem Druck wird es unter „Heute“ geprüft.',
   noQuote:
     'Noch kein Angebot, weil es dafür kein Profil gibt. Nach dem Speichern wartet die Bestellung unter „Heute“.',
   warnings: {
@@ -64,7 +63,7 @@ export const slicing: Translation<typeof english> = {
   },
   states: {
     slicing: 'Wird geslict, {{percent}} %',
-    review: 'Gedruckt wird nach der Freigabe.',
+    review: 'Geslict. Gedruckt wird nach der Freigabe.',
     noProfile: 'Von Hand slicen oder in den Einstellungen ein Profil hinzufügen.',
     noProfileFor: 'Von Hand slicen oder in den Einstellungen ein Profil für {{material}} hinzufügen.',
     noSlicer: 'Kein eingeschalteter Computer hat PrusaSlicer. Installieren oder von Hand slicen.',

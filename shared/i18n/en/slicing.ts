@@ -17,7 +17,6 @@ export const slicing = {
   open: 'Open in slicer',
   openIn: 'Open in {{slicer}}',
   setUp: 'Set up slicing',
-  quoted: 'Sliced. You check it on Today before it prints.',
   noQuote: 'No quote yet, because the shop has no slicing profile for it. The order can wait on Today.',
   warnings: {
     inches: 'This is tiny. It was probably drawn in inches.',
@@ -61,7 +60,7 @@ export const slicing = {
   },
   states: {
     slicing: 'Slicing, {{percent}}%',
-    review: 'It prints once you approve it.',
+    review: 'Sliced. It prints once you approve it.',
     noProfile: 'Slice it by hand, or add a profile in Settings.',
     noProfileFor: 'Slice it by hand, or add a profile for {{material}} in Settings.',
     noSlicer: 'No computer that is on has PrusaSlicer. Install it, or slice this by hand.',

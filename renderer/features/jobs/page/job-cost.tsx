@@ -82,7 +82,7 @@ export function JobCost({ job }: Readonly<{ job: Job }>) {
           )}
         </tbody>
       </table>
-      {total?.complete === false && <CostGaps jobs={[job.id]} printer={printer} />}
+      {total?.complete === false && <CostGaps jobs={[job.id]} open={isOpen ? [job] : []} printer={printer} />}
     </section>
   );
 }

@@ -135,7 +135,7 @@ function CostGap({ order, summary }: OrderProps & Readonly<{ summary: OrderSumma
     return <p className="hint">{t('orderScreens.page.unqueuedCost')}</p>;
   const isFromStock = order.items.some(({ stockCost }) => stockCost.gaps > 0);
   if (isFromStock) return <p className="hint">{t('orderScreens.page.stockCost')}</p>;
-  return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} />;
+  return <CostGaps jobs={order.items.flatMap(({ jobs }) => jobs)} open={summary.openJobs} />;
 }
 
 function Jobs({ order }: OrderProps) {
