@@ -86,7 +86,8 @@ async function openFarm(options: ShopOptions = {}) {
   return { ...farm, fileId, slicingWorkstation, prints, expectReady };
 }
 
-describe.skipIf(lacksSlicer)('an order for a part that has only a model', () => {
+// Klipper prints in real time.
+describe.skipIf(lacksSlicer)('an order for a part that has only a model', { timeout: 600_000 }, () => {
   beforeAll(async () => {
     const temporary = await programs.folder();
     klippers.push(
@@ -112,10 +113,8 @@ describe.skipIf(lacksSlicer)('an order for a part that has only a model', () => 
     const { shop, send, execute, fileId, prints } = farm;
     const parts = [{ fileId, quantity: 1, material: 'PLA' }];
     await execute({ type: 'product.create', sku: 'CLIP', name: 'Clip', colours: ['Black', 'Red'], parts });
-    store.place([{ name: 'Clip', sku: 'CLIP', quantity: 14, attributes: { Colour: 'Red' } }], {
-      paidAt: Date.now() + 60_000,
-    });
     await send('POST', '/stores', store.connection);
+    store.place([{ name: 'Clip', sku: 'CLIP', quantity: 14, attributes: { Colour: 'Red' } }]);
 
     const first = await farm.slicingWorkstation();
     const [second = 0, third = 0] = shop.numbers.filter((number) => number !== first);
