@@ -1,4 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
+import { tasksOf } from '#shared/domain/slicing/tasks.ts';
+import { model } from '#shared/domain/testing/files.ts';
+import { order } from '#shared/domain/testing/orders.ts';
+import { plateFile } from '#shared/domain/testing/parts.ts';
+import { ofTask } from '#shared/domain/testing/slicing.ts';
 import { createFakePrinters } from '../../test/support/fake-printers.ts';
 import { Dispatcher } from './dispatcher.ts';
 import { Observer } from '../ownership/observer.ts';
@@ -129,4 +134,37 @@ it.each(['upload', 'starting'] as const)('sends no start if dispatch is paused a
   await wait(5);
   expect(farm.summary).toMatchObject({ job: 'Queued', reason: 'dispatchStopped', starts: 0 });
   expect(farm.connection.failures).toBe(0);
+});
+
+function finishSlicing() {
+  for (const task of tasksOf(farm.shop)) {
+    const quantity = task.copies;
+    const file = plateFile(`clip x${quantity}`, { quantity, grams: quantity });
+    farm.shop.do(
+      { type: 'slice.claim', ...ofTask(task), percent: 0, replaces: null },
+      { type: 'slice.finish', ...ofTask(task), file, quantity, isFull: false, warnings: [] },
+    );
+  }
+  leader?.invalidate();
+}
+
+it.each([
+  ['starts the new plate once it is sliced', true, 1],
+  ['starts the large plate within a minute if no other comes', false, 100],
+])('waits for a plate of the size that is ordered, and %s', async (_, isSliced, parts) => {
+  const { shop } = farm;
+  const [clip, proven] = [model('clip.stl'), plateFile('proven')];
+  for (const { id } of [...shop.jobs.values()]) shop.do({ type: 'job.cancel', id });
+  shop.do(clip, proven, { type: 'file.edit', id: proven.id, profile: 'automatic' });
+  shop.do(
+    { type: 'slicer.report', id: 'node-1', version: '2.9.2' },
+    order('large', [{ fileId: clip.id, quantity: 100 }]),
+  );
+  finishSlicing();
+  shop.do({ type: 'order.cancel', id: 'large' }, order('small', [{ fileId: clip.id, quantity: 1 }]));
+  await loadSpool();
+  expect(shop.prints.size).toBe(0);
+  if (isSliced) finishSlicing();
+  await wait(isSliced ? 2 : 54);
+  expect([...shop.prints.values()][0]).toMatchObject({ parts });
 });

@@ -149,6 +149,14 @@ export function tasksOf(shop: Shop): Task[] {
   return tasks.filter((task) => !hasFailed(attemptAt(shop, task)));
 }
 
+/** Whether a job's part is about to get a new plate for a printer, with as many copies as are wanted now. */
+export function isBeingSliced(shop: Shop, jobId: Id, printerId: Id): boolean {
+  const part = findPart(shop, shop.jobs.get(jobId)?.part);
+  const printer = shop.printers.get(printerId);
+  if (!hasModel(part) || printer === undefined || shop.slicers.size === 0) return false;
+  return tasksOf(shop).some((task) => task.part === part && task.profile && fitsFile(task.profile, printer));
+}
+
 /** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */
 const releaseOf = (version?: string | null) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? '0';
 
