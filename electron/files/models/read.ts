@@ -15,7 +15,7 @@ import { encodeStl, place, type Placement, readStl } from './stl.ts';
 import { read3mfModel } from './three-mf.ts';
 import { measure, type Triangles } from './triangles.ts';
 
-export type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
+type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
 /** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
 export type ModelRequest = ModelFile & Readonly<{ copy?: Placement & Readonly<{ path: string }> }>;
 /** Empty for a copy, and for a STEP file. */

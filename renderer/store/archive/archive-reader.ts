@@ -14,7 +14,7 @@ export type ArchiveReader = Readonly<{
 
 /** Search criteria for archived jobs. */
 export type HistoryQuery = Omit<Params<'search'>, 'before' | 'limit'>;
-export type OrderQuery = Omit<Params<'searchOrders'>, 'before' | 'limit'>;
+type OrderQuery = Omit<Params<'searchOrders'>, 'before' | 'limit'>;
 
 export type ArchiveSearcher = Readonly<{
   /**

@@ -1,7 +1,7 @@
 /** Builds binary formats with correct checksums, whatever they contain. */
 import { crc32 } from 'node:zlib';
 
-export function words(bits: 16 | 32, ...values: number[]): Buffer {
+function words(bits: 16 | 32, ...values: number[]): Buffer {
   return Buffer.from((bits === 16 ? new Uint16Array(values) : new Uint32Array(values)).buffer);
 }
 
