@@ -33,6 +33,8 @@ const EXEMPT = [
   // One choice from a list, with nothing typed.
   'features/access/token-dialog.tsx',
   'features/settings/shop-settings.tsx',
+  // Ticks on a list that the store sends afresh each time.
+  'features/stores/earlier-orders.tsx',
   // Commands for a printer as it is now, which must not come back later.
   'features/printers/controls/printer-controls.tsx',
   'features/printers/controls/skip-dialog.tsx',

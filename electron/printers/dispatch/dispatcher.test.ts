@@ -153,7 +153,8 @@ it.each([
   ['starts the large plate within a minute if no other comes', false, 100],
 ])('waits for a plate of the size that is ordered, and %s', async (_, isSliced, parts) => {
   const { shop } = farm;
-  const [clip, proven] = [model('clip.stl'), plateFile('proven')];
+  const clip = model('clip.stl');
+  const proven = plateFile('proven');
   for (const { id } of [...shop.jobs.values()]) shop.do({ type: 'job.cancel', id });
   shop.do(clip, proven, { type: 'file.edit', id: proven.id, profile: 'automatic' });
   shop.do(
