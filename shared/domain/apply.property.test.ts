@@ -654,9 +654,10 @@ describe('undo', () => {
     // Nor an outside print to assign. See prints/correction.test.ts.
     // Nor a load that follows a print. See journal/journal.test.ts.
     // Orders need files. See orders/orders.property.test.ts.
+    // A store's commands log no activity to undo. See stores/sync.test.ts.
     const all = Object.keys(Commands).filter(
       (type) =>
-        !/^(?:file|folder|order|product|part)\./.test(type) &&
+        !/^(?:file|folder|order|product|part|store)\./.test(type) &&
         type !== 'printer.addSpool' &&
         type !== 'print.assign' &&
         type !== 'spool.backdate' &&
