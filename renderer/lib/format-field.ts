@@ -23,7 +23,7 @@ const HIDDEN_FIELDS: Readonly<Record<LoggedTable, ReadonlySet<string>>> = {
   tasks: new Set(['id', 'createdAt', 'sinceAt', 'sinceSeconds', 'log']),
   orders: new Set(['id', 'createdAt', 'state', 'submittedBy', 'needsApproval', 'deliveredAt', 'cancelledAt']),
   products: new Set(['id', 'createdAt']),
-  parts: new Set(['id', 'createdAt']),
+  parts: new Set(['id', 'createdAt', 'model']),
   jobs: new Set([
     'id',
     'createdAt',
@@ -94,7 +94,7 @@ export function formatFieldValue(translator: Translator, field: string, value: u
 }
 
 /** These fields hold enum values rather than user text. */
-const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome', 'approval']);
+const STATE_FIELDS: ReadonlySet<string> = new Set(['state', 'status', 'outcome', 'approval', 'profile']);
 
 function formatList(translator: Translator, field: string, values: readonly unknown[]): string {
   const { t, number } = translator;

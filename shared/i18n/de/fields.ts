@@ -51,6 +51,7 @@ export const fields: Translation<typeof english> = {
     tags: 'Merkmale',
     group: 'Gruppe',
     folder: 'Ordner',
+    profile: 'Slicen neuer Teile',
     acceptedAsWhole: 'als vollständig angenommen',
     ejects: 'wirft ihr Teil aus',
     selfClearing: 'räumt seine Platte selbst',
@@ -111,6 +112,8 @@ export const fields: Translation<typeof english> = {
     workstation: 'Computer',
   },
   states: {
+    review: 'mit Prüfung',
+    automatic: 'ohne Prüfung',
     ready: 'frei',
     plate: 'Platte räumen',
     maintenance: 'Wartung',

@@ -50,6 +50,7 @@ export const fields = {
     tags: 'tags',
     group: 'group',
     folder: 'folder',
+    profile: 'slicing of new parts',
     acceptedAsWhole: 'accepted as complete',
     ejects: 'ejects its part',
     selfClearing: 'clears its own plate',
@@ -111,6 +112,8 @@ export const fields = {
   },
   /** Status values of printers, jobs and prints. */
   states: {
+    review: 'with a check',
+    automatic: 'unchecked',
     ready: 'idle',
     plate: 'plate to clear',
     maintenance: 'maintenance',
