@@ -9,8 +9,8 @@ import { MAX_BATCH, SingleSchema } from '#shared/domain/commands.ts';
 export const MAX_LIST_LENGTH = 200;
 /** Maximum length of a list within a list, such as the materials of each print in `job.cancel`. */
 export const MAX_NESTED_LENGTH = 32;
-/** Maximum depth of a list, reached by `filament.product.moreHexes` in `spool.create`. */
-export const MAX_LIST_DEPTH = 3;
+/** Maximum depth of a list, reached by a plate's `slice.warnings` in `part.import`. */
+export const MAX_LIST_DEPTH = 4;
 
 const isBatch = (value: unknown): value is Readonly<{ commands: readonly unknown[] }> =>
   isJsonObject(value) && value['type'] === 'batch' && Array.isArray(value['commands']);
