@@ -21,8 +21,10 @@ const FIXED: readonly string[] = [
   'ender-3-v2',
   'looped',
   'push-below-top',
+  'shopify-colour',
   'spool-weight',
   'two-models',
+  'woocommerce',
 ];
 const isOpen = (name: string) =>
   name.startsWith(`open${sep}`) && !FIXED.includes(basename(name, '.case.json'));
