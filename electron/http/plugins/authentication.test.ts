@@ -92,7 +92,7 @@ describe('without a credential', () => {
       const served = await serveLan({
         uiDirectory: await createUi(),
         metrics: () => Promise.resolve(''),
-        limits: { ...LIMITS, unauthenticated: { burst: 1e6, perSecond: 1e6 } },
+        limits: { ...LIMITS, newConnections: 1e6, unauthenticated: { burst: 1e6, perSecond: 1e6 } },
       });
       onTestFinished(served.close);
       return served;
