@@ -61,7 +61,7 @@ export type Archive<T> = Readonly<{
   length: number;
   has: (id: Id) => boolean;
   get: (id: Id) => T | undefined;
-  /** The records of which any version has had this `archiveKeyOf`. */
+  /** The records of which any version has had this key among its `archiveKeysOf`. */
   find: (key: string) => Iterable<Id>;
   /** @param position 0-based, less than `length` */
   at: (position: number) => T | undefined;

@@ -7,7 +7,7 @@ import { fileIdsIn } from '../parts/schema.ts';
 
 /** The key of the order with this external id, in any state. */
 export const byExternalId = (id: string) => `external/${id}`;
-/** Finds the order that follows a store's, unless it is archived. */
+/** Finds the order that follows a store's, in any state. */
 export const bySource = (store: Id, ref: string) => `source/${store}/${ref}`;
 /** The key of the live product with this SKU, and of the open orders that wait for such a product. */
 export const bySku = (sku: string) => `sku/${lowerCase(sku.trim())}`;
@@ -32,11 +32,9 @@ function orderKeys(order: Order): readonly string[] {
   return keys;
 }
 
-/** The one key that still finds a record once it is archived. Snapshots store it. */
-export const archiveKeyOf = ({
-  externalId = null,
-}: Pick<Order, 'id'> & Partial<Pick<Order, 'externalId'>>) =>
-  externalId === null ? null : byExternalId(externalId);
+/** The keys that still find a record once it is archived. Snapshots store them. */
+export const archiveKeysOf = (record: Readonly<{ id: Id }>): readonly string[] =>
+  'externalId' in record ? orderKeys(record as Order) : NONE;
 
 export type KeyedTable = 'orders' | 'products' | 'parts' | 'jobs';
 

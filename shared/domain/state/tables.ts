@@ -1,6 +1,6 @@
 import { createArchives } from './archives.ts';
 import { Groups } from './groups.ts';
-import { archiveKeyOf } from './keys.ts';
+import { archiveKeysOf } from './keys.ts';
 import { ShopIndexes } from './indexes.ts';
 import type {
   Archive,
@@ -120,6 +120,6 @@ export class MemoryArchive<T extends Readonly<{ id: Id }>> implements Archive<T>
   add(record: T): void {
     this.#records.push(record);
     this.#newest.set(record.id, record);
-    this.#keys.move(record.id, undefined, archiveKeyOf(record) ?? undefined);
+    for (const key of archiveKeysOf(record)) this.#keys.move(record.id, undefined, key);
   }
 }

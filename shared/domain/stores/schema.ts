@@ -43,6 +43,7 @@ export const StoreOrder = z.object({
   /** Epoch milliseconds, by the store's clock. */
   modifiedAt: Timestamp,
   paidAt: Timestamp,
+  placedAt: Timestamp.optional(),
   customer: line(80),
   /** Empty unless it is `paid`. */
   lines: z.array(StoreLine).max(MAX_ORDER_LINES),

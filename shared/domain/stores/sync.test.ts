@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RECENT_ORDERS } from '../state/archive-append.ts';
+import { DAY_MS, HOUR_MS } from '../../lib/time.ts';
 import { order, OrderShop, product } from '../testing/orders.ts';
 import type { StoreLine, StoreOrder } from './schema.ts';
 
@@ -29,25 +29,68 @@ function connected() {
     { type: 'store.report', id: 'S', secretName: secret.id, earlier: [] },
   );
   const paidAt = shop.now;
-  const sync = (status: StoreOrder['status'], lines: StoreLine[] = []) =>
+  const sync = (status: StoreOrder['status'], lines: StoreLine[] = [], fields: Partial<StoreOrder> = {}) =>
     shop.do({
       type: 'order.sync',
       store: 'S',
-      order: { ref: '7', number: '7', status, modifiedAt: shop.now, paidAt, customer: 'Ada', lines },
+      order: {
+        ref: '7',
+        number: '7',
+        status,
+        modifiedAt: shop.now,
+        paidAt,
+        customer: 'Ada',
+        lines,
+        ...fields,
+      },
     });
   return { shop, sync };
 }
 
-it('brings back an archived order that the store reinstates, and does not make it twice', () => {
+it('brings back an archived order that the store reinstates, even if its reference was edited', () => {
   const { shop, sync } = connected();
   sync('paid', [line('LID', 8)]);
   sync('cancelled');
-  for (let n = 0; n <= RECENT_ORDERS; n += 1)
-    shop.do(order(`other-${n}`, [{ sku: 'X', quantity: 1 }]), { type: 'order.cancel', id: `other-${n}` });
-  expect(shop.orders.has('O-0001')).toBe(false);
+  shop.do({ type: 'order.edit', id: 'O-0001', externalId: 'Invoice 12' });
+  expect(shop.archiveOrders().orders.has('O-0001')).toBe(false);
   sync('paid', [line('LID', 8)]);
   expect(shop.order('O-0001').state).toBe('open');
   expect(shop.openJobs()).toMatchObject([{ order: 'O-0001', parts: 8 }]);
+});
+
+it('keeps orders apart however often a number is repeated', () => {
+  const { shop, sync } = connected();
+  for (const n of [1, 2, 3, 1, 2, 3]) sync('paid', [line('LID', n)], { ref: String(n) });
+  expect(Array.from(shop.orders.values(), ({ lines }) => lines[0]?.quantity)).toEqual([1, 2, 3]);
+});
+
+it('does not take a new order for one with its number that came from a file long before', () => {
+  const { shop, sync } = connected();
+  shop.do(order('old', [{ sku: 'LID', quantity: 4 }], { externalId: 'woocommerce:7' }));
+  shop
+    .printPlates('J-0001')
+    .do({ type: 'order.deliver', id: 'old' })
+    .advance(2 * DAY_MS);
+  sync('paid', [line('LID', 8)], { placedAt: shop.now });
+  expect(shop.openJobs()).toMatchObject([{ parts: 8 }]);
+});
+
+it("ignores what was read too early, but not what follows a correction of the store's clock", () => {
+  const { shop, sync } = connected();
+  shop.advance(DAY_MS);
+  sync('paid', [line('LID', 4)], { modifiedAt: shop.now + HOUR_MS });
+  sync('cancelled', [], { modifiedAt: shop.now - HOUR_MS });
+  expect(shop.order('O-0001').state).toBe('open');
+  sync('cancelled');
+  expect(shop.order('O-0001').state).toBe('cancelled');
+});
+
+it('says so if an order cannot be read once it is reinstated', () => {
+  const { shop, sync } = connected();
+  sync('paid', [line('LID', 4)]);
+  sync('cancelled');
+  sync('unreadable');
+  expect(shop.stores.get('S')?.notices).toMatchObject([{ reason: 'unreadable' }]);
 });
 
 it('tells a person about printed parts of a cancelled order, until that is dismissed', () => {

@@ -26,20 +26,22 @@ type Outcome = NoticeReason | null | Refusal;
 
 /**
  * Returns our order for the store's, if there is one, and the external id that it has or would get. That is the one from
- * the store's export, unless another store has used the same number.
+ * the store's export, unless another order has the same number.
  */
 export function findOrder(
   draft: Draft,
   store: Pick<Store, 'id' | 'kind'>,
-  { ref, number, paidAt }: StoreOrder,
+  { ref, number, paidAt, placedAt = 0 }: StoreOrder,
 ) {
   const plain = `${store.kind}:${number}`;
-  const isSame = ({ source }: Order) =>
-    source === null ||
-    (source.ref === ref &&
-      (source.store === store.id || (source.paidAt === paidAt && !draft.get('stores', source.store))));
+  // Every Shopify store starts at #1001, but no file had an order before it was placed. A store that has been removed may
+  // be this one at its former address.
+  const isSame = ({ source, createdAt }: Order) =>
+    source === null
+      ? placedAt <= createdAt + DAY_MS
+      : source.ref === ref && source.paidAt === paidAt && !draft.get('stores', source.store);
   const namesake = findByExternalId(draft, plain);
-  const externalId = namesake === undefined || isSame(namesake) ? plain : `${plain}@${store.id}`;
+  const externalId = namesake === undefined || isSame(namesake) ? plain : `${plain}@${store.id}/${ref}`;
   const [linked] = draft.find('orders', bySource(store.id, ref));
   return { externalId, order: linked ?? findByExternalId(draft, externalId) };
 }
@@ -49,6 +51,9 @@ const dueAfter = ({ settings }: Store, start: number) => start + settings.leadDa
 /** Whether an order has parts that it no longer needs, on the shelf or on a printer. */
 const hasSurplus = (draft: Draft, order: Order) =>
   order.items.some((item) => neededParts(order, item) < sumBy(liveJobs(draft, item.jobs), 'runningParts'));
+
+/** Whether the store last said that it is not waiting for the order, for example because all of it was refunded. */
+const isWithdrawn = ({ source }: Order) => source !== null && source.status !== 'paid';
 
 function cancel(draft: Draft, order: Order, at: number): NoticeReason | null {
   if (isActive(order)) edit(draft, 'orders', order.id, { state: 'cancelled', cancelledAt: at });
@@ -62,7 +67,7 @@ function ship(draft: Draft, { id, state }: Order, at: number): NoticeReason | nu
   return state === 'open' ? 'shipped' : null;
 }
 
-/** Stores what the store has said. A later time alone is not worth a write. */
+/** Stores what the store has said. A later time alone is not worth a write, and one in the future would hide later changes. */
 function remember(
   draft: Draft,
   store: Store,
@@ -74,7 +79,7 @@ function remember(
   const known = order.source ?? { paidAt, modifiedAt, customer: '', lines: [], told: false };
   const source = { ...known, store: store.id, ref, number, status, ...facts };
   if (!isSameValue(source, order.source))
-    edit(draft, 'orders', order.id, { source: { ...source, modifiedAt } });
+    edit(draft, 'orders', order.id, { source: { ...source, modifiedAt: Math.min(modifiedAt, draft.at) } });
 }
 
 function create(draft: Draft, store: Store, given: StoreOrder, externalId: string, meta: Meta): Outcome {
@@ -97,8 +102,7 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
   const order = { ...stored, lines: adopted?.lines ?? stored.lines };
   const before = adopted?.seen ?? source?.lines ?? [];
   const { lines, seen, isChanged, hasConflict } = followLines(draft, store, order, before, given.lines);
-  // The store has cancelled it, or refunded all of it, and has now taken that back.
-  const wasWithdrawn = source !== null && source.status !== 'paid';
+  const wasWithdrawn = isWithdrawn(stored);
   const isReinstated = order.state === 'cancelled' && wasWithdrawn && lines.length > 0;
   const facts = { customer: given.customer, lines: seen };
   if (lines.length === 0) {
@@ -146,7 +150,7 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
     return status === 'unreadable' ? status : null;
   }
   const { source, state } = order;
-  if (status === 'unreadable') return isActive(order) ? status : null;
+  if (status === 'unreadable') return isActive(order) || isWithdrawn(order) ? status : null;
   // A former leader may send what it read before its successor did.
   if (status === 'other' || modifiedAt < (source?.modifiedAt ?? 0)) return null;
   if (state === 'delivered' && (source === null || status === 'shipped')) return null;

@@ -6,7 +6,7 @@
 import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '#shared/domain/model.ts';
 import { Groups } from '#shared/domain/state/groups.ts';
-import { archiveKeyOf } from '#shared/domain/state/keys.ts';
+import { archiveKeysOf } from '#shared/domain/state/keys.ts';
 import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '#shared/domain/state/tables.ts';
 import { partitionPoint } from '#shared/lib/arrays.ts';
@@ -158,8 +158,7 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
 
   #addLine(entity: Archived[A], line: string): void {
     const { id } = entity;
-    const key = archiveKeyOf(entity);
-    if (key !== null) {
+    for (const key of archiveKeysOf(entity)) {
       this.#keys.move(id, undefined, key);
       this.#openKeys.push([id, key]);
     }

@@ -12,7 +12,7 @@ export type Segment = Readonly<{
   count: number;
   /** Empty for activities, whose ids are their sequence numbers. */
   ids: readonly string[];
-  /** The id and `archiveKeyOf` of each record that has a key. Absent if none has. */
+  /** Each of the records' `archiveKeysOf`, with its record's id. Absent if there is none. */
   keys?: readonly (readonly [id: string, key: string])[];
   /** SHA-256 of its text, in hexadecimal. */
   sha256: string;
