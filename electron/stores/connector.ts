@@ -2,8 +2,9 @@
 import type { z } from 'zod';
 import type { StoreConnection } from '#shared/contract/stores.ts';
 import { MAX_TEXT, type StoreOrder } from '#shared/domain/stores/schema.ts';
-import { SECOND_MS } from '#shared/lib/time.ts';
-import { DeliveryError } from '../notifications/sender.ts';
+import { MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
+import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
+import { sleep } from '../platform/deadline.ts';
 import { readJson } from '../platform/json.ts';
 import type { HttpClient, HttpResponse } from '../printers/drivers/http.ts';
 
@@ -21,22 +22,49 @@ export type Connector = Readonly<{
   tell: (ref: string, text: string) => Promise<void>;
 }>;
 
-export type Connect = (http: HttpClient, connection: StoreConnection) => Connector;
+export type Connect = (send: HttpClient['request'], connection: StoreConnection) => Connector;
 
 /** For a page of a hundred large orders. */
-export const REQUEST = { maxBytes: 16 * 1024 * 1024 };
+const MAX_BYTES = 16 * 1024 * 1024;
+/** How often a request is sent while the store throttles. */
+export const MAX_ATTEMPTS = 4;
+const DEFAULT_WAIT_MS = 20 * SECOND_MS;
+
+const retryAfterMs = ({ headers }: HttpResponse) => SECOND_MS * (Number(headers['retry-after']) || 0);
+
+/** Waits out a short 429 once the store has answered. Starting afresh each time, a long list would never be read to its end. */
+export function createSender(http: HttpClient): HttpClient['request'] {
+  let hasAnswered = false;
+  return async (method, path, request) => {
+    for (let attempt = 1; ; attempt += 1) {
+      const response = await http.request(method, path, { ...request, maxBytes: MAX_BYTES });
+      const waitMs = retryAfterMs(response) || DEFAULT_WAIT_MS;
+      hasAnswered ||= response.status !== 429;
+      if (response.status !== 429 || !hasAnswered || waitMs > MINUTE_MS || attempt === MAX_ATTEMPTS)
+        return response;
+      await sleep(waitMs);
+    }
+  };
+}
+
+/** For `catch`. Returns the error if a single order can have caused it, and throws any other again. */
+export function orderFault(cause: unknown): DeliveryError {
+  const error = toDeliveryError(cause);
+  if (['badResponse', 'notFound', 'timeout'].includes(error.problem.code)) return error;
+  throw cause;
+}
 
 /** WordPress plugins may put a byte order mark before the JSON. Undefined if it is not JSON. */
 export const jsonOf = ({ body }: HttpResponse): unknown => readJson(body.toString().trim());
 
 /** @throws DeliveryError, which never quotes the answer, since that may have a buyer's details */
 export function parse<T>(response: HttpResponse, schema: z.ZodType<T>): T {
-  const { status, headers } = response;
+  const { status } = response;
   const json = jsonOf(response);
   const result = status < 300 ? schema.safeParse(json) : undefined;
   if (result?.success) return result.data;
   const fail = (code: DeliveryError['problem']['code']) =>
-    new DeliveryError(code, `HTTP ${status}`, SECOND_MS * (Number(headers['retry-after']) || 0));
+    new DeliveryError(code, `HTTP ${status}`, retryAfterMs(response));
   if (status === 429) throw fail('rateLimited');
   if (status === 404) throw fail('notFound');
   if (status >= 300 && status < 400) throw fail('redirected');

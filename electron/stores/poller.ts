@@ -9,9 +9,10 @@ import { type Store, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { findOrder, syncOrder } from '#shared/domain/stores/sync.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { createTranslator } from '#shared/i18n/translator.ts';
-import { HOUR_MS, MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
-import type { Connector } from './connector.ts';
+import { DeliveryError } from '../notifications/sender.ts';
+import { type Connector, orderFault } from './connector.ts';
 
 /** A store may save a change a while after it has dated it, so each poll also reads this far back. */
 const OVERLAP_MS = 2 * MINUTE_MS;
@@ -109,9 +110,10 @@ export class Poller {
     await this.#syncAll(waiting);
     if (chosen?.length) await this.report({ taken: [...chosen] });
     const listed = new Set(waiting.map(({ ref }) => ref));
-    for (const { source } of this.#activeOrders().filter((order) => !listed.has(order.source.ref))) {
-      const found = await connector.find(source.ref);
-      if (found !== null)
+    for (const { state, source } of this.#awaitedOrders()) {
+      if (!isActive({ state }) || listed.has(source.ref)) continue;
+      const found = await connector.find(source.ref).catch(orderFault);
+      if (found !== null && !(found instanceof DeliveryError))
         await this.#sync(found === 'deleted' ? { ...source, status: 'cancelled', lines: [] } : found);
     }
     this.#auditedAt = now();
@@ -120,25 +122,27 @@ export class Poller {
   async #writeBack(connector: Connector): Promise<void> {
     const { submit, barrier, isLeader } = this.#ports;
     const { writeBack, language } = this.#store.settings;
-    for (const { id, state, source } of writeBack ? this.#activeOrders() : []) {
-      if (state !== 'ready' || source.told) continue;
+    let failure: DeliveryError | undefined;
+    for (const { id, state, deliveredAt, source } of writeBack ? this.#awaitedOrders() : []) {
+      // An order may be delivered before the next poll.
+      const isReady =
+        state === 'ready' || (state === 'delivered' && Date.now() - (deliveredAt ?? 0) < DAY_MS);
+      if (!isReady || source.told) continue;
       // Two workstations could both look, and then both write.
       await barrier();
       if (!isLeader()) return;
-      await connector.tell(
-        source.ref,
-        createTranslator({ language, locale: language }).t('stores.readyNote'),
-      );
-      await submit({ type: 'store.told', id });
+      const text = createTranslator({ language, locale: language }).t('stores.readyNote');
+      const fault = await connector.tell(source.ref, text).catch(orderFault);
+      if (fault) failure = fault;
+      else await submit({ type: 'store.told', id });
     }
+    if (failure) throw failure;
   }
 
-  /** The open and ready orders that the store is waiting for. */
-  #activeOrders() {
-    return [...this.#ports.shop().orders.values()].flatMap(({ id, state, source }) =>
-      isActive({ state }) && source?.store === this.#id && source.status === 'paid'
-        ? { id, state, source }
-        : [],
+  /** The orders that the store was waiting for when it last said. */
+  #awaitedOrders() {
+    return [...this.#ports.shop().orders.values()].flatMap(({ id, state, deliveredAt, source }) =>
+      source?.store === this.#id && source.status === 'paid' ? { id, state, deliveredAt, source } : [],
     );
   }
 

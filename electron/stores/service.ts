@@ -16,7 +16,7 @@ import { readJson } from '../platform/json.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { DriverError } from '../printers/drivers/driver.ts';
 import { HttpClient } from '../printers/drivers/http.ts';
-import type { Connector } from './connector.ts';
+import { type Connector, createSender } from './connector.ts';
 import { Poller, type PollerPorts, readWaiting, unknownOrders } from './poller.ts';
 
 const POLL_MS = 20 * SECOND_MS;
@@ -105,8 +105,11 @@ export class StoreService {
 
   /** The id follows from the address, so that connecting a store again adds no second one. */
   #idFor({ url }: StoreConnection): string {
-    const existing = [...this.#ports.shop().stores.values()].find((store) => store.url === url);
-    return existing?.id ?? createHash('sha256').update(url).digest('hex').slice(0, 8);
+    const { stores } = this.#ports.shop();
+    const existing = [...stores.values()].find((store) => store.url === url);
+    const id = createHash('sha256').update(url).digest('hex').slice(0, 8);
+    // The store with that id may have moved to another address.
+    return existing?.id ?? (stores.has(id) ? randomUUID().slice(0, 8) : id);
   }
 
   async #save(
@@ -214,7 +217,7 @@ export class StoreService {
       { url: connection.url, secret: '', loopbackOnly, signal: session.signal, timeoutMs: TIMEOUT_MS },
       { 'user-agent': 'PrintRaft', accept: 'application/json', 'cache-control': 'no-cache' },
     );
-    return task(connect(http, connection)).finally(() => {
+    return task(connect(createSender(http), connection)).finally(() => {
       this.#stopping.signal.removeEventListener('abort', close);
       close();
     });

@@ -1,7 +1,9 @@
 import { text } from 'node:stream/consumers';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createStoreShop } from './testing/service.ts';
 import { serveHttps } from './testing/woo-store.ts';
+
+vi.mock('../platform/deadline.ts', () => ({ sleep: () => Promise.resolve(null) }));
 
 const item = (id: string, fields: object = {}) => ({
   id,
@@ -20,7 +22,7 @@ const item = (id: string, fields: object = {}) => ({
 async function start() {
   const orders: Record<string, unknown>[] = [];
   const tags: unknown[] = [];
-  const state = { token: 'first', mayWrite: true };
+  const state = { token: 'first', mayWrite: true, throttles: 0 };
   const present = ({ items, ...order }: Record<string, unknown>, most: number) => ({
     ...order,
     lineItems: {
@@ -30,6 +32,7 @@ async function start() {
   });
   function answer(body: string): object {
     const { query, variables } = JSON.parse(body) as { query: string; variables: Record<string, string> };
+    if (state.throttles-- > 0) return { errors: [{ extensions: { code: 'THROTTLED' } }] };
     if (query.includes('tagsAdd')) {
       if (!state.mayWrite)
         return { data: { result: null }, errors: [{ extensions: { code: 'ACCESS_DENIED' } }] };
@@ -109,6 +112,18 @@ it('follows a refund but not a shipment, and signs in again when its token has e
   ];
   await poll();
   expect(orders()).toEqual(['shopify:#1001, open, 1 LID, 4 LID']);
+});
+
+it('waits while it is throttled, and loses nothing if that lasts', async () => {
+  const { shop, connect, connection, place, orders, poll, state } = await start();
+  const problem = () => [...shop.stores.values()][0]?.problem?.code;
+  place([item('a')]);
+  state.throttles = Infinity;
+  await connect(connection);
+  expect([problem(), orders()]).toEqual(['rateLimited', []]);
+  state.throttles = 3;
+  await poll();
+  expect([problem(), orders()]).toEqual([undefined, ['shopify:#1001, open, 4 LID']]);
 });
 
 it('tags a ready order once, and says what is wrong with a key', async () => {

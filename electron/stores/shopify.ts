@@ -5,11 +5,10 @@ import type { StoreLine, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
 import { DeliveryError } from '../notifications/sender.ts';
 import { sleep } from '../platform/deadline.ts';
-import { clean, type Connect, parse, REQUEST, toCents } from './connector.ts';
+import { clean, type Connect, MAX_ATTEMPTS, parse, toCents } from './connector.ts';
 
 const API_PATH = '/admin/api/2026-10/graphql.json';
 const THROTTLE_MS = 5 * SECOND_MS;
-const MAX_THROTTLES = 4;
 
 const orderFields = (lines: number) => `
   legacyResourceId name updatedAt processedAt cancelledAt test displayFinancialStatus displayFulfillmentStatus
@@ -120,6 +119,7 @@ function toOrder(order: Order): StoreOrder {
     status,
     modifiedAt: order.updatedAt,
     paidAt: order.processedAt,
+    placedAt: order.processedAt,
     customer: clean(customerName(order.billingAddress?.name), 80),
     lines: items.filter(({ requiresShipping }) => requiresShipping).map(toLine),
   };
@@ -130,7 +130,7 @@ const idOf = (ref: string) => `gid://shopify/Order/${ref}`;
 /** The tokens that the client credentials grant has given, by address and keys. One lasts a day. */
 const tokens = new Map<string, string>();
 
-export const connect: Connect = (http, connection) => {
+export const connect: Connect = (request, connection) => {
   const { key, secret } = connection;
   const tokenKey = JSON.stringify(connection);
 
@@ -140,7 +140,7 @@ export const connect: Connect = (http, connection) => {
       client_id: key,
       client_secret: secret,
     });
-    const response = await http.request('POST', '/admin/oauth/access_token', {
+    const response = await request('POST', '/admin/oauth/access_token', {
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
       bytes: Buffer.from(form.toString()),
     });
@@ -152,8 +152,7 @@ export const connect: Connect = (http, connection) => {
 
   async function post(json: object) {
     const send = (token: string) =>
-      http.request('POST', API_PATH, {
-        ...REQUEST,
+      request('POST', API_PATH, {
         json,
         keepAlive: true,
         headers: { 'x-shopify-access-token': token },
@@ -165,7 +164,7 @@ export const connect: Connect = (http, connection) => {
   }
 
   async function run<T>(name: keyof typeof OPERATIONS, variables: object, schema: z.ZodType<T>): Promise<T> {
-    for (let attempt = 0; attempt < MAX_THROTTLES; attempt += 1) {
+    for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
       const { data, errors } = parse(await post({ query: OPERATIONS[name], variables }), Answer);
       const codes = errors.map(({ extensions }) => extensions?.code);
       const result = schema.safeParse(data?.result);

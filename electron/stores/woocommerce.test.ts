@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { formatItem } from '#shared/attention/messages.ts';
 import { storeItems } from '#shared/attention/stores.ts';
 import { StoreConnection } from '#shared/contract/stores.ts';
@@ -7,6 +7,8 @@ import { ENGLISH } from '#shared/i18n/translator.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '#shared/lib/time.ts';
 import { createStoreShop } from './testing/service.ts';
 import { PERSONAL, type WooLine, WooStore } from './testing/woo-store.ts';
+
+vi.mock('../platform/deadline.ts', () => ({ sleep: () => Promise.resolve(null) }));
 
 const lid = (quantity: number, fields: Partial<WooLine> = {}): WooLine => ({
   name: 'Lid',
@@ -116,6 +118,18 @@ describe('new orders', () => {
     expect(orders()).toHaveLength(2);
   });
 
+  it('are not held up by one that makes the store crash', async () => {
+    const { store, connect, poll, orders, today } = await start();
+    await connect(store.connection);
+    store.place([lid(1)], { isBroken: true });
+    store.place([lid(2)]);
+    await poll();
+    expect([orders(), today(HOUR_MS)]).toEqual([
+      ['woocommerce:102, open, 2 LID'],
+      [expect.stringContaining('cannot be read 101')],
+    ]);
+  });
+
   it('leave out what a person has said is not printed', async () => {
     const card = { name: 'Gift card', sku: 'GIFT', quantity: 1 };
     const { shop, store, poll, orders, today } = await withOrder([lid(1), card]);
@@ -139,9 +153,18 @@ describe('new orders', () => {
     await poll();
     expect(orders()).toEqual([
       'woocommerce:101, open, 1 LID',
-      expect.stringMatching(/^woocommerce:101@\w+, open/),
+      expect.stringMatching(/^woocommerce:101@\S+, open/),
     ]);
   });
+});
+
+it('adds a store at the former address of another', async () => {
+  const { shop, store, connect, send } = await start();
+  await connect(store.connection);
+  const connection = { ...store.connection, url: 'https://moved.example' };
+  await send({ action: 'save', id: [...shop.stores.keys()][0], change: { connection } });
+  await send({ action: 'save', change: { connection: store.connection } });
+  expect(shop.stores.size).toBe(2);
 });
 
 describe('changes', () => {
@@ -177,7 +200,8 @@ describe('changes', () => {
       ]);
     }
     expect(await after(() => store.refund(id, 0, 8))).toEqual(['woocommerce:101, cancelled, 8 LID', '']);
-    const undoRefunds = () => store.edit(id, ({ refunds }) => refunds.splice(0));
+    // That does not change the order's date.
+    const undoRefunds = () => store.orders.get(id)?.refunds.splice(0);
     expect(await after(undoRefunds)).toEqual(['woocommerce:101, open, 12 LID, 1 LID Blue', '3,1']);
     expect(today()).toEqual([]);
   });
@@ -283,6 +307,17 @@ describe('writing back', () => {
     expect(shop.orders.get('O-0001')?.source?.told).toBe(true);
   });
 
+  it('reaches an order that was delivered at once, although another takes no note', async () => {
+    const { shop, store, id, poll, clock } = await withOrder([lid(4)], { writeBack: true });
+    const second = store.place([lid(4)]);
+    await poll();
+    shop.printPlates('J-0001').printPlates('J-0002').do({ type: 'order.deliver', id: 'O-0002' });
+    store.edit(id, (one) => Object.assign(one, { status: 'packing', isBroken: true }));
+    clock.ms += HOUR_MS;
+    await poll();
+    expect(store.orders.get(second)?.notes).toHaveLength(1);
+  });
+
   it('is off by default, and a read-only key stops no order', async () => {
     const { shop, store, id, connect, poll, orders, today } = await withOrder([lid(4)]);
     shop.printPlates('J-0001');
@@ -311,6 +346,28 @@ describe('a store in trouble', () => {
       expect([orders().length, today(HOUR_MS)]).toEqual([2, []]);
     },
   );
+
+  it('gets to the end although the store allows only one request at a time', async () => {
+    const { store, connect, poll, orders, today } = await start();
+    let requests = 0;
+    store.onRequest = () => (store.fault = ++requests % 2 === 0 ? 'throttled' : null);
+    await connect(store.connection);
+    store.place([lid(1)]);
+    requests = 0;
+    await poll();
+    expect([orders().length, today(HOUR_MS)]).toEqual([1, []]);
+  });
+
+  it.each(['down', 'login'] as const)('blames no order if it is %s halfway through', async (fault) => {
+    const { store, id, poll, orders, today } = await withOrder([lid(3)]);
+    store.refund(id, 0, 1);
+    store.onRequest = (request) => request.includes('/refunds') && (store.fault = fault);
+    await poll();
+    expect(today()).toEqual([]);
+    Object.assign(store, { fault: null, onRequest: () => undefined });
+    await poll();
+    expect(orders()).toEqual(['woocommerce:101, open, 2 LID']);
+  });
 
   it('says at once that a key is wrong, and gets past a host that drops the header', async () => {
     const { store, connect, today } = await start();

@@ -4,15 +4,16 @@ import { customerName, parseValues, splitName, withoutBuyersText } from '#shared
 import { hostOf, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { SECOND_MS } from '#shared/lib/time.ts';
-import { DeliveryError, toDeliveryError } from '../notifications/sender.ts';
+import { DeliveryError } from '../notifications/sender.ts';
 import type { HttpResponse } from '../printers/drivers/http.ts';
-import { clean, type Connect, jsonOf, parse, REQUEST, toCents } from './connector.ts';
+import { clean, type Connect, jsonOf, orderFault, parse, toCents } from './connector.ts';
 
 const PAGE_SIZE = 100;
 /** Without this, the store would also send addresses, the buyer's note and a payment link. */
-const FIELDS =
-  'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,refunds,line_items,' +
+const HEADER_FIELDS =
+  'id,number,status,date_created_gmt,date_modified_gmt,date_paid_gmt,refunds,' +
   'billing.first_name,billing.last_name,billing.company';
+const FIELDS = `${HEADER_FIELDS},line_items`;
 
 const STATUSES = new Map<string, StoreOrder['status']>([
   ['processing', 'paid'],
@@ -52,6 +53,7 @@ const Header = z.object({
   refunds: z.array(z.unknown()).catch([]),
   line_items: z.unknown().optional(),
 });
+const Page = z.array(Header.nullable().catch(null));
 
 /** A value that is not a text is a plugin's own record. */
 const Meta = z.object({
@@ -69,15 +71,14 @@ const Item = z.object({
   price: z.coerce.number().catch(-1),
   meta_data: z.array(Meta).default([]),
 });
-const Refunds = z.array(
-  z.object({ line_items: z.array(z.object({ quantity: z.number(), meta_data: z.array(Meta) })) }),
-);
-type RefundLines = z.output<typeof Refunds>[number]['line_items'];
+const Refunds = z
+  .array(z.object({ line_items: z.array(z.object({ quantity: z.number(), meta_data: z.array(Meta) })) }))
+  .transform((refunds) => refunds.flatMap((refund) => refund.line_items));
 
 /** Keys that start with `_` are internal. WooCommerce itself notes a backorder, in the store's language. */
 const INTERNAL_KEY = /^_|^(?:backordered|nachbestellt|lieferrückstand)$/i;
 
-function toLine(host: string, item: z.output<typeof Item>, refunds: RefundLines): StoreLine {
+function toLine(host: string, item: z.output<typeof Item>, refunds: z.output<typeof Refunds>): StoreLine {
   const { title, variant } = splitName(item.name);
   const inName = parseValues(variant).map(({ value }) => value);
   const fields = item.meta_data
@@ -106,17 +107,17 @@ function toLine(host: string, item: z.output<typeof Item>, refunds: RefundLines)
   };
 }
 
-export const connect: Connect = (http, connection) => {
+export const connect: Connect = (sendRequest, connection) => {
   const { key, secret } = connection;
   const headers = { authorization: `Basic ${Buffer.from(`${key}:${secret}`).toString('base64')}` };
   let keysInQuery = {};
 
   async function request(path: string, query: Record<string, string>, json?: object) {
     const send = () =>
-      http.request(
+      sendRequest(
         json ? 'POST' : 'GET',
         `/wp-json/wc/v3/orders${path}?${new URLSearchParams({ ...query, ...keysInQuery }).toString()}`,
-        { ...REQUEST, headers, json },
+        { headers, json },
       );
     const response = await send();
     if (response.status !== 401 || json || jsonOf(response) === undefined) return response;
@@ -125,19 +126,18 @@ export const connect: Connect = (http, connection) => {
     return send();
   }
 
-  /** A line's quantity includes refunded units, which only the refunds list. Null if they cannot be read. */
-  async function readRefunds(id: number): Promise<RefundLines | null> {
-    try {
-      const response = await request(`/${id}/refunds`, {
-        per_page: String(PAGE_SIZE),
-        _fields: 'line_items',
-      });
-      return parse(response, Refunds).flatMap((refund) => refund.line_items);
-    } catch (cause) {
-      if (['badResponse', 'notFound'].includes(toDeliveryError(cause).problem.code)) return null;
-      throw cause;
-    }
-  }
+  const read = async <T>(path: string, query: Record<string, string>, schema: z.ZodType<T>) =>
+    parse(await request(path, query), schema);
+
+  /** Reads the lines of an order or of its refunds. Null if that fails although the store still works. */
+  const readLines = <T>(path: string, schema: z.ZodType<T>) =>
+    read(path, { per_page: String(PAGE_SIZE), _fields: 'line_items' }, schema).catch(
+      async (cause: unknown) => {
+        orderFault(cause);
+        await read('', { per_page: '1', _fields: 'id' }, Page);
+        return null;
+      },
+    );
 
   async function toOrder(header: z.output<typeof Header>): Promise<StoreOrder> {
     const { id, billing, date_modified_gmt: modifiedAt } = header;
@@ -148,12 +148,17 @@ export const connect: Connect = (http, connection) => {
       modifiedAt: modifiedAt ?? 0,
       // Cash on delivery has no payment yet.
       paidAt: header.date_paid_gmt ?? header.date_created_gmt ?? modifiedAt ?? 0,
+      placedAt: header.date_created_gmt ?? 0,
       customer: clean(customerName([billing.first_name, billing.last_name].join(' '), billing.company), 80),
       lines: [],
     };
     if (order.status !== 'paid') return order;
-    const items = z.array(Item).safeParse(header.line_items).data;
-    const refunds = header.refunds.length > 0 ? await readRefunds(id) : [];
+    const { line_items } = header.line_items
+      ? header
+      : ((await readLines(`/${id}`, Header.pick({ line_items: true }))) ?? {});
+    const items = z.array(Item).safeParse(line_items).data;
+    // A line's quantity includes refunded units, which only the refunds list.
+    const refunds = header.refunds.length > 0 ? await readLines(`/${id}/refunds`, Refunds) : [];
     if (items === undefined || refunds === null) return { ...order, status: 'unreadable' };
     return { ...order, lines: items.map((item) => toLine(hostOf(connection), item, refunds)) };
   }
@@ -167,16 +172,19 @@ export const connect: Connect = (http, connection) => {
     let page = 1;
     let previous = '';
     for (;;) {
-      const response = await request('', {
+      const query = {
         status,
         ...(after > 0 && { modified_after: new Date(after).toISOString().replace(/\.\d+/, '') }),
         orderby: 'modified',
         order: 'asc',
         per_page: String(PAGE_SIZE),
         page: String(page),
-        _fields: FIELDS,
+      };
+      // One order can make a page fail, or too large or slow. Without their lines, the orders are then read one by one.
+      const entries = await read('', { ...query, _fields: FIELDS }, Page).catch((cause: unknown) => {
+        orderFault(cause);
+        return read('', { ...query, _fields: HEADER_FIELDS }, Page);
       });
-      const entries = parse(response, z.array(Header.nullable().catch(null)));
       const orders: StoreOrder[] = [];
       for (const entry of entries) if (entry !== null) orders.push(await toOrder(entry));
       yield orders;

@@ -45,6 +45,9 @@ type WooOrder = {
   status: string;
   modifiedAt: number;
   paidAt: number | null;
+  createdAt: number;
+  /** Reading its lines or its notes ends in a PHP error. */
+  isBroken?: boolean;
   lines: (WooLine & { id: number })[];
   refunds: { line: number; quantity: number }[];
   notes: string[];
@@ -58,6 +61,8 @@ const FAULTS = {
   throttled: [429, '', { 'retry-after': '60' }],
   redirect: [301, '', { location: 'http://127.0.0.1:1/' }],
 } satisfies Record<string, Answer>;
+
+const CRASH: Answer = [500, { code: 'internal_server_error' }];
 
 const gmt = (time: number | null) => (time === null ? null : new Date(time).toISOString().slice(0, 19));
 const meta = (key: string, value: string, label = key) => ({
@@ -90,8 +95,9 @@ function orderJson(order: WooOrder, fields: string | null) {
     number: String(order.id),
     status: order.status,
     billing: fields === null || fields.split(',').includes('billing') ? { ...name, ...contact } : name,
-    line_items: order.lines.map(lineJson),
+    ...(fields?.includes('line_items') !== false && { line_items: order.lines.map(lineJson) }),
     refunds: order.refunds.map((_, id) => ({ id, reason: 'Call 555-0142' })),
+    date_created_gmt: gmt(order.createdAt),
     date_modified_gmt: gmt(order.modifiedAt),
     date_paid_gmt: gmt(order.paidAt),
   };
@@ -125,6 +131,7 @@ export class WooStore {
       status: 'processing',
       modifiedAt: now,
       paidAt: now,
+      createdAt: fields.paidAt ?? now,
       lines: numbered,
       refunds: [],
       notes: [],
@@ -175,6 +182,7 @@ export class WooStore {
     if (id === undefined) return this.#list(query);
     const order = this.orders.get(Number(id));
     if (order === undefined) return [404, { code: 'woocommerce_rest_shop_order_invalid_id' }];
+    if (order.isBroken) return CRASH;
     if (method === 'POST' && part === 'notes') {
       if (this.fault === 'readOnly') return [401, { code: 'woocommerce_rest_authentication_error' }];
       order.notes.push((JSON.parse(sent) as { note: string }).note);
@@ -200,7 +208,10 @@ export class WooStore {
     const orders = [...this.orders.values()]
       .filter(({ status }) => (wanted.includes('any') ? status !== 'trash' : wanted.includes(status)))
       .filter(({ modifiedAt }) => modifiedAt > afterMs)
-      .sort((a, b) => a.modifiedAt - b.modifiedAt);
-    return [200, orders.slice(start, start + size).map((order) => orderJson(order, query.get('_fields')))];
+      .sort((a, b) => a.modifiedAt - b.modifiedAt)
+      .slice(start, start + size);
+    const fields = query.get('_fields');
+    if (fields?.includes('line_items') && orders.some(({ isBroken }) => isBroken)) return CRASH;
+    return [200, orders.map((order) => orderJson(order, fields))];
   }
 }
