@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { formatItem } from '#shared/attention/messages.ts';
 import { storeItems } from '#shared/attention/stores.ts';
 import { StoreConnection } from '#shared/contract/stores.ts';
@@ -97,6 +97,14 @@ describe('new orders', () => {
       request.includes('status=any') && ++pages === 2 && store.setStatus(101, 'processing');
     await poll();
     expect(shop.orders.size).toBe(230);
+  });
+
+  it('are all listed, although some move between two pages of the same second', async () => {
+    const { store, send } = await start();
+    for (let n = 0; n < 230; n += 1) store.place([lid(1)], { modifiedAt: Date.parse('2026-01-01') });
+    let moving = 100;
+    store.onRequest = () => moving < 105 && store.setStatus(++moving, 'processing');
+    expect(await send({ action: 'test', connection: store.connection })).toHaveProperty('orders.length', 230);
   });
 
   it('are not held up by a bad one, which is shown until it is put right', async () => {
@@ -346,6 +354,19 @@ describe('a store in trouble', () => {
       expect([orders().length, today(HOUR_MS)]).toEqual([2, []]);
     },
   );
+
+  it('is on Today if it never answers in time, and is read order by order if only whole pages are too slow', async () => {
+    const { store, poll, orders, today } = await withOrder([lid(1)]);
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    store.place([lid(2)]);
+    store.onRequest = () => vi.advanceTimersByTime(MINUTE_MS);
+    await poll();
+    expect([orders().length, today().length, today(10 * MINUTE_MS).length]).toEqual([1, 0, 1]);
+    store.onRequest = (request) => /orders\?.*line_items/.test(request) && vi.advanceTimersByTime(MINUTE_MS);
+    await poll();
+    expect([orders().length, today(HOUR_MS)]).toEqual([2, []]);
+  });
 
   it('gets to the end although the store allows only one request at a time', async () => {
     const { store, connect, poll, orders, today } = await start();

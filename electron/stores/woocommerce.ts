@@ -165,12 +165,13 @@ export const connect: Connect = (sendRequest, connection) => {
 
   /**
    * An order that is edited moves to the end and shifts the pages, so this advances by time. `modified_after` is exclusive
-   * and in whole seconds. Only a page that lies within one second is followed by its number.
+   * and in whole seconds. Only a page that lies within one second is followed by an offset, and the two overlap.
    */
   async function* list(status: string, start: number) {
     let after = start;
-    let page = 1;
+    let offset = 0;
     let previous = '';
+    const seen = new Set<string>();
     for (;;) {
       const query = {
         status,
@@ -178,7 +179,7 @@ export const connect: Connect = (sendRequest, connection) => {
         orderby: 'modified',
         order: 'asc',
         per_page: String(PAGE_SIZE),
-        page: String(page),
+        offset: String(offset),
       };
       // One order can make a page fail, or too large or slow. Without their lines, the orders are then read one by one.
       const entries = await read('', { ...query, _fields: FIELDS }, Page).catch((cause: unknown) => {
@@ -188,13 +189,19 @@ export const connect: Connect = (sendRequest, connection) => {
       const orders: StoreOrder[] = [];
       for (const entry of entries) if (entry !== null) orders.push(await toOrder(entry));
       yield orders;
+      const versions = entries.map((entry) => `${entry?.id}@${entry?.date_modified_gmt}`);
+      const hasShifted = offset > 0 && !seen.has(versions[0] ?? '');
+      for (const version of versions) seen.add(version);
+      if (hasShifted) {
+        offset = 0;
+        continue;
+      }
       if (entries.length < PAGE_SIZE) return;
       // A cache that ignores the query would keep this going for ever.
-      const refs = `${orders.map(({ ref }) => ref).join()}.`;
-      if (page > 1 && refs === previous) throw new DeliveryError('badResponse');
-      previous = refs;
+      if (offset > 0 && versions.join() === previous) throw new DeliveryError('badResponse');
+      previous = versions.join();
       const next = (orders.at(-1)?.modifiedAt ?? 0) - SECOND_MS;
-      page = next > after ? 1 : page + 1;
+      offset = next > after ? 0 : offset + PAGE_SIZE - 1;
       after = Math.max(after, next);
     }
   }

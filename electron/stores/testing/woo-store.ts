@@ -200,7 +200,7 @@ export class WooStore {
   #list(query: URLSearchParams): Answer {
     const size = Number(query.get('per_page') ?? 10);
     if (size > 100) return [400, { code: 'rest_invalid_param' }];
-    const start = size * (Number(query.get('page') ?? 1) - 1);
+    const start = Number(query.get('offset'));
     const wanted = (query.get('status') ?? 'any').split(',');
     const after = query.get('modified_after') ?? '1970-01-01T00:00:00Z';
     // Without a zone, it is the store's local time, here New York's.
