@@ -18,7 +18,6 @@ import {
   readShopFile,
   writeShopFile,
 } from './data-dir/shop-file.ts';
-import { createSelfSignedSource } from '../http/lan/certificate.ts';
 import { saveIdentity } from '../cluster/service/bootstrap.ts';
 import {
   withStorageErrors,
@@ -29,12 +28,10 @@ import {
 } from './data-dir/access.ts';
 import type { Logger } from '../platform/logging/logger.ts';
 import { startMember } from './start-member.ts';
-import { ListenError } from '../http/listen-errors.ts';
-import { createConcurrencyLimit } from '../http/concurrency-limit.ts';
 import { resolveMembership, type StartupMode } from './config/startup-mode.ts';
 import type { LanAddress } from './config/lan-address.ts';
-import { LanAccess, probeLanOverride, serverOffWarning } from './lan-http.ts';
-import { registerWorkstation } from '../platform/local-workstations.ts';
+import { createHttpServers } from './http-servers.ts';
+import { probeLanOverride, serverOffWarning } from './lan-http.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { Metrics } from './metrics/metrics.ts';
 import { createKeyStore } from '../cluster/membership/identity/key-store.ts';
@@ -227,59 +224,20 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
       sessions: await openSessionStore(directory, log),
     });
     cleanups.push(() => auth.close());
-    const imports = createConcurrencyLimit();
-    const metrics = () => meters.text(workstation.health());
-    const { uiDirectory, build } = options;
-    const serving = { workstation, auth, uiDirectory, build, imports, metrics, log };
-    const { names } = network;
-    const lan = new LanAccess({
-      listener: 'tablets',
-      directory,
-      override: prepared.override,
-      listen: async (address) => {
-        const { startLanServer } = await import('../http/lan/server.ts');
-        return startLanServer({
-          ...serving,
-          ...address,
-          names,
-          certificate: createSelfSignedSource(directory),
-        });
-      },
-      log,
+    const servers = createHttpServers({
+      ...options,
+      workstation,
+      auth,
+      ownerToken,
+      http,
+      lanOverride: prepared.override,
+      names: network.names,
+      metrics: () => meters.text(workstation.health()),
+      onUnavailable: optional ? (warning) => warnings.push(warning) : undefined,
+      addCleanup: (step) => cleanups.push(step),
     });
-    const integrations = new LanAccess({
-      listener: 'integrations',
-      directory,
-      override: null,
-      listen: async ({ port }) => {
-        const { startIntegrationServer } = await import('../http/integrations/server.ts');
-        return startIntegrationServer({ auth, port, names, log });
-      },
-      log,
-    });
-    const startServers = async () => {
-      await lan.start();
-      await integrations.start();
-      if (http === null) return null;
-      const { startHttp } = await import('../http/server.ts');
-      cleanups.push(await registerWorkstation(directory, http, log));
-      try {
-        const server = await startHttp({ ...serving, ...http, noAuth, ownerToken });
-        cleanups.push(() => server.close());
-        return server.address;
-      } catch (cause) {
-        // Another program may have taken the port since it was checked.
-        if (!optional || !(cause instanceof ListenError)) throw cause;
-        warnings.push(serverOffWarning('httpUnavailable', cause));
-        return null;
-      }
-    };
-    cleanups.push(
-      () => lan.stop(),
-      () => integrations.stop(),
-    );
     let served: Promise<Address | null> | null = null;
-    const serve = () => (served ??= startServers().catch(abandon));
+    const serve = () => (served ??= servers.start().catch(abandon));
     // The LAN server both serves the workstation and is controlled through it.
     Object.assign(workstation, {
       backups,
@@ -287,7 +245,7 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
         {
           lan: async ({ change, listener }) => {
             await serve();
-            return (listener === 'integrations' ? integrations : lan).control(change);
+            return servers.control(listener ?? 'tablets', change);
           },
         },
         workstation.request,
