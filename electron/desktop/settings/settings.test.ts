@@ -1,9 +1,12 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
+import { readTextFile } from '../../platform/files.ts';
 import { openSettings } from './settings.ts';
+
+vi.mock('../../platform/files.ts', { spy: true });
 
 let folder = '';
 const file = () => join(folder, 'settings.json');
@@ -67,6 +70,20 @@ it('applies the change but rejects if it cannot be saved', async () => {
   const settings = await openSettings(join(folder, 'nowhere', 'settings.json'));
   await expect(settings.update({ language: 'de' })).rejects.toThrow(/ENOENT/);
   expect(settings.get().language).toBe('de');
+});
+
+it('opens while the file is locked, and loses neither its settings nor a change made meanwhile', async () => {
+  let release: (text: string) => void = () => undefined;
+  vi.mocked(readTextFile).mockReturnValueOnce(new Promise((resolve) => (release = resolve)));
+  const settings = await openSettings(file(), 0);
+  const saved = settings.update({ keepAwake: false });
+  const listener = vi.fn<() => void>();
+  settings.subscribe(listener);
+  release('{"language":"de"}');
+  await saved;
+  const expected = { ...DEFAULT_SETTINGS, language: 'de', keepAwake: false };
+  expect(listener).toHaveBeenLastCalledWith(expected);
+  expect((await openSettings(file())).get()).toEqual(expected);
 });
 
 it('writes human-readable JSON', async () => {

@@ -1,4 +1,5 @@
 /** An observable store for this computer's settings, backed by a JSON file. */
+import { setTimeout as pause } from 'node:timers/promises';
 import { DesktopSettings, type SettingsChange, DEFAULT_SETTINGS } from '#shared/contract/desktop.ts';
 import { readTextFile, writeAtomically } from '../../platform/files.ts';
 
@@ -20,16 +21,32 @@ export function applyChange(settings: DesktopSettings, change: Change): DesktopS
   return { ...settings, notices: { ...settings.notices, [change.notice]: change.enabled } };
 }
 
-/** Loads the settings, falling back to the defaults if the file is unreadable. */
-export async function openSettings(file: string): Promise<Settings> {
-  let settings = await read(file);
-  let lastWrite: Promise<void> = Promise.resolve();
+/**
+ * Loads the settings, falling back to the defaults if the file is unreadable. A locked file must not keep the window from
+ * opening, so after `patienceMs` the defaults apply until it has been read.
+ */
+export async function openSettings(file: string, patienceMs = 2_000): Promise<Settings> {
+  let settings = DEFAULT_SETTINGS;
+  /** The changes that were made before the file could be read. Null once it has been. */
+  let earlyChanges: Change[] | null = [];
   const listeners = new Set<(settings: DesktopSettings) => void>();
+  const publish = (next: DesktopSettings) => {
+    settings = next;
+    for (const listener of listeners) listener(settings);
+  };
+  const load = async () => {
+    const saved = await read(file);
+    const changes = earlyChanges ?? [];
+    earlyChanges = null;
+    publish(changes.reduce(applyChange, saved));
+  };
+  let lastWrite = load();
+  await Promise.race([lastWrite, pause(patienceMs, undefined, { ref: false })]);
   return {
     get: () => settings,
     update(change) {
-      settings = applyChange(settings, change);
-      for (const listener of listeners) listener(settings);
+      earlyChanges?.push(change);
+      publish(applyChange(settings, change));
       // Serialise writes so that the latest wins.
       const saved = lastWrite.then(() => writeAtomically(file, `${JSON.stringify(settings, null, 2)}\n`));
       lastWrite = saved.catch(() => undefined);
