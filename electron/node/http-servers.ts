@@ -78,9 +78,10 @@ export function createHttpServers(options: ServersOptions): HttpServers {
   };
   return {
     async start() {
-      await lan.tablets.start();
-      await lan.integrations.start();
-      return http && startLoopback(http);
+      // Loopback comes first, because a LAN server waits for its saved setting while that file is locked.
+      const address = http && (await startLoopback(http));
+      await Promise.all(Object.values(lan).map((access) => access.start()));
+      return address;
     },
     control: (listener, change) => lan[listener].control(change),
   };

@@ -8,6 +8,7 @@ import { SessionStore } from '../http/auth/session-store.ts';
 import { NotificationService } from '../notifications/service.ts';
 import { testLogger } from '../platform/logging/testing/test-logger.ts';
 import { PrinterService } from '../printers/service.ts';
+import { LanAccess } from './lan-http.ts';
 import { Recovery } from './recovery/recovery.ts';
 import { runNode, startNode } from './run-node.ts';
 import { freePorts } from '../test/support/free-ports.ts';
@@ -58,7 +59,7 @@ describe('servers that start after the node', () => {
       onTestFinished(() => void server.close());
       await once(server, 'listening');
     };
-    return { node, directory, takePort };
+    return { node, directory, port, takePort };
   }
 
   it('warn in the app if their port was taken meanwhile', async () => {
@@ -76,6 +77,16 @@ describe('servers that start after the node', () => {
     await expect(node.serve()).rejects.toThrow('in use');
     await expect(stat(join(directory, 'printraft.pid'))).rejects.toThrow('ENOENT');
   });
+
+  it('answer on loopback while the setting for the LAN is locked', async () => {
+    const { node, port } = await start(true);
+    let release: () => void = () => undefined;
+    vi.spyOn(LanAccess.prototype, 'start').mockReturnValueOnce(new Promise((resolve) => (release = resolve)));
+    onTestFinished(() => void vi.restoreAllMocks());
+    const served = node.serve();
+    await vi.waitFor(() => fetch(`http://127.0.0.1:${port}`), { timeout: 10_000 }).finally(release);
+    expect(await served).toMatchObject({ port });
+  }, 15_000);
 
   it.each([
     ['a locked file of sessions', () => vi.spyOn(SessionStore.prototype, 'flush')],
