@@ -32,9 +32,14 @@ type Screenshot = Readonly<{
 
 const WIDE = { width: 1440, height: 900 };
 const PHONE = { width: 390, height: 844 };
+/** The count of tasks appears only once the planner has finished. */
+const waitForPlan: Scene['act'] = ({ page }) => page.locator('.nav-badges [data-severity="task"]').waitFor();
 const SCREENSHOTS: readonly Screenshot[] = [
-  { scene: { name: 'printers', stage: 'day', screen: 'printers' } },
-  { scene: { name: 'today', stage: 'day', screen: 'today' }, size: { width: 1280, height: 620 } },
+  { scene: { name: 'printers', stage: 'day', screen: 'printers', act: waitForPlan } },
+  {
+    scene: { name: 'today', stage: 'day', screen: 'today', act: waitForPlan },
+    size: { width: 1280, height: 620 },
+  },
   {
     scene: {
       name: 'reports',
@@ -172,6 +177,9 @@ async function save(page: Page, path: string): Promise<string> {
     [...document.querySelectorAll('.camera:not(:has(img))')].every(
       (camera) => camera.getBoundingClientRect().top >= innerHeight,
     ),
+  );
+  await page.waitForFunction(() =>
+    [...document.images].every((image) => image.complete || image.getBoundingClientRect().top >= innerHeight),
   );
   await page.screenshot({ path });
   await page.context().close();
