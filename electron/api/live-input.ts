@@ -1,4 +1,5 @@
 /** The records, statuses and health from which the planner and `attentionItems` work. */
+import { onlineIn } from '#shared/attention/parts.ts';
 import { dispatchHalt, plausibleTime } from '#shared/contract/health-messages.ts';
 import type { Printers, Workstation } from './workstation-interface.ts';
 
@@ -14,5 +15,6 @@ export function liveInput(workstation: LiveSource) {
     health,
     now: plausibleTime(health, Date.now()),
     halt: dispatchHalt(health),
+    isOnline: onlineIn(health),
   };
 }

@@ -6,6 +6,7 @@ import { mkdir, mkdtemp, rm, rmdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { SLICER_NAMES, type SlicerName } from '#shared/contract/desktop.ts';
+import { isAsDrawn } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import { nameForSlicer } from '#shared/domain/parts/suggestions.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
@@ -105,13 +106,10 @@ export class Slicers {
     if (!workstation || !part?.model) throw new LibraryError('fileNotFound');
     const { fileId, meshId, settings } = part.model;
     // A slicer makes more of a STEP file than of its triangles, but only those can be scaled or turned.
-    const isAsDrawn = settings.scalePercent === 100 && settings.down === 'bottom';
+    const id = isAsDrawn(settings) ? fileId : (meshId ?? fileId);
     await mkdir(directory, { recursive: true, mode: 0o700 });
     const folder = await mkdtemp(join(directory, 'part-'));
-    const { file, stream } = await workstation.library.openGeometry(
-      isAsDrawn ? fileId : (meshId ?? fileId),
-      settings,
-    );
+    const { file, stream } = await workstation.library.openGeometry(id, settings);
     const name = nameForSlicer(workstation.shop, part);
     const path = join(folder, copyName(name, file.format === 'step' ? 'step' : 'stl'));
     await pipeline(stream, createWriteStream(path));

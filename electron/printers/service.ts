@@ -214,6 +214,7 @@ export class PrinterService implements Printers {
       statuses: this.#store.statuses,
       now: () => ports.clock.now(),
       halt: () => (ports.clock.isPlausible ? null : 'clock'),
+      isOnline: ports.isHealthy,
       onError: (err) => ports.log.warn({ err }, 'Automatic dispatch was interrupted.'),
     });
   }

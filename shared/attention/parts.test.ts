@@ -7,6 +7,7 @@ import { order, product } from '../domain/testing/orders.ts';
 import { CLIP, CLIP_PART, ModelShop } from '../domain/testing/slicing.ts';
 import { plateFile } from '../domain/testing/parts.ts';
 import { printer, ShopFixture, spool } from '../domain/testing/shop-fixture.ts';
+import { orderOutlook } from '../dispatch/order-outlook.ts';
 import { ENGLISH } from '../i18n/translator.ts';
 import { formatItem } from './messages.ts';
 import { partItems, suggestionItems } from './parts.ts';
@@ -228,6 +229,16 @@ describe('a model that an order waits for', () => {
       ['task', 'review', 'Check the slice', 'Sliced. It prints once you approve it. · Ada'],
     ]);
     expect(rows(shop.do({ type: 'part.approve', id: CLIP_PART }))).toEqual([]);
+  });
+
+  it('says elsewhere too that its slice waits for approval', () => {
+    const shop = ordered().addProfile('review');
+    const obstacle = () =>
+      [...shop.orders.values()].map((one) => orderOutlook(shop, one, { jobs: new Map(), now: 0 }))[0]
+        ?.obstacle;
+    expect(obstacle()).toEqual({ code: 'toSlice', names: ['clip'] });
+    shop.sliceAll();
+    expect(obstacle()).toEqual({ code: 'toReview', names: ['clip'] });
   });
 
   it('is not on Today for a quote', () => {

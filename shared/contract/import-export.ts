@@ -4,6 +4,7 @@ import type { SingleInput } from '../domain/commands.ts';
 import type { FileMessage } from './file-issues.ts';
 import { MAX_FILE_BYTES } from './limits.ts';
 import { Sha256 } from '../domain/files/schema.ts';
+import { Placement } from '../domain/parts/schema.ts';
 import { Id } from '../domain/text.ts';
 import { ReportScope } from './reports.ts';
 
@@ -163,7 +164,7 @@ export const SaveParams = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('order'), id: Id }),
   z.object({ kind: z.literal('report'), scope: ReportScope }),
   /** A sliced file from the library. */
-  z.object({ kind: z.literal('file'), id: Sha256 }),
+  z.object({ kind: z.literal('file'), id: Sha256, placement: Placement.optional() }),
   z.object({ kind: z.literal('recording'), printer: Id }),
 ]);
 

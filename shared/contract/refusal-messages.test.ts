@@ -105,6 +105,7 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
   ownedFilament: { code: 'ownedFilament', params: { job: 'J-1' } },
   notForOrder: { code: 'notForOrder', params: { print: 'P-0001' } },
   notSlicedYet: { code: 'notSlicedYet', params: { name: 'Lid' } },
+  hasPartsOfSize: { code: 'hasPartsOfSize', params: { name: 'Lid' } },
   noModel: { code: 'noModel', params: { name: 'Lid' } },
   twoModels: { code: 'twoModels', params: { name: 'Lid' } },
   notProfile: { code: 'notProfile', params: { name: 'Lid' } },

@@ -131,6 +131,7 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
   notForOrder: ({ t }, params) => t('refusals.notForOrder', params),
   miscounted: ({ t }, params) => t('refusals.miscounted', params),
   notSlicedYet: ({ t }, params) => t('slicing.refusals.notSlicedYet', params),
+  hasPartsOfSize: ({ t }, params) => t('slicing.refusals.hasPartsOfSize', params),
   noModel: ({ t }, params) => t('slicing.refusals.noModel', params),
   twoModels: ({ t }, params) => t('slicing.refusals.twoModels', params),
   notProfile: ({ t }, params) => t('slicing.refusals.notProfile', params),

@@ -16,7 +16,7 @@ export function formatSlicingState(
     case 'slicing':
       return t('slicing.states.slicing', { percent: state.percent });
     case 'review':
-      return t('slicing.states.review');
+      return t(state.doubt ? `slicing.warnings.${state.doubt}` : 'slicing.states.review');
     case 'failed':
       return formatSliceProblem(translator, state.problem);
     case 'noProfile':

@@ -44,7 +44,7 @@ const PAST_DAYS = 3;
 /** A printer whose print ended longer ago than this is no longer expected to go on with that job. */
 const JUST_PRINTED_MS = 0.75 * HOUR_MS;
 
-export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undefined, Model> {
+export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Generator<undefined, Model> {
   const shop = copyRecords(input.shop);
   const statuses = new Map(input.statuses);
   const settings = settingsOf(shop);
@@ -109,7 +109,7 @@ export function* buildModel({ now, halt, ...input }: PlanInput): Generator<undef
     jobs.set(job.id, work);
     yield;
   }
-  return { shop, statuses, now, halt, settings, staffed, printers, jobs, facts, needsOf };
+  return { shop, statuses, now, halt, isOnline, settings, staffed, printers, jobs, facts, needsOf };
 }
 
 /** @param queue in queue order */
@@ -145,6 +145,8 @@ const copyRecords = (shop: Records): Records => ({
   filaments: new Map(shop.filaments),
   files: new Map(shop.files),
   parts: new Map(shop.parts),
+  slicings: new Map(shop.slicings),
+  slicers: new Map(shop.slicers),
 });
 
 const activeInOrder = <T extends Readonly<{ id: Id; retired: boolean }>>(table: ReadonlyMap<Id, T>) =>

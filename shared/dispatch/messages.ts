@@ -71,7 +71,8 @@ export function formatOrderObstacle(translator: Translator, obstacle: OrderObsta
     case 'missing':
       return t('estimate.obstacles.missing', { count: obstacle.count });
     case 'toSlice':
-      return t('estimate.obstacles.toSlice', { names: andList(obstacle.names) });
+    case 'toReview':
+      return t(`estimate.obstacles.${obstacle.code}`, { names: andList(obstacle.names) });
     case 'noPrintTime':
       return t('estimate.obstacles.noPrintTime');
     default:

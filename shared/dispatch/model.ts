@@ -15,11 +15,25 @@ export type { LiveStatus };
 
 export type Records = Pick<
   Shop,
-  'settings' | 'printers' | 'jobs' | 'prints' | 'spools' | 'filaments' | 'files' | 'parts'
+  | 'settings'
+  | 'printers'
+  | 'jobs'
+  | 'prints'
+  | 'spools'
+  | 'filaments'
+  | 'files'
+  | 'parts'
+  | 'slicings'
+  | 'slicers'
 >;
 
 /** The tables are copied in a generator's first step, and may change afterwards. */
-export type PlanInput = Omit<WaitInput, 'shop'> & Readonly<{ shop: Records }>;
+export type PlanInput = Omit<WaitInput, 'shop'> &
+  Readonly<{
+    shop: Records;
+    /** Whether a workstation can be reached. By default, all can. */
+    isOnline?: ((id: Id) => boolean) | undefined;
+  }>;
 
 /** A spool, or the filament in a slot that has none. That has no id, never runs out, and cannot be moved. */
 export type SpoolState = {

@@ -63,7 +63,7 @@ export function* estimateOrder(input: EstimateInput, change: OrderChange): Gener
   if (!answer.ok) return answer;
   // A quote is for the slices that wait for a person's approval.
   for (const { part, toSlice } of shop.orders.get(answer.id)?.items ?? [])
-    if (toSlice) run(shop, { type: 'part.approve', id: part }, { now: input.now });
+    if (toSlice) run(shop, { type: 'part.approve', id: part, orders: [] }, { now: input.now });
   const order = shop.orders.get(answer.id);
   if (order === undefined) throw new TypeError('an accepted order is missing');
 

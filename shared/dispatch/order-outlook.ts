@@ -1,12 +1,8 @@
 /** When an order will be ready, whether that is too late, and what is in the way. */
 import type { Job, Shop } from '../domain/model.ts';
-import {
-  hasUnknownSku,
-  missingParts,
-  neededParts,
-  type Order,
-  partsToSlice,
-} from '../domain/orders/schema.ts';
+import { hasUnknownSku, missingParts, neededParts, type Order } from '../domain/orders/schema.ts';
+import type { Library } from '../domain/parts/plates.ts';
+import { slicingStep } from '../domain/slicing/tasks.ts';
 import { type Id } from '../domain/text.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
 import type { Forecast } from './forecast.ts';
@@ -16,7 +12,7 @@ import { AT_RISK_MS, type Obstacle, type Outlook } from './outlook.ts';
 export type OrderObstacle = Readonly<
   | { code: 'unknownSku'; skus: readonly string[] }
   | { code: 'missing'; count: number }
-  | { code: 'toSlice'; names: readonly string[] }
+  | { code: 'toSlice' | 'toReview'; names: readonly string[] }
   | ((Obstacle | { code: 'noPrintTime' }) & { job: Id })
 >;
 
@@ -38,7 +34,7 @@ type Planned = Readonly<{ job: Job; outlook: Outlook }>;
  * @returns null if the forecast is missing or older than one of the order's jobs
  */
 export function orderOutlook(
-  shop: Pick<Shop, 'jobs'>,
+  shop: Pick<Shop, 'jobs' | 'parts' | 'files'>,
   order: Order,
   forecast: JobOutlooks | null,
 ): OrderOutlook | null {
@@ -55,7 +51,7 @@ export function orderOutlook(
     if (outlook === undefined) return null;
     planned.push({ job, outlook });
   }
-  const obstacle = obstacleOf(order, planned);
+  const obstacle = obstacleOf(shop, order, planned);
   const earliest = Math.max(forecast.now, ...planned.map(earliestFinish));
   const isAtRisk = obstacle !== null && obstacle.code !== 'noPrintTime' && dueAt < forecast.now + AT_RISK_MS;
   return {
@@ -78,13 +74,13 @@ const earliestFinish = ({ job: { dueAt }, outlook: { finishAt, lateMs } }: Plann
   finishAt ?? (dueAt === null || lateMs === null ? 0 : dueAt + lateMs);
 
 /** Returns the order's main obstacle, or null. Obstacles that a person can resolve come first. */
-function obstacleOf(order: Order, planned: readonly Planned[]): OrderObstacle | null {
+function obstacleOf(library: Library, order: Order, planned: readonly Planned[]): OrderObstacle | null {
   const skus = distinct(order.lines.filter(hasUnknownSku).map(({ sku }) => sku));
   if (skus.length > 0) return { code: 'unknownSku', skus };
   const count = sumBy(order.items, (item) => missingParts(order, item));
   if (count > 0) return { code: 'missing', count };
-  const names = order.items.filter((item) => partsToSlice(order, item) > 0).map(({ name }) => name);
-  if (names.length > 0) return { code: 'toSlice', names: distinct(names) };
+  const step = slicingStep(library, order, order.items);
+  if (step !== null) return { code: step.code, names: distinct(step.items.map(({ name }) => name)) };
   const obstacles = planned.flatMap(({ job, outlook: { finishAt, obstacle } }): OrderObstacle[] =>
     finishAt === null ? [{ ...(obstacle ?? { code: 'noPrintTime' }), job: job.id }] : [],
   );

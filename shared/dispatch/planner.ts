@@ -6,6 +6,7 @@ import { waitingCopies } from '../domain/jobs/schema.ts';
 import type { Job } from '../domain/model.ts';
 import { shutdownOf } from '../domain/machines/power.ts';
 import { type Settings, settingsOf } from '../domain/settings/schema.ts';
+import { isPlateComing } from '../domain/slicing/tasks.ts';
 import type { Id } from '../domain/text.ts';
 import { HOUR_MS } from '../lib/time.ts';
 import { incompatibilities, nearestFilament } from './explain.ts';
@@ -100,17 +101,18 @@ export function* planStarts(input: PlanInput): Generator<undefined, Pick<Plan, '
 
 /** Chooses the starts. The plan's waits cover only what delays a chosen start; `explainWaits` adds the rest. */
 function* assignStarts(model: Model): Generator<undefined, Plan> {
-  const { now, settings } = model;
+  const { shop, now, settings, isOnline = () => true } = model;
   const awaited = yield* awaitingSpool(model);
   const ready = model.printers.filter(
     ({ printer }) => !awaited.has(printer.id) && printerWait(model, printer) === null,
   );
   const round = new Round(model, 'start', now);
-  const chosen: (Start & { score: number })[] = [];
+  const chosen: (Start & { score: number; isSlicing: boolean })[] = [];
   yield* round.assign(ready, (match) => {
     const { id: printer, connection } = match.printer.printer;
     const after = connection?.lastPrint ?? null;
-    const job = match.fit.work.job.id;
+    const { job: record, waiting } = match.fit.work;
+    const job = record.id;
     // The copy that decides the colour has to start first.
     const limit = chosen.findLast((start) => start.job === job)?.score ?? Infinity;
     chosen.push({
@@ -119,6 +121,8 @@ function* assignStarts(model: Model): Generator<undefined, Plan> {
       after,
       decision: round.explain(match),
       score: Math.min(match.score, limit),
+      // An order for one must not start the last order's plate of a hundred. The printer is kept for it meanwhile.
+      isSlicing: isPlateComing(shop, shop.jobs.get(job) ?? record, waiting, match.printer.printer, isOnline),
     });
     round.book(match);
   });
@@ -128,13 +132,14 @@ function* assignStarts(model: Model): Generator<undefined, Plan> {
   const jobs = new Map<Id, Wait>();
   for (const [printer, until] of awaited) printers.set(printer, { code: 'spoolChange', until });
   let delay = shopWait(model);
-  for (const { score, ...start } of chosen.sort((a, b) => b.score - a.score)) {
-    if (delay === null) starts.push(start);
+  for (const { score, isSlicing, ...start } of chosen.sort((a, b) => b.score - a.score)) {
+    const wait = isSlicing ? ({ code: 'slicing' } as const) : delay;
+    if (wait === null) starts.push(start);
     else {
-      printers.set(start.printer, delay);
-      jobs.set(start.job, delay);
+      printers.set(start.printer, wait);
+      jobs.set(start.job, wait);
     }
-    if (settings.staggerSeconds > 0)
+    if (settings.staggerSeconds > 0 && !isSlicing)
       delay ??= { code: 'stagger', until: now + settings.staggerSeconds * 1_000 };
   }
   const wakes: Pick<Start, 'job' | 'printer'>[] = [];

@@ -31,7 +31,7 @@ export type Wait =
   | Readonly<
       | { code: 'quietHours' | 'stagger' | 'spoolChange'; until: number }
       | { code: 'noJob' | 'needsSpool'; nearest?: Nearest | undefined }
-      | { code: NonNullable<WaitInput['halt']> | 'switchingOn' | 'spares' }
+      | { code: NonNullable<WaitInput['halt']> | 'switchingOn' | 'spares' | 'slicing' }
       // The rest apply only to jobs.
       | { code: NonNullable<ReturnType<typeof jobBlock>> }
       | { code: 'failedStarts'; count: number; reason: AttemptReason }
@@ -144,6 +144,7 @@ const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   busy: { cure: null, fixes: ['openPrinter'] },
   switchingOn: EXPECTED,
   spares: EXPECTED,
+  slicing: EXPECTED,
   noFreePrinter: EXPECTED,
   noCopies: { cure: null, fixes: ['editJob'] },
 

@@ -135,6 +135,7 @@ export type Refusal =
   | RefusalOf<'duplicateSku', { sku: string; name: string }>
   | RefusalOf<'miscounted', { name: string }>
   | RefusalOf<'notSlicedYet', { name: string }>
+  | RefusalOf<'hasPartsOfSize', { name: string }>
   | RefusalOf<'noModel', { name: string }>
   | RefusalOf<'twoModels', { name: string }>
   | RefusalOf<'notProfile', { name: string }>

@@ -19,7 +19,8 @@ import { mappableColumns } from '#shared/transfer/sheets/sheet.ts';
 import { Unavailable, type Workstation } from '../workstation-interface.ts';
 import { planFile, toUiSummary } from './import-plan.ts';
 import { runInSlices } from './time-slices.ts';
-import { downloadName } from '#shared/contract/uploads.ts';
+import { downloadName, geometryName } from '#shared/contract/uploads.ts';
+import type { Placement } from '#shared/domain/parts/schema.ts';
 import { type Library, LibraryError } from '../library-interface.ts';
 import { RECORDING_FILE_NAME } from '#shared/contract/recordings.ts';
 import { reportFileName } from '#shared/contract/reports.ts';
@@ -76,7 +77,11 @@ export function fileToSave(
   if (params.kind === 'file') {
     const file = shop.files.get(params.id);
     if (file === undefined) throw new LibraryError('fileNotFound');
-    return { name: downloadName(file), parts: readContent(library, file.id) };
+    const { placement } = params;
+    return {
+      name: placement ? geometryName(file) : downloadName(file),
+      parts: readContent(library, file.id, placement),
+    };
   }
   if (params.kind === 'report')
     return { name: reportFileName(params.scope), parts: exportReport({ shop }, params.scope) };
@@ -94,8 +99,8 @@ export async function recordingToSave(
   return { name: RECORDING_FILE_NAME, parts: [text] };
 }
 
-async function* readContent(library: Library, id: string): AsyncGenerator<Uint8Array> {
-  yield* (await library.openContent(id)).stream;
+async function* readContent(library: Library, id: string, placement?: Placement): AsyncGenerator<Uint8Array> {
+  yield* (await (placement ? library.openGeometry(id, placement) : library.openContent(id))).stream;
 }
 
 function* withByteOrderMark(lines: Iterable<string>): Generator<string, undefined> {

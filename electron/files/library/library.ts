@@ -16,7 +16,7 @@ import {
   type Thumbnail,
 } from '#shared/domain/files/schema.ts';
 import { findPlate } from '#shared/domain/parts/plates.ts';
-import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
+import { AS_DRAWN, type Placement } from '#shared/domain/parts/schema.ts';
 import type { State } from '#shared/domain/model.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {
@@ -32,7 +32,6 @@ import type { Channel } from '../../cluster/transport/channel.ts';
 import type { Logger } from '../../platform/logging/logger.ts';
 import type { ModelRequest } from '../models/read.ts';
 import { readModelInWorker } from '../models/run-worker.ts';
-import type { Placement } from '../models/stl.ts';
 import type { SlicedFile } from '../slicer/sliced-file.ts';
 import { isDiskFull } from '../../platform/fs-errors.ts';
 import type { BlobStore, Upload } from './blob-store.ts';

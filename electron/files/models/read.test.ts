@@ -2,7 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PNG } from 'pngjs';
 import { describe, expect, it } from 'vitest';
-import { AS_DRAWN, SIDES } from '#shared/domain/parts/schema.ts';
+import { AS_DRAWN, SIDES, type Placement } from '#shared/domain/parts/schema.ts';
 import { printedSize } from '#shared/domain/slicing/models.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { readSlicedFile } from '../slicer/sliced-file.ts';
@@ -10,7 +10,7 @@ import { fixturePath } from '../slicer/testing/files.ts';
 import { readObj } from './obj.ts';
 import { readModel } from './read.ts';
 import { copyStep } from './step.ts';
-import { encodeStl, type Placement, readStl } from './stl.ts';
+import { encodeStl, readStl } from './stl.ts';
 import {
   binaryStlOf,
   box,
@@ -150,6 +150,31 @@ describe('a box', () => {
     expect(volumeOf(triangles)).toBeCloseTo(6000);
     expect(copy.equals(encodeStl(triangles))).toBe(true);
     expect(copy.subarray(84, 84 + 128).some((byte) => byte > 127)).toBe(true);
+  });
+
+  const orca = (config: string) =>
+    threeMfOf(modelXml(OBJECT), { 'Metadata/model_settings.config': `<config>${config}</config>` });
+  const PLATE = '<plate><model_instance/><model_instance/></plate>';
+  const volume = (type: string) =>
+    threeMfOf(modelXml(`<object id="1">${meshXml(withSpike)}</object>`), {
+      'Metadata/Slic3r_PE_model.config': prusa(type),
+    });
+  const painted = (name: string) => threeMfOf(modelXml(OBJECT.replace('<triangle ', `$&${name}="8" `)));
+  it.each([
+    ['two plates', orca(PLATE + PLATE), 'plates'],
+    ['a plate and an empty one', orca(`${PLATE}<plate></plate>`), undefined],
+    [
+      'a negative part',
+      orca('<object id="1"><part id="2" subtype="negative_part"/></object>'),
+      'negativeVolumes',
+    ],
+    ['a negative volume', volume('NegativeVolume'), 'negativeVolumes'],
+    ['a modifier', volume('ParameterModifier'), 'modifiers'],
+    ['a support enforcer', volume('SupportEnforcer'), undefined],
+    ['colours from PrusaSlicer', painted('slic3rpe:mmu_segmentation'), 'painting'],
+    ['colours from Bambu Studio', painted('paint_color'), 'painting'],
+  ])('says what a project with %s loses', async (_, content, loses) => {
+    expect((await read(content)).mesh?.loses).toBe(loses);
   });
 
   it('is open with a face missing', async () => {

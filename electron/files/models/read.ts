@@ -2,6 +2,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';
+import type { Placement } from '#shared/domain/parts/schema.ts';
 import { Archive } from '../slicer/archive.ts';
 import { type ReadAt, readerOf } from '../slicer/bgcode.ts';
 import { blameFile } from '../slicer/errors.ts';
@@ -11,9 +12,9 @@ import type { Thumbnail } from '../slicer/thumbnails.ts';
 import { readObj } from './obj.ts';
 import { drawModel } from './picture.ts';
 import { copyStep } from './step.ts';
-import { encodeStl, place, type Placement, readStl } from './stl.ts';
+import { encodeStl, place, readStl } from './stl.ts';
 import { read3mfModel } from './three-mf.ts';
-import { measure, type Triangles } from './triangles.ts';
+import { type Geometry, measure } from './triangles.ts';
 
 type ModelFile = Readonly<{ path: string; format: FileMetadata['format'] }>;
 /** With `copy`, a geometry-only copy is written to that path. Without, the model is measured and drawn. */
@@ -23,10 +24,11 @@ export type ModelSummary = Readonly<{ mesh?: Mesh; picture?: Thumbnail }>;
 
 const WRITE_LENGTH = 1024 * 1024;
 
-async function readTriangles({ path, format }: ModelFile, read: ReadAt, size: number): Promise<Triangles> {
+async function readGeometry({ path, format }: ModelFile, read: ReadAt, size: number): Promise<Geometry> {
   if (format === '3mf') return Archive.open(path, read3mfModel);
-  if (format === 'obj') return readObj(chunksOf(read, size));
-  return readStl(chunksOf(read, size), await read(0, STL.headerBytes + STL.facetBytes), size);
+  if (format === 'obj') return { triangles: await readObj(chunksOf(read, size)) };
+  const start = await read(0, STL.headerBytes + STL.facetBytes);
+  return { triangles: await readStl(chunksOf(read, size), start, size) };
 }
 
 async function writeStep(read: ReadAt, size: number, path: string): Promise<void> {
@@ -54,8 +56,12 @@ export async function readModel({ copy, ...model }: ModelRequest): Promise<Model
       await (copy ? writeStep(read, size, copy.path) : copyStep(chunksOf(read, size), size, () => undefined));
       return {};
     }
-    const triangles = await readTriangles(model, read, size);
-    if (!copy) return { mesh: measure(triangles), picture: await drawModel(triangles) };
+    const { triangles, loses } = await readGeometry(model, read, size);
+    if (!copy)
+      return {
+        mesh: { ...measure(triangles), ...(loses && { loses }) },
+        picture: await drawModel(triangles),
+      };
     place(triangles, copy);
     writeFileSync(copy.path, encodeStl(triangles));
     return {};

@@ -1,5 +1,5 @@
 /** Reads and writes STL. */
-import type { SliceSettings } from '#shared/domain/parts/schema.ts';
+import type { Placement } from '#shared/domain/parts/schema.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { binaryStlTriangles, STL } from '../slicer/model-format.ts';
 import { type Chunks, scanTokens } from './tokens.ts';
@@ -56,8 +56,6 @@ async function readText(chunks: Chunks): Promise<Triangles> {
     throw new SlicedFileError('truncated');
   return corners.values;
 }
-
-export type Placement = Pick<SliceSettings, 'scalePercent' | 'down'>;
 
 /** The rotations that turn each side down. They agree with `printedSize`. */
 const TURNS: Record<Placement['down'], (point: Point) => Point> = {

@@ -4,7 +4,7 @@ import type { Archive } from '../slicer/archive.ts';
 import { SlicedFileError } from '../slicer/errors.ts';
 import { MODEL } from '../slicer/three-mf.ts';
 import { scanTokens } from './tokens.ts';
-import { MAX_TRIANGLES, Numbers, type Point, pointAt, type Triangles } from './triangles.ts';
+import { type Geometry, MAX_TRIANGLES, Numbers, type Point, pointAt, type Triangles } from './triangles.ts';
 
 const MAX_DEPTH = 32;
 /** Objects, components, items and volumes together. */
@@ -24,15 +24,16 @@ type Use = Readonly<{ key: string; transform: Transform }>;
 /** `vertices` is its first in the list of all. Its faces in that list end before `end`. */
 type Shape = { vertices: number; start: number; end: number; uses: Use[] };
 
-export async function read3mfModel(archive: Archive): Promise<Triangles> {
+export async function read3mfModel(archive: Archive): Promise<Geometry> {
   const reader = new ModelReader(archive);
   await reader.readVolumes('metadata/slic3r_pe_model.config');
   await reader.readVolumes('metadata/model_settings.config');
   await reader.readModels();
-  return reader.build();
+  return { triangles: reader.build(), loses: reader.loses };
 }
 
 class ModelReader {
+  loses: Geometry['loses'];
   readonly #archive: Archive;
   /** Grows while it is read. */
   readonly #paths = new Set([MODEL]);
@@ -54,6 +55,8 @@ class ModelReader {
   async readVolumes(path: string): Promise<void> {
     let object = '';
     let range = { first: NaN, last: NaN };
+    let plate = 0;
+    let usedPlate: number | undefined;
     const leaveOut = (id?: string) => {
       this.#countElement();
       const aids = this.#aids.get(object) ?? [];
@@ -62,6 +65,13 @@ class ModelReader {
     };
     await this.#scan(path, (tag, { id = '', firstid, lastid, subtype = 'normal_part', key, value }) => {
       if (tag === 'object') object = id;
+      if (tag === 'plate') plate++;
+      if (tag === 'model_instance') usedPlate ??= plate;
+      if (tag === 'model_instance' && usedPlate !== plate) this.loses = 'plates';
+      if (subtype === 'negative_part' || (key === 'volume_type' && value === 'NegativeVolume'))
+        this.loses ??= 'negativeVolumes';
+      if (subtype === 'modifier_part' || (key === 'volume_type' && value === 'ParameterModifier'))
+        this.loses ??= 'modifiers';
       if (tag === 'volume' || tag === 'part') range = { first: Number(firstid), last: Number(lastid) };
       if (tag === 'part' && subtype !== 'normal_part') leaveOut(id);
       if ((key === 'volume_type' && value !== 'ModelPart') || (key === 'modifier' && value === '1'))
@@ -134,6 +144,7 @@ class ModelReader {
           break;
         case 'triangle': {
           const index = face++;
+          if (attributes['mmu_segmentation'] || attributes['paint_color']) this.loses ??= 'painting';
           if (!isPrinted || aids().some(({ first, last }) => index >= first && index <= last)) break;
           const count = (this.#vertices.length - shape.vertices) / 3;
           const vertex = (text?: string) => (Number(text) >= 0 && Number(text) < count ? Number(text) : NaN);

@@ -81,6 +81,15 @@ describe.skipIf(!isPosix)('the slicing service', () => {
     expect((await settled()).state).toMatchObject({ code: 'failed', problem: { code } });
   });
 
+  it('does not take a plate of one for a full one after a timeout, nor make it twice', async () => {
+    const single = `{ echo "; $$"; grep -v 'EXCLUDE_OBJECT\\|printing object\\|objects_info' '${PROVEN}'; } > plate.gcode`;
+    const body = `case "$*" in *duplicate=1\\ *) ${single};; *) exec sleep 600;; esac`;
+    const { shop, settled } = await sliceWith(body, 50, { ms: 500, bytes: Infinity });
+    const result = { state: null, plates: [{ quantity: 1, slice: { isFull: false } }] };
+    expect(await settled()).toMatchObject(result);
+    expect(await shop.orderModel(fileId('clip.stl'), 40).settled()).toMatchObject(result);
+  });
+
   it('runs at low priority, shows progress, and ends when it is cancelled', async () => {
     const { shop, id, pid, state, isRunning } = await hang();
     expect(getPriority(pid)).toBeGreaterThanOrEqual(10);

@@ -7,7 +7,8 @@ import type { LibraryFile, Mesh, Plate } from '#shared/domain/files/schema.ts';
 import { weightOf } from '#shared/domain/files/weight.ts';
 import { setupOf } from '#shared/domain/parts/files.ts';
 import { isInMaterial, mainMaterial } from '#shared/domain/parts/plates.ts';
-import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
+import { AS_DRAWN, isOutdated } from '#shared/domain/parts/schema.ts';
+import { isCircumstantial } from '#shared/domain/slicing/schema.ts';
 import type { Task } from '#shared/domain/slicing/tasks.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { pathExists, removeFile } from '../../platform/files.ts';
@@ -16,7 +17,7 @@ import { CONVERT_ARGUMENTS, FILES, problemIn, profileName, sliceArguments, warni
 import { type RunOptions, runSlicer, SliceError, sliceError } from './program.ts';
 
 type Finish = Extract<InternalCommand, { type: 'slice.finish' }>;
-type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings'> &
+type Result = Pick<Finish, 'quantity' | 'isFull' | 'warnings' | 'problem'> &
   Readonly<{ path: string; name: string; plates: Plate[] }>;
 
 export type Work = RunOptions &
@@ -89,11 +90,15 @@ async function slice(work: Work, profile: LibraryFile, mesh: Mesh): Promise<Resu
     return { ...output, ...scanned, name: fileName(words, profile.format), isFull: quantity < copies };
   }
   // Some profiles take only one object, as in vase mode, and a plate of many may exceed a limit.
-  return sliceCopies(copies).catch((error: unknown) => {
+  return sliceCopies(copies).catch(async (error: unknown) => {
     const mayBeTooMany =
       error instanceof SliceError && copies > 1 && !['tooLarge', 'unavailable'].includes(error.problem.code);
-    if (mayBeTooMany) return sliceCopies(1);
-    throw error;
+    if (!mayBeTooMany) throw error;
+    if (!isCircumstantial(error.problem)) return sliceCopies(1);
+    // One copy is only to get by with, and does not show that the plate is full.
+    if (part.plates.some((entry) => entry.slice?.profile === profile.id && !isOutdated(part, entry)))
+      throw error;
+    return { ...(await sliceCopies(1)), isFull: false, problem: error.problem };
   });
 }
 

@@ -2,6 +2,8 @@ import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
+import { readStl } from '../../files/models/stl.ts';
+import { measure } from '../../files/models/triangles.ts';
 import { box, objOf } from '../../files/models/testing/models.ts';
 import { samplePath, zip } from '../../files/slicer/testing/files.ts';
 import { listDirectory } from '../../platform/files.ts';
@@ -37,6 +39,10 @@ describe('POST /files', () => {
     const geometry = await get(model, '/geometry');
     expect(geometry.headers.get('content-disposition')).toContain('"Clip.stl"');
     expect((await geometry.arrayBuffer()).byteLength).toBe(84 + 50 * 12);
+    const placed = Buffer.from(
+      await (await get(model, '/geometry?scalePercent=200&down=left')).arrayBuffer(),
+    );
+    expect(measure(await readStl([placed], placed, placed.length)).sizeMm).toEqual([20, 40, 60]);
     expect(await stored()).toHaveLength(2);
     await upload('name=box.3mf', BOX);
     expect(await (await get(BOX, '/geometry')).json()).toMatchObject({ status: 422, code: 'notModel' });

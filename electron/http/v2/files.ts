@@ -7,6 +7,7 @@ import { z } from 'zod';
 import type { LibraryErrorCode } from '#shared/contract/library.ts';
 import { downloadName, geometryName } from '#shared/contract/uploads.ts';
 import { LibraryFile } from '#shared/contract/v2.ts';
+import { AS_DRAWN, SliceSettings } from '#shared/domain/parts/schema.ts';
 import { Tags } from '#shared/domain/text.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { createConcurrencyLimit } from '../concurrency-limit.ts';
@@ -152,10 +153,14 @@ function registerDownloads(app: ZodApp): void {
       summary: "Download a model's geometry, without anything else that its file holds.",
       description: 'A binary STL in millimetres. For a STEP file, a copy without its names and references.',
       params: IdParams,
+      querystring: z.strictObject({
+        scalePercent: z.coerce.number().pipe(SliceSettings.shape.scalePercent).default(AS_DRAWN.scalePercent),
+        down: SliceSettings.shape.down.default(AS_DRAWN.down),
+      }),
       response: { 200: mediaResponse(BYTES, Binary), ...problems(404, 422, 507) },
     },
-    handler: async ({ workstation, params }, reply) => {
-      const { file, sizeBytes, stream } = await workstation.library.openGeometry(params.id);
+    handler: async ({ workstation, params, query }, reply) => {
+      const { file, sizeBytes, stream } = await workstation.library.openGeometry(params.id, query);
       return sendDownload(reply, geometryName(file), sizeBytes, stream);
     },
   });

@@ -13,6 +13,7 @@ const printers = createFakePrinters();
 let farm: LoopFixture;
 let leader: Dispatcher | null;
 let observer: Observer;
+let isSlicerOn = true;
 
 function elect(halt: 'clock' | null = null) {
   observer = new Observer({
@@ -33,6 +34,7 @@ function elect(halt: 'clock' | null = null) {
     statuses: printers.statuses(),
     now: () => farm.machine.now,
     halt: () => halt,
+    isOnline: () => isSlicerOn,
     onError: (cause) => {
       throw cause;
     },
@@ -150,7 +152,7 @@ function finishSlicing() {
 
 it.each([
   ['starts the new plate once it is sliced', true, 1],
-  ['starts the large plate within a minute if no other comes', false, 100],
+  ['starts the large plate once the slicer’s computer is off', false, 100],
 ])('waits for a plate of the size that is ordered, and %s', async (_, isSliced, parts) => {
   const { shop } = farm;
   const clip = model('clip.stl');
@@ -163,9 +165,12 @@ it.each([
   );
   finishSlicing();
   shop.do({ type: 'order.cancel', id: 'large' }, order('small', [{ fileId: clip.id, quantity: 1 }]));
+  isSlicerOn = true;
   await loadSpool();
+  await wait(90);
   expect(shop.prints.size).toBe(0);
   if (isSliced) finishSlicing();
-  await wait(isSliced ? 2 : 54);
+  else isSlicerOn = false;
+  await wait(2);
   expect([...shop.prints.values()][0]).toMatchObject({ parts });
 });

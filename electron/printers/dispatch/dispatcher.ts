@@ -3,12 +3,8 @@ import type { PlanInput } from '#shared/dispatch/model.ts';
 import { planStarts, shopWait } from '#shared/dispatch/planner.ts';
 import { canWake, printerWait } from '#shared/dispatch/waits.ts';
 import { emptyToolsOf } from '#shared/domain/machines/status.ts';
-import { isBeingSliced } from '#shared/domain/slicing/tasks.ts';
 import { runInSlices } from '../../api/clients/time-slices.ts';
 import type { ShopAccess } from '../outbox/outbox.ts';
-
-/** The longest that a start waits for a plate with the right number of copies. Any longer, and Today would have to say so. */
-const SLICE_WAIT_MS = 55_000;
 
 export type DispatcherPorts = ShopAccess &
   Readonly<{
@@ -17,16 +13,15 @@ export type DispatcherPorts = ShopAccess &
     /** Epoch ms. */
     now: () => number;
     halt?: () => PlanInput['halt'];
+    isOnline?: PlanInput['isOnline'];
     onError: (cause: unknown) => void;
   }>;
 
 export class Dispatcher {
   readonly #ports: DispatcherPorts;
-  /** The printers that were ready for the last plan and their sensors, as JSON. Null if the records have changed since. */
+  /** The printers that were ready for the last plan, their sensors and the slicers, as JSON. Null if the records have changed since. */
   #plannedFor: string | null = null;
   #isDispatching = false;
-  /** Since when each job's starts have waited for a slice, in epoch ms. */
-  #deferred = new Map<string, number>();
 
   constructor(ports: DispatcherPorts) {
     this.#ports = ports;
@@ -43,20 +38,8 @@ export class Dispatcher {
   }
 
   #input(): PlanInput {
-    const { shop, statuses, now, halt } = this.#ports;
-    return { shop: shop(), statuses, now: now(), halt: halt?.() };
-  }
-
-  /** An order for one must not start the plate of a hundred that was sliced for the order before it. */
-  #awaitsSlice(job: string, printer: string): boolean {
-    const now = this.#ports.now();
-    if (!isBeingSliced(this.#ports.shop(), job, printer)) {
-      this.#deferred.delete(job);
-      return false;
-    }
-    const since = this.#deferred.get(job) ?? now;
-    this.#deferred.set(job, since);
-    return Math.abs(now - since) < SLICE_WAIT_MS;
+    const { shop, statuses, now, halt, isOnline } = this.#ports;
+    return { shop: shop(), statuses, now: now(), halt: halt?.(), isOnline };
   }
 
   async #dispatch(): Promise<void> {
@@ -66,7 +49,9 @@ export class Dispatcher {
     const ready = [...input.shop.printers.values()].filter(
       (printer) => printerWait(input, printer) === null || canWake(input, printer),
     );
-    const key = JSON.stringify(ready.map(({ id }) => [id, emptyToolsOf(input.statuses.get(id))]));
+    const sensors = ready.map(({ id }) => [id, emptyToolsOf(input.statuses.get(id))]);
+    const slicers = [...input.shop.slicers.keys()].map((id) => input.isOnline?.(id));
+    const key = JSON.stringify([sensors, slicers]);
     if (ready.length === 0 || key === this.#plannedFor || shopWait(input) !== null) return;
     this.#isDispatching = true;
     try {
@@ -74,12 +59,9 @@ export class Dispatcher {
       await barrier();
       this.#plannedFor = key;
       const { starts, wakes } = await runInSlices(planStarts(this.#input()));
-      this.#deferred = new Map([...this.#deferred].filter(([id]) => starts.some(({ job }) => job === id)));
-      for (const { job, ...start } of starts) {
-        if (this.#awaitsSlice(job, start.printer)) this.invalidate();
-        // A refusal means that the records have changed, which leads to a new plan.
-        else if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
-      }
+      // A refusal means that the records have changed, which leads to a new plan.
+      for (const { job, ...start } of starts)
+        if (isLeader()) await submit({ type: 'job.dispatch', id: job, ...start });
       for (const wake of wakes) if (isLeader()) await submit({ type: 'printer.wake', ...wake });
     } finally {
       this.#isDispatching = false;

@@ -170,6 +170,7 @@ const CASES: {
   ],
   duplicateSku: [[new Set(['sku']), { code: 'duplicateSku', params: { sku: 'BOX', name: 'Box' } }, 'sku']],
   notSlicedYet: [[job, { code: 'notSlicedYet', params: { name: 'Lid' } }, null]],
+  hasPartsOfSize: [[job, { code: 'hasPartsOfSize', params: { name: 'Lid' } }, null]],
   noModel: [[job, { code: 'noModel', params: { name: 'Lid' } }, null]],
   twoModels: [[job, { code: 'twoModels', params: { name: 'Lid' } }, null]],
   notProfile: [[job, { code: 'notProfile', params: { name: 'Lid' } }, null]],

@@ -1,6 +1,7 @@
 /** Runs the planner on this window's records, to show what the shop will do. Nothing here starts a print. */
 import { useRef, useSyncExternalStore } from 'react';
 import { shallow } from 'zustand/shallow';
+import { onlineIn } from '#shared/attention/parts.ts';
 import { dispatchHalt } from '#shared/contract/health-messages.ts';
 import { type Agenda, agenda, forecast } from '#shared/dispatch/forecast.ts';
 import { planDispatch, shopWait } from '#shared/dispatch/planner.ts';
@@ -53,9 +54,11 @@ export function storeOf<T>(compute: (input: ShopInput) => Generator<undefined, T
     const halt = getHalt();
     const at = Date.now();
     const states = [...shop.statuses.values()].map(({ state }) => state).join();
-    const inputs = [shop.tables, halt, availabilityKey(shop), states];
+    const isOnline = onlineIn(useReplica.getState().health);
+    const slicers = [...shop.tables.slicers.keys()].filter(isOnline).join();
+    const inputs = [shop.tables, halt, availabilityKey(shop), states, slicers];
     if (!last || !shallow(last.inputs, inputs) || Math.abs(at - last.at) > MAX_AGE_MS)
-      last = { inputs, at, value: yield* compute({ ...toPlanInput(shop, at), halt }) };
+      last = { inputs, at, value: yield* compute({ ...toPlanInput(shop, at), halt, isOnline }) };
     return last.value;
   }, watchShop);
 }

@@ -13,6 +13,7 @@ import {
 } from 'lucide-react';
 import { useState } from 'react';
 import { plateName } from '#shared/domain/jobs/files.ts';
+import type { Placement } from '#shared/domain/parts/schema.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { partName } from '#shared/domain/parts/name.ts';
 import type { LibraryPlate } from '#shared/domain/parts/plates.ts';
@@ -115,15 +116,15 @@ const opens = (
 });
 
 /** Returns a function that downloads a file, and shows a failure at `scope`. */
-export function useDownload(scope: string): (file: LibraryFile) => void {
+export function useDownload(scope: string): (file: LibraryFile, placement?: Placement) => void {
   const translator = useTranslator();
   const { library } = useClients();
-  const download = async (file: LibraryFile) => {
+  const download = async (file: LibraryFile, placement?: Placement) => {
     clearMessage(scope);
-    const text = await trackSlowTask('files', library.download(file, translator));
+    const text = await trackSlowTask('files', library.download(file, translator, placement));
     if (text !== null) showMessage(scope, text);
   };
-  return (file) => void download(file);
+  return (file, placement) => void download(file, placement);
 }
 
 /** Returns a function that gives the menu entries for one file. Failures are shown at `scope`. */

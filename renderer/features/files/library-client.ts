@@ -3,7 +3,14 @@ import { z } from 'zod';
 import type { Bridge } from '#shared/contract/bridge.ts';
 import { formatLibraryError, isLibraryErrorCode } from '#shared/contract/library.ts';
 import { UPLOAD_CHUNK_BYTES } from '#shared/contract/limits.ts';
-import { downloadName, type TransferError, type UploadResult } from '#shared/contract/uploads.ts';
+import type { Placement } from '#shared/domain/parts/schema.ts';
+import {
+  downloadName,
+  geometryName,
+  geometryPath,
+  type TransferError,
+  type UploadResult,
+} from '#shared/contract/uploads.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { downloadUrl } from '../../lib/save-file.ts';
@@ -18,8 +25,8 @@ type UploadOptions = Readonly<{
 export type LibraryClient = Readonly<{
   /** Adds a file to the library. Call it for one file at a time. Never rejects; ignore the result after aborting. */
   upload: (file: File, options: UploadOptions) => Promise<UploadResult>;
-  /** Saves a copy on this device. Resolves with an error message, or null. */
-  download: (file: LibraryFile, translator: Translator) => Promise<string | null>;
+  /** Saves a copy on this device, which with a placement is a model's geometry. Resolves with an error message, or null. */
+  download: (file: LibraryFile, translator: Translator, placement?: Placement) => Promise<string | null>;
 }>;
 
 export function formatTransferError(translator: Translator, error: TransferError): string {
@@ -62,8 +69,10 @@ export const httpLibraryClient: LibraryClient = {
       signal.addEventListener('abort', () => request.abort());
       request.send(file);
     }),
-  async download(file, translator) {
-    const url = `/api/v2/files/${file.id}/content`;
+  async download(file, translator, placement) {
+    const url = placement
+      ? `${geometryPath(file.id)}?scalePercent=${placement.scalePercent}&down=${placement.down}`
+      : `/api/v2/files/${file.id}/content`;
     try {
       // The browser streams a link to disk but does not say why one fails, so check it first.
       const response = await fetch(url);
@@ -73,7 +82,7 @@ export const httpLibraryClient: LibraryClient = {
     } catch {
       return formatTransferError(translator, 'unreachable');
     }
-    downloadUrl(downloadName(file), url);
+    downloadUrl(placement ? geometryName(file) : downloadName(file), url);
     return null;
   },
 };
@@ -98,8 +107,8 @@ export function createDesktopLibraryClient(
       }
       return result;
     },
-    download: ({ id }, translator) =>
-      transport.request('save', { kind: 'file', id }).then(
+    download: ({ id }, translator, placement) =>
+      transport.request('save', { kind: 'file', id, placement }).then(
         (saved) => (saved.outcome === 'failed' ? saved.message : null),
         () => formatTransferError(translator, 'internal'),
       ),

@@ -1,19 +1,22 @@
 /** A part's model with its settings and slices, on the part's page and in the dialog that approves them. */
 import { z } from 'zod';
 import { isSameValue } from '#shared/domain/canonical.ts';
+import type { Order, Shop } from '#shared/domain/model.ts';
+import { partsToSlice } from '#shared/domain/orders/schema.ts';
 import { awaitsSlicing, type LibraryPlate } from '#shared/domain/parts/plates.ts';
 import type { Part } from '#shared/domain/parts/schema.ts';
 import { demandsOf, hasModel, slicesToReview } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
+import { sumBy } from '#shared/lib/arrays.ts';
 import { Allowed } from '../../components/allowed.tsx';
 import { NotFoundDialog } from '../../components/define-dialog.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { settingsHref } from '../../shell/route.ts';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useRecord, useReplica } from '../../store/replica/replica-store.ts';
 import { closeDialog } from '../../store/ui-store.ts';
-import { useLibrary } from '../files/parts.ts';
 import { Thumbnail } from '../files/thumbnail.tsx';
 import { Runs } from '../today/buttons.tsx';
 import {
@@ -27,6 +30,43 @@ import {
 import { ModelView } from './model-view.tsx';
 import { SliceByHand } from './slice-actions.tsx';
 import { SliceSettingsFields, useSliceSettings } from './slice-settings.tsx';
+
+/** What submitters have ordered of a model, as far as it waits for a plate and for approval. */
+const submittedFor = (shop: Shop, { id }: Part) =>
+  [...shop.orders.values()]
+    .filter(({ needsApproval }) => needsApproval)
+    .map((order) => ({
+      order,
+      quantity: sumBy(order.items, (item) => (item.part === id ? partsToSlice(order, item) : 0)),
+    }))
+    .filter(({ quantity }) => quantity > 0);
+
+/** Approves only what is on screen. */
+const approvalOf = (shop: Shop, part: ModelProps['part']) => ({
+  type: 'part.approve' as const,
+  id: part.id,
+  settings: part.model.settings,
+  orders: submittedFor(shop, part).map(({ order }) => order.id),
+});
+
+function Submitted({
+  order,
+  quantity,
+  isSliced,
+}: Readonly<{ order: Order; quantity: number; isSliced: boolean }>) {
+  const { t, number } = useTranslator();
+  return (
+    <div className="button-row">
+      <p>
+        {t('slicing.submitted', { name: order.customer, number: number(quantity) })}{' '}
+        {isSliced && t('slicing.approvesToo')}
+      </p>
+      <DialogButton needs="jobs.approve" dialog={{ form: 'order.decline', id: order.id }}>
+        {t('slicing.decline.open')}
+      </DialogButton>
+    </div>
+  );
+}
 
 /** @param inDialog whether the dialog's own button approves */
 export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ inDialog?: boolean }>) {
@@ -58,13 +98,16 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
           <Slice key={plate.fileId} plate={plate} />
         ))}
         {state && <SlicingStatus state={state} material={material} />}
+        {submittedFor(shop, part).map((submitted) => (
+          <Submitted
+            key={submitted.order.id}
+            {...submitted}
+            isSliced={slicesToReview(shop, part).length > 0}
+          />
+        ))}
         <div className="button-row">
           {state?.code === 'review' && !inDialog && (
-            <Runs
-              needs="part.approve"
-              kind="primary"
-              command={{ type: 'part.approve', id, settings: model.settings }}
-            >
+            <Runs needs="part.approve" kind="primary" command={approvalOf(shop, part)}>
               {t('slicing.approve')}
             </Runs>
           )}
@@ -125,9 +168,10 @@ export function CheckSlice({ part }: Readonly<{ part: Part }>) {
 
 function SliceForm({ part }: ModelProps) {
   const { t } = useTranslator();
-  const { id, name, model } = part;
+  const { name, model } = part;
+  const shop = useReplica(({ tables }) => tables);
   const isSaved = isSameValue(useSliceSettings(part), model.settings);
-  const hasSlices = slicesToReview(useLibrary(), part).length > 0;
+  const hasSlices = slicesToReview(shop, part).length > 0;
   return (
     <CommandForm
       title={t('slicing.checkTitle', { name })}
@@ -136,7 +180,7 @@ function SliceForm({ part }: ModelProps) {
       schema={noFields}
       defaults={{}}
       isBlocked={() => !hasSlices || !isSaved}
-      command={() => ({ type: 'part.approve', id, settings: model.settings })}
+      command={() => approvalOf(shop, part)}
     >
       <ModelPanel part={part} inDialog />
     </CommandForm>

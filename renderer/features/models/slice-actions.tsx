@@ -2,6 +2,7 @@
 import { Download, ExternalLink } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { ItemOf } from '#shared/attention/item.ts';
+import { isAsDrawn } from '#shared/domain/parts/schema.ts';
 import { hasModel } from '#shared/domain/slicing/tasks.ts';
 import type { DesktopStatus, SlicerName } from '#shared/contract/desktop.ts';
 import { ActionMenu } from '../../components/action-menu.tsx';
@@ -34,12 +35,17 @@ function useSlicers(): readonly SlicerName[] | null {
 export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: string }>) {
   const { t } = useTranslator();
   const download = useDownload(scope);
-  const file = useRecord('files', part.model.fileId);
+  const { fileId, meshId, settings } = part.model;
+  const { scalePercent, down } = settings;
+  // A project whose geometry is not the whole of it has to be sliced from the original.
+  const isProject = useRecord('files', fileId)?.mesh?.loses !== undefined;
+  const placement = isProject || isAsDrawn(settings) ? undefined : { scalePercent, down };
+  const file = useRecord('files', (placement && meshId) ?? fileId);
   const { request, problem } = useDesktopRequest();
   const slicers = useSlicers();
   if (!useAllows()('files.download') || slicers === null) return null;
   const icon = <ExternalLink size={15} />;
-  const entries = slicers.map((slicer) => ({
+  const entries = (isProject ? [] : slicers).map((slicer) => ({
     label: slicer === 'BambuStudio' ? 'Bambu Studio' : slicer,
     icon,
     run: () => void request({ type: 'openInSlicer', part: part.id, slicer }),
@@ -50,7 +56,11 @@ export function SliceByHand({ part, scope }: ModelProps & Readonly<{ scope: stri
       {second ? (
         <ActionMenu label={t('slicing.open')} trigger={t('slicing.open')} actions={entries} />
       ) : (
-        <button type="button" className="button" onClick={first?.run ?? (() => file && download(file))}>
+        <button
+          type="button"
+          className="button"
+          onClick={first?.run ?? (() => file && download(file, placement))}
+        >
           {first ? icon : <Download size={15} />}
           {first ? t('slicing.openIn', { slicer: first.label }) : t('slicing.download')}
         </button>

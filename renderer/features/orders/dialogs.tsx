@@ -4,6 +4,7 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { BY_ID, BY_IDS, dialog, NotFoundDialog, recordDialog } from '../../components/define-dialog.tsx';
 import { useLiveOrArchived } from '../../store/archive/use-archive.ts';
 import { CancelOrder } from './cancel-order.tsx';
+import { DeclineOrder } from './decline-order.tsx';
 import { OrderForm } from './form/order-form.tsx';
 import { PrintPackingSlip } from './packing-slip.tsx';
 
@@ -22,5 +23,6 @@ export const ORDER_DIALOGS = {
   'order.create': dialog(OrderForm, { parts: BY_IDS.ids.optional(), customer: z.string().optional() }),
   'order.edit': orderDialog(OrderForm),
   'order.cancel': recordDialog('order', CancelOrder),
+  'order.decline': recordDialog('order', DeclineOrder),
   'order.slip': orderDialog(PrintPackingSlip),
 };

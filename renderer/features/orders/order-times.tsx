@@ -5,6 +5,7 @@ import type { Order } from '#shared/domain/orders/schema.ts';
 import { Timestamp, useNow } from '../../components/time.tsx';
 import { useTranslator } from '../../store/preferences/language-store.ts';
 import { useTable } from '../../store/replica/replica-store.ts';
+import { useLibrary } from '../files/parts.ts';
 import { useForecast } from '../dispatch/plan-store.ts';
 import { ExpectedFinish, Lateness } from '../jobs/job-times.tsx';
 
@@ -13,7 +14,7 @@ export function OrderFinish({ order }: Readonly<{ order: Order }>) {
   const translator = useTranslator();
   const now = useNow();
   const jobs = useTable('jobs');
-  const outlook = orderOutlook({ jobs }, order, useForecast());
+  const outlook = orderOutlook({ ...useLibrary(), jobs }, order, useForecast());
   if (outlook === null) return null;
   const { finishAt, approximate, obstacle } = outlook;
   const reason =

@@ -2,6 +2,8 @@
 import { awaitsApproval, isOnHold } from '#shared/domain/jobs/schema.ts';
 import type { Job, Order, Shop } from '#shared/domain/model.ts';
 import { partsToSlice } from '#shared/domain/orders/schema.ts';
+import type { Library } from '#shared/domain/parts/plates.ts';
+import { slicingStep } from '#shared/domain/slicing/tasks.ts';
 
 export type Stage =
   'toSlice' | 'pending' | 'held' | 'queued' | 'printing' | 'ready' | 'declined' | 'cancelled';
@@ -14,12 +16,11 @@ export function stageOf(job: Job): Stage {
   return isOnHold(job) ? 'held' : 'queued';
 }
 
-export const ORDER_STAGES = {
-  open: 'toSlice',
-  ready: 'ready',
-  delivered: 'ready',
-  cancelled: 'cancelled',
-} as const;
+export function stageOfOrder(library: Library, order: Order): Stage {
+  if (order.state === 'cancelled') return order.declineReason === null ? 'cancelled' : 'declined';
+  if (order.state !== 'open') return 'ready';
+  return slicingStep(library, order, order.items)?.code === 'toReview' ? 'pending' : 'toSlice';
+}
 
 const hasNoJob = (order: Order) =>
   order.items.some((item) => item.jobs.length === 0 || partsToSlice(order, item) > 0);

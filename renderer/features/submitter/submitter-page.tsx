@@ -27,6 +27,7 @@ import {
 } from '../../store/replica/replica-store.ts';
 import { PersonMenu } from '../access/person-menu.tsx';
 import { useOutlook } from '../dispatch/plan-store.ts';
+import { useLibrary } from '../files/parts.ts';
 import { PartThumbnail } from '../files/thumbnail.tsx';
 import { usePickFiles } from '../files/uploads/file-picker.tsx';
 import { addFiles } from '../files/uploads/upload-context.ts';
@@ -38,7 +39,7 @@ import {
   SlicingStatus,
   useSlicingState,
 } from '../models/model-facts.tsx';
-import { ORDER_STAGES, ownWork, type Stage, stageOf } from './own-jobs.ts';
+import { stageOfOrder, ownWork, type Stage, stageOf } from './own-jobs.ts';
 import { currentPrincipal, useIdentity } from '../../store/access/auth-store.ts';
 import { Runs } from '../today/buttons.tsx';
 
@@ -123,7 +124,7 @@ function Row({ name, part, stage, detail, children }: RowProps) {
           <StatusBadge state={BADGES[stage]}>{t(`submitter.stages.${stage}`)}</StatusBadge>
         </p>
         <p className="muted">{detail}</p>
-        {stage === 'toSlice' && hasModel(record) && <ModelNotes part={record} />}
+        {(stage === 'toSlice' || stage === 'pending') && hasModel(record) && <ModelNotes part={record} />}
       </div>
       {children}
     </li>
@@ -152,13 +153,14 @@ function OwnOrder({ order }: Readonly<{ order: Order }>) {
   const { t, dateAndTime } = useTranslator();
   const { id, state, lines, items, createdAt } = order;
   const mayCancel = useReplica(({ tables }) => canCancelOrder(tables, currentPrincipal(), order, []));
+  const stage = stageOfOrder(useLibrary(), order);
   const detail = state === 'open' ? t('submitter.noTime') : dateAndTime(createdAt);
   return (
     <Row
       name={lines.map(({ name }) => name).join(', ')}
       part={items[0]?.part}
-      stage={ORDER_STAGES[state]}
-      detail={detail}
+      stage={stage}
+      detail={order.declineReason || detail}
     >
       {state === 'open' && mayCancel && (
         <Runs needs="order.cancel" command={{ type: 'order.cancel', id }}>

@@ -133,6 +133,7 @@ const INPUTS: Fields = {
   partsPerPlate: '1',
   badParts: '2',
   reason: 'Warped',
+  declineReason: 'Too large',
   printerModel: 'XL',
   slicerModels: 'K1, K1C',
   preset: 'belts',
@@ -293,6 +294,20 @@ const FORMS: {
       openByMenu((await screen(page, 'Orders')).getByRole('main'), 'O-1', 'Edit', 'Edit order O-1'),
     refused: { externalId: '#2', 'line1-quantity': '0', 'line1-priceCents': '2.5' },
     expectedError: /or more/,
+  },
+  'order.decline': {
+    title: 'Decline the order of Grace?',
+    // Only a submitter's model offers it, so it is opened as after a reload.
+    async open(page) {
+      const ui = JSON.stringify({ state: { dialog: { form: 'order.decline', id: 'O-1' } }, version: 1 });
+      await page.evaluate((text) => sessionStorage.setItem('printraft.ui', text), ui);
+      await page.reload();
+      const dialog = page.getByRole('dialog', { name: 'Decline the order of Grace?' });
+      await dialog.waitFor();
+      return dialog;
+    },
+    refused: {},
+    expectedError: null,
   },
   'product.create': {
     title: 'New product',

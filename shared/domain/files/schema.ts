@@ -90,12 +90,16 @@ export const Plate = z.strictObject({
 export type Plate = z.output<typeof Plate>;
 
 /** A model's triangles, taken to be in millimetres unless the file names its unit. */
+export const MESH_LOSSES = ['plates', 'negativeVolumes', 'modifiers', 'painting'] as const;
+
 export const Mesh = z.strictObject({
   /** Its extent along X, Y and Z. */
   sizeMm: z.array(z.number().nonnegative()).length(3),
   triangles: Count,
   /** The surface has holes, which a slicer closes by guessing. */
   isOpen: z.boolean(),
+  /** What a 3MF project has that changes the printed part, but that its triangles cannot hold. */
+  loses: z.enum(MESH_LOSSES).optional(),
 });
 export type Mesh = z.output<typeof Mesh>;
 

@@ -19,7 +19,7 @@ import { holdFields, type Job } from '../jobs/schema.ts';
 import type { CommandResult, Meta } from '../results.ts';
 import { isSameValue } from '../canonical.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
+import { type Id, Note } from '../text.ts';
 import { supplyItem, trySupplyItem } from './items.ts';
 import { asShop, liveJobs } from './jobs.ts';
 import { bySku } from '../state/keys.ts';
@@ -153,13 +153,15 @@ export const cancelOrder = command(
   },
   ById.extend({
     stopPrints: z.boolean().default(false).meta({ description: 'Otherwise, running prints finish.' }),
+    declineReason: Note.optional().meta({ description: "Declines a submitter's order. It may be empty." }),
   }),
-  (draft, { id, stopPrints }, meta) => {
+  (draft, { id, stopPrints, declineReason = null }, meta) => {
     const order = activeOrder(draft, id);
     if (isResult(order)) return order;
     if (!canCancelOrder(draft.access, meta.actor.principal ?? OWNER, order, jobsOf(draft, order)))
       return forbidden('jobs.manage');
-    edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at });
+    if (declineReason !== null && !actorCan(draft, meta, 'jobs.approve')) return forbidden('jobs.approve');
+    edit(draft, 'orders', id, { state: 'cancelled', cancelledAt: meta.at, declineReason });
     for (const job of stopPrints ? jobsOf(draft, order).filter(({ running }) => running > 0) : []) {
       const result = cancelJob.handle(draft, { id: job.id, used: [] }, meta);
       if (!result.ok) return result;

@@ -11,7 +11,7 @@ import { accept, command, duplicateId, edit, notFound, refuse } from '../handler
 import { isOwned } from '../jobs/schema.ts';
 import { Count, Parts, PlateIndex, PositiveMg, Price, Timestamp } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
-import { Id } from '../text.ts';
+import { Id, Note } from '../text.ts';
 import { formatPlateRef } from '../jobs/files.ts';
 import { mergeInto } from '../parts/handlers.ts';
 import { entryOf, partOf, partOfModel } from '../parts/plates.ts';
@@ -205,6 +205,7 @@ export const importOrder = command(
     readyAt: Timestamp.nullable().default(null),
     deliveredAt: Timestamp.nullable().default(null),
     cancelledAt: Timestamp.nullable().default(null),
+    declineReason: Note.nullable().default(null),
   }),
   (draft, { held, ...body }, meta) => {
     const { id, externalId } = body;

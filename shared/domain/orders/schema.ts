@@ -129,6 +129,9 @@ export const orderFields = {
     exportOnly: true,
   }),
   cancelledAt: managed(Moment, { unit: 'epochMs', description: 'In epoch milliseconds.' }),
+  declineReason: managed(z.string().nullable().default(null), {
+    description: 'Null unless it was cancelled by declining it. Its submitter can see it.',
+  }),
 };
 
 /** What one customer has asked for. Read its figures with `summariseOrder`. */

@@ -97,7 +97,8 @@ export function putPlate(draft: Draft, id: Id, plate: PartPlate): void {
 }
 
 /** Makes a plate that PrintRaft sliced an ordinary one, which no longer depends on a model. */
-export const withoutSlice = ({ slice: _, ...entry }: PartPlate): PartPlate => entry;
+export const withoutSlice = ({ slice: _slice, scalePercent: _scale, ...entry }: PartPlate): PartPlate =>
+  entry;
 
 /** Makes a plate one of a part's current ones, unless this only corrects its figures. Returns the plate. */
 function takePlate(
@@ -109,8 +110,9 @@ function takePlate(
   if ('code' in found) return refuse(found);
   if (found.entry === undefined) return notFound('files', fileId);
   const isCorrection = found.part.id === id && (quantity ?? weightMg) !== undefined;
+  const keepsSource = isCorrection || (found.part.id === id && found.entry.slice !== undefined);
   const entry: PartPlate = {
-    ...(found.part.id === id ? found.entry : withoutSlice(found.entry)),
+    ...(keepsSource ? found.entry : withoutSlice(found.entry)),
     ...omitUndefined({ weightMg }),
     ...(quantity !== undefined && { quantity, quantityFrom: 'person' }),
     replacedBy: isCorrection ? found.entry.replacedBy : null,

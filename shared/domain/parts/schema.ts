@@ -33,6 +33,12 @@ export const SliceSettings = z.strictObject({
 });
 export type SliceSettings = Readonly<z.output<typeof SliceSettings>>;
 
+/** The settings that change a model's geometry. */
+export const Placement = SliceSettings.pick({ scalePercent: true, down: true });
+export type Placement = Readonly<z.output<typeof Placement>>;
+
+export const isAsDrawn = ({ scalePercent, down }: Placement) => scalePercent === 100 && down === 'bottom';
+
 export const AS_DRAWN: SliceSettings = {
   supports: null,
   infillPercent: null,
@@ -75,6 +81,9 @@ export const PartPlate = FilePlate.extend({
   weightMg: Count.nullable().meta({ description: 'From a person, for a file that does not state it.' }),
   replacedBy: FilePlate.nullable().meta({ description: 'Its revision. A replaced plate is not printed.' }),
   slice: Slice.optional(),
+  scalePercent: SliceSettings.shape.scalePercent.optional().meta({
+    description: "For a plate that a person sliced: its model's scale at the time, once that has changed.",
+  }),
 }).readonly();
 export type PartPlate = z.output<typeof PartPlate>;
 
@@ -135,8 +144,10 @@ export const fileIdsIn = ({ model, plates }: Part): string[] =>
   distinct([model?.fileId ?? [], model?.meshId ?? [], ...plates.map(({ fileId }) => fileId)].flat());
 
 /** Whether a plate was sliced from the part's model with settings that have been changed since. */
-export const isOutdated = ({ model }: Part, { slice }: PartPlate): boolean =>
-  slice !== undefined && slice.source !== (model && sourceOf(model));
+export const isOutdated = ({ model }: Part, { slice, scalePercent }: PartPlate): boolean =>
+  slice
+    ? slice.source !== (model && sourceOf(model))
+    : model !== null && scalePercent !== undefined && scalePercent !== model.settings.scalePercent;
 
 export const awaitsReview = (part: Part, entry: PartPlate): boolean =>
   entry.slice?.needsReview === true && !part.model?.reviewed && !isOutdated(part, entry);

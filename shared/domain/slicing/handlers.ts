@@ -3,42 +3,40 @@ import { z } from 'zod';
 import { HOUR_MS } from '../../lib/time.ts';
 import { actorCan } from '../access/actor.ts';
 import { isSameValue } from '../canonical.ts';
-import { newRecord, omitUndefined } from '../fields.ts';
+import { omitUndefined } from '../fields.ts';
 import { MaterialName } from '../filaments/schema.ts';
 import { addFile, Holder, NewFile } from '../files/handlers.ts';
 import { Sha256 } from '../files/schema.ts';
 import { accept, ById, command, edit, forbidden, isResult, NO_PARAMS, refuse } from '../handler.ts';
+import { setApproval } from '../jobs/handlers.ts';
+import { isOwned } from '../jobs/schema.ts';
+import { followSlicing } from '../orders/items.ts';
+import { liveJobs } from '../orders/jobs.ts';
+import { goodPartsOf, type Order } from '../orders/schema.ts';
 import { removePlates } from '../parts/files.ts';
 import { requirePart } from '../parts/handlers.ts';
 import { libraryOf } from '../parts/plates.ts';
-import { type PartPlate, Slice, SliceSettings, sourceOf } from '../parts/schema.ts';
+import { type Part, type PartPlate, Slice, SliceSettings, sourceOf } from '../parts/schema.ts';
 import { hasLiveAttempt } from '../prints/schema.ts';
 import { Count, Parts } from '../quantities.ts';
-import type { CommandResult } from '../results.ts';
+import type { CommandResult, Meta } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
+import { byPart } from '../state/keys.ts';
 import { Id, inIdOrder, requiredLine } from '../text.ts';
-import { likelyUnit, meshOf } from './models.ts';
-import { type Attempt, hasFailed, SliceProblem, type Slicing, slicingFields } from './schema.ts';
+import { saveSlicing, slicingOf } from './attempts.ts';
+import { doubtAbout, meshOf } from './models.ts';
+import { type Attempt, hasFailed, SliceProblem } from './schema.ts';
 import { hasModel, type ModelPart, slicesToReview } from './tasks.ts';
 
 /** One for each material of an order's lines is plenty. */
 const MAX_REQUESTS = 5;
+const MAX_APPROVED_ORDERS = 100;
 /** Older requests are dropped, so that a new profile does not slice every model that was ever quoted. */
 const REQUEST_MS = HOUR_MS;
 
 function requireModel(draft: Draft, id: Id): ModelPart | CommandResult {
   const part = requirePart(draft, id);
   return isResult(part) || hasModel(part) ? part : refuse({ code: 'noModel', params: { name: part.name } });
-}
-
-const slicingOf = (draft: Draft, id: Id): Slicing =>
-  draft.get('slicings', id) ?? newRecord(slicingFields, { id });
-
-function saveSlicing(draft: Draft, id: Id, fields: Partial<Slicing>): CommandResult {
-  const slicing = { ...slicingOf(draft, id), ...fields };
-  if (slicing.requests.length + slicing.attempts.length > 0) draft.put('slicings', slicing);
-  else if (draft.get('slicings', id)) draft.remove('slicings', id);
-  return accept(id);
 }
 
 export const slicePart = command(
@@ -60,6 +58,10 @@ export const slicePart = command(
     const settings = { ...part.model.settings, ...omitUndefined(given) };
     if (!isSameValue(settings, part.model.settings)) {
       if (!actorCan(draft, meta, 'jobs.manage')) return forbidden('jobs.manage');
+      const isScaled = settings.scalePercent !== part.model.settings.scalePercent;
+      if (isScaled && hasCountedParts(draft, part))
+        return refuse({ code: 'hasPartsOfSize', params: { name: part.name } });
+      if (isScaled) edit(draft, 'parts', part.id, { plates: withScales(part) });
       dropUnreviewed(draft, part);
       edit(draft, 'parts', part.id, { model: { ...part.model, settings, reviewed: false } });
     }
@@ -78,6 +80,20 @@ export const slicePart = command(
   },
 );
 
+/** Parts are counted without their size, so those in stock, in an open order or on a printer would pass for the new one. */
+function hasCountedParts(draft: Draft, { id, stock }: Part): boolean {
+  const orders = draft.find('orders', byPart(id)).filter(({ state }) => state === 'open');
+  return (
+    stock.length > 0 ||
+    orders.some(({ items }) => items.some((item) => item.part === id && goodPartsOf(item) > 0)) ||
+    draft.find('jobs', byPart(id)).some((job) => isOwned(job) && job.running > 0)
+  );
+}
+
+/** Notes the model's present scale on the plates that a person sliced. */
+const withScales = ({ plates, model }: ModelPart): PartPlate[] =>
+  plates.map((entry) => (entry.slice ? entry : { scalePercent: model.settings.scalePercent, ...entry }));
+
 /** Deletes the slices that a person has looked at and did not want. */
 function dropUnreviewed(draft: Draft, { id }: ModelPart): void {
   const current = () => draft.get('parts', id) as ModelPart;
@@ -93,28 +109,46 @@ export const approveSlice = command(
   {
     permission: 'jobs.approve',
     summary:
-      "Approve the first slice of a part's model. Later slices with the same settings need no approval.",
+      "Approve the first slice of a part's model. Later slices with the same settings need no approval, nor do the submitters' jobs that this one queues.",
   },
   ById.extend({
     settings: SliceSettings.optional().meta({
       description: 'As the approver saw them. The approval is refused if they have changed.',
     }),
+    orders: z.array(Id).max(MAX_APPROVED_ORDERS).optional().meta({
+      description: "The submitters' orders that the approver saw. By default, all that wait for the slice.",
+    }),
   }),
-  (draft, { id, settings }) => {
+  (draft, { id, settings, orders }, meta) => {
     const part = requireModel(draft, id);
     if (isResult(part)) return part;
     if (settings !== undefined && !isSameValue(settings, part.model.settings))
       return refuse({ code: 'changedSince', params: { kind: 'part', id: part.name } });
     if (slicesToReview(libraryOf(draft), part).length === 0)
       return refuse({ code: 'alreadyDone', params: NO_PARAMS });
-    return edit(draft, 'parts', part.id, { model: { ...part.model, reviewed: true } });
+    edit(draft, 'parts', part.id, { model: { ...part.model, reviewed: true } });
+    for (const order of draft.find('orders', byPart(part.id)))
+      if (order.needsApproval && (orders?.includes(order.id) ?? true))
+        queueApproved(draft, order, part.id, meta);
+    return accept(part.id);
   },
 );
+
+/** Queues a submitter's parts that have waited for the slice, and approves their new jobs. */
+function queueApproved(draft: Draft, order: Order, part: Id, meta: Meta): void {
+  const earlier = order.items.flatMap(({ jobs }) => jobs);
+  const items = order.items.map((item) =>
+    item.part === part ? followSlicing(draft, order, item, meta) : item,
+  );
+  edit(draft, 'orders', order.id, { items });
+  for (const job of items.flatMap(({ jobs }) => liveJobs(draft, jobs)))
+    if (!earlier.includes(job.id)) setApproval(draft, job, 'approved');
+}
 
 export const cancelSlicing = command(
   {
     permission: 'jobs.manage',
-    summary: "Stop slicing a part's model, until `slice` is sent.",
+    summary: "Stop slicing a part's model, until `slice` is sent or more of it are ordered.",
     batchable: false,
   },
   ById,
@@ -198,24 +232,29 @@ export const failSlice = command(
 /** Adds the result to the library and to its part in one step. Only the claim's holder can, so the part gets it once. */
 export const finishSlice = command(
   { permission: null },
-  OfTask.extend({ file: NewFile, quantity: Parts, ...Slice.pick({ isFull: true, warnings: true }).shape }),
-  (draft, { file, quantity, isFull, warnings, ...task }, meta) => {
+  OfTask.extend({
+    file: NewFile,
+    quantity: Parts,
+    ...Slice.pick({ isFull: true, warnings: true }).shape,
+    /** Why the plate has only one copy, if more may fit another time. */
+    problem: SliceProblem.optional(),
+  }),
+  (draft, { file, quantity, isFull, warnings, problem, ...task }, meta) => {
     const found = findClaim(draft, task);
     if (found === undefined) return STALE;
-    const { part, others } = found;
+    const { part, attempt, others } = found;
     const profile = draft.get('files', task.profile ?? '');
     // Another part may have the same geometry, and so get the very same plate.
     if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
     draft.event = 'unlogged';
     addFile.handle(draft, file, meta);
-    saveSlicing(draft, part.id, { attempts: others });
+    saveSlicing(draft, part.id, { attempts: problem ? [...others, { ...attempt, problem }] : others });
     if (profile === undefined)
       return edit(draft, 'parts', part.id, { model: { ...part.model, meshId: file.id } });
     // The profile's end code comes with its settings.
     edit(draft, 'files', file.id, { ejects: profile.ejects });
-    const mesh = meshOf(libraryOf(draft), part);
-    const needsReview =
-      profile.profile === 'review' || Boolean(mesh && likelyUnit(mesh, part.model.settings));
+    const doubt = doubtAbout(meshOf(libraryOf(draft), part), part.model.settings);
+    const needsReview = profile.profile === 'review' || doubt !== undefined;
     const plate: PartPlate = {
       fileId: file.id,
       plateIndex: 1,

@@ -25,15 +25,16 @@ export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSetti
 export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
 
 /** STL and OBJ name no unit. Returns the likely one of a model that is too small to be in millimetres, unless it is scaled. */
-export function likelyUnit(
-  { sizeMm }: Mesh,
-  { scalePercent }: SliceSettings,
-): keyof typeof UNIT_SCALES | null {
+export function likelyUnit({ sizeMm }: Mesh, { scalePercent }: SliceSettings): keyof typeof UNIT_SCALES | null {
   const largest = Math.max(...sizeMm);
   const volume = sizeMm.reduce((product, side) => product * side);
   if (scalePercent !== 100 || largest >= 12 || volume >= 50) return null;
   return largest < 0.3 ? 'metres' : 'inches';
 }
+
+/** Why a slice may not be what was meant, so that a person has to look at it. */
+export const doubtAbout = (mesh: Mesh | null, settings: SliceSettings) =>
+  mesh?.loses ?? (mesh && likelyUnit(mesh, settings)) ?? undefined;
 
 /** A part may be turned on the bed by a right angle. A printer of unknown size fits. */
 function fits(
@@ -44,7 +45,7 @@ function fits(
   return height <= (heightMm ?? height) && (within(width, depth) || within(depth, width));
 }
 
-export type ModelWarning = keyof typeof UNIT_SCALES | 'fitsNoPrinter' | 'open';
+export type ModelWarning = NonNullable<ReturnType<typeof doubtAbout>> | 'fitsNoPrinter' | 'open';
 
 export function modelWarnings(
   mesh: Mesh,
@@ -55,6 +56,7 @@ export function modelWarnings(
   const size = printedSize(mesh, settings);
   const isTooLarge = active.length > 0 && !active.some((printer) => fits(size, printer));
   const warnings = [
+    mesh.loses,
     likelyUnit(mesh, settings),
     isTooLarge && 'fitsNoPrinter',
     mesh.isOpen && 'open',

@@ -1,6 +1,7 @@
 /** Slicing on the shop's own workstations. See docs/development/slicing.md. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
+import { MESH_LOSSES } from '../files/schema.ts';
 import { Count } from '../quantities.ts';
 import { line } from '../text.ts';
 
@@ -36,7 +37,11 @@ const Attempt = z.strictObject({
 });
 export type Attempt = Readonly<z.output<typeof Attempt>>;
 
-/** Whether only a person can have the task tried again. `unavailable` is not the model's fault, and may pass. */
+/** Whether a problem says nothing about the next try: a person stopped the slicer, or the computer may have been busy. */
+export const isCircumstantial = (problem: SliceProblem | null): boolean =>
+  ['cancelled', 'timeout', 'outOfMemory'].includes(problem?.code ?? '');
+
+/** Whether the task rests until something has it tried again. `unavailable` is not the model's fault, and may pass. */
 export const hasFailed = (attempt: Attempt | undefined): boolean =>
   (attempt?.problem?.code ?? 'unavailable') !== 'unavailable';
 
@@ -55,7 +60,7 @@ export type Slicing = RecordOf<typeof slicingFields>;
 /** What stands between a model and a plate that can be printed. */
 export const SlicingState = z.discriminatedUnion('code', [
   z.object({ code: z.literal('slicing'), percent: Count }),
-  z.object({ code: z.literal('review') }),
+  z.object({ code: z.literal('review'), doubt: z.enum(['inches', 'metres', ...MESH_LOSSES]).optional() }),
   z.object({ code: z.literal('failed'), problem: SliceProblem }),
   z.object({ code: z.literal('noProfile') }),
   /** `version` is the one that is needed, if a workstation has an older one. */

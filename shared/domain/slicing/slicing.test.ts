@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { CommandInput } from '../commands.ts';
+import { MESH_LOSSES } from '../files/schema.ts';
 import { file, fileId, model, NO_SLICER } from '../testing/files.ts';
 import { order, product } from '../testing/orders.ts';
 import { plateFile } from '../testing/parts.ts';
-import { PEOPLE, SUBMITTER } from '../testing/people.ts';
+import { OPERATOR, PEOPLE, SUBMITTER } from '../testing/people.ts';
 import { printer } from '../testing/shop-fixture.ts';
 import { CLIP, CLIP_PART, ModelShop, ofTask } from '../testing/slicing.ts';
 import { mainMaterial, materialOf } from '../parts/plates.ts';
@@ -199,10 +201,21 @@ describe('automatic slicing', () => {
   it('asks about a model that seems to be in inches, whatever the profile says', () => {
     const shop = new ModelShop([2, 1, 0.5]).addProfile('automatic').do(clips(1));
     shop.sliceAll();
-    expect(shop.stateOf()).toEqual({ code: 'review' });
+    expect(shop.stateOf()).toEqual({ code: 'review', doubt: 'inches' });
     shop.do({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent: 2_540 } }).sliceAll();
     expect(shop.openJobs()).toMatchObject([{ fileId: fileId('slice-2') }]);
     expect(shop.files.has(fileId('slice-1'))).toBe(false);
+  });
+
+  it.each(MESH_LOSSES)('asks about a 3MF that loses its %s', (loses) => {
+    const mesh = { sizeMm: [40, 20, 10], triangles: 12, isOpen: false, loses };
+    const project = file('project.3mf', { ...NO_SLICER, format: '3mf', mesh });
+    const shop = new ModelShop().addProfile('automatic');
+    shop.do(project, order('O', [{ fileId: project.id, quantity: 1 }])).sliceAll();
+    expect(shop.openJobs()).toEqual([]);
+    expect(demandsOf(shop).map((demand) => slicingState(shop, demand, () => true))).toEqual([
+      { code: 'review', doubt: loses },
+    ]);
   });
 
   it('prints no more of a plate once the settings change, but counts the running print', () => {
@@ -314,6 +327,87 @@ describe('a submitter', () => {
   });
 });
 
+describe('a submitter’s model with a first slice', () => {
+  function submitted() {
+    const shop = new ModelShop().addProfile('review');
+    shop.do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
+    shop.as(SUBMITTER).do(clips(1)).as().sliceAll();
+    return shop.as(OPERATOR);
+  }
+  const pendingIn = (shop: ModelShop) =>
+    shop.openJobs().map(({ order: id, approval }) => `${id} ${approval === 'pending'}`);
+
+  it('needs one approval, which does not cover a later order', () => {
+    const shop = submitted().do(approve).as(SUBMITTER).do(clips(1, 'later'));
+    expect(pendingIn(shop)).toEqual(['O false', 'later true']);
+  });
+
+  it('is approved only for the orders that the approver saw', () => {
+    const shop = submitted().as(SUBMITTER).do(clips(500, 'unseen')).as(OPERATOR);
+    expect(pendingIn(shop.do({ ...approve, orders: ['O'] }))).toEqual(['O false', 'unseen true']);
+  });
+
+  it('leaves the rest of its order pending', () => {
+    const lines = [CLIP, fileId('lid')].map((id) => ({ fileId: id, quantity: 1 }));
+    const shop = submitted().as(SUBMITTER).do(order('both', lines)).as(OPERATOR).do(approve);
+    expect(pendingIn(shop)).toEqual(['both true', 'O false', 'both false']);
+  });
+
+  it('waits again once the approval is undone', () => {
+    const shop = submitted().do(approve).undo();
+    expect([shop.openJobs(), shop.stateOf()]).toEqual([[], { code: 'review' }]);
+  });
+
+  it('can be declined with a reason, but not by its submitter', () => {
+    const decline = { type: 'order.cancel', id: 'O', declineReason: 'Too large' } as const;
+    const shop = submitted();
+    expect(shop.as(SUBMITTER).refusal(decline)).toMatchObject({ code: 'forbidden' });
+    shop.as(OPERATOR).do(decline);
+    expect(shop.order('O')).toMatchObject({ state: 'cancelled', declineReason: 'Too large' });
+    expect(shop.undo().order('O')).toMatchObject({ state: 'open', declineReason: null });
+    expect(pendingIn(shop.do({ ...approve, orders: [] }))).toEqual(['O true']);
+  });
+});
+
+describe('scaling a model', () => {
+  const scale = (scalePercent: number) =>
+    ({ type: 'part.slice', id: CLIP_PART, settings: { scalePercent } }) as const;
+  function printing(quantity: number) {
+    const shop = new ModelShop().addProfile('automatic').do(clips(quantity));
+    shop.sliceAll();
+    return { shop, id: shop.openJobs()[0]?.id ?? '' };
+  }
+
+  const REFUSED = { code: 'hasPartsOfSize' };
+
+  it('is refused until the stock of the old size is gone', () => {
+    const count = { type: 'part.count', id: CLIP_PART, stock: 5, material: 'PLA' } as const;
+    const shop = new ModelShop().do(count);
+    expect(shop.refusal(scale(200))).toMatchObject(REFUSED);
+    shop.do({ type: 'part.slice', id: CLIP_PART, settings: { infillPercent: 40 } });
+    expect(shop.do({ ...count, stock: 0 }, scale(200)).clip().model.settings.scalePercent).toBe(200);
+  });
+
+  it('stops a plate that a person sliced, until the change is undone or they choose that plate again', () => {
+    const mine = { type: 'part.setPlate', id: CLIP_PART, fileId: fileId('mine') } as const;
+    const shop = new ModelShop().addProfile('automatic').do(plateFile('mine'), mine, clips(5), scale(200));
+    expect([shop.openJobs(), tasksOf(shop).length]).toEqual([[], 1]);
+    expect(shop.undo().openJobs()).toMatchObject([{ fileId: mine.fileId, parts: 5 }]);
+    expect(shop.do(scale(200), mine).openJobs()).toMatchObject([{ fileId: mine.fileId, parts: 5 }]);
+  });
+
+  it('is refused while an order is printing or partly printed', () => {
+    const { shop, id } = printing(20);
+    expect(shop.start(id).refusal(scale(200))).toMatchObject(REFUSED);
+    expect(shop.do({ type: 'job.finish', id }).refusal(scale(200))).toMatchObject(REFUSED);
+  });
+
+  it('leaves a ready order its parts', () => {
+    const { shop, id } = printing(5);
+    expect(shop.printPlates(id).do(scale(200)).order('O').state).toBe('ready');
+  });
+});
+
 describe('a model from a full export', () => {
   const step = file('bracket.step', { ...NO_SLICER, format: 'step' });
   function imported() {
@@ -382,6 +476,25 @@ describe('a claim', () => {
     shop.do({ type: 'slice.fail', ...ofTask(task), problem }, clips(7, 'another'));
     expect([shop.stateOf(), tasksOf(shop)]).toEqual([{ code: 'failed', problem }, []]);
     expect(tasksOf(shop.do({ type: 'part.slice', id: CLIP_PART }))).toHaveLength(1);
+  });
+
+  it.each<[string, CommandInput]>([
+    ['another order', clips(7, 'another')],
+    ['a larger quantity', { type: 'order.edit', id: 'O', lines: [{ id: 1, quantity: 6 }] }],
+    ['a minimum stock', product({ parts: [{ fileId: CLIP, quantity: 1 }], minimumStock: 3 })],
+  ])('stays cancelled for its order, but not for %s', (_, command) => {
+    const { shop } = claimed();
+    shop.do({ type: 'part.cancelSlicing', id: CLIP_PART }, { type: 'order.edit', id: 'O', note: 'Later' });
+    expect(tasksOf(shop)).toEqual([]);
+    expect(tasksOf(shop.do(command))).toHaveLength(1);
+  });
+
+  it('makes do with one copy after a timeout, and tries a full plate again for the next order', () => {
+    const { shop, task } = claimed();
+    const problem = { code: 'timeout', detail: '' } as const;
+    shop.do({ ...shop.result({ ...task, copies: 1 }), problem });
+    expect([jobsIn(shop), tasksOf(shop), shop.stateOf()]).toEqual([[[5, 1]], [], null]);
+    expect(shop.do(clips(5, 'next')).sliceAll()).toEqual(['MK4S 5']);
   });
 
   it('needs a workstation that is on, with a slicer as new as the profile', () => {

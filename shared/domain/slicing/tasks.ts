@@ -4,8 +4,8 @@ import { compareNatural } from '../../lib/strings.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { waitingParts } from '../jobs/schema.ts';
 import { fitsFile } from '../machines/sliced-for.ts';
-import type { Order, Part, Shop } from '../model.ts';
-import { partsToSlice } from '../orders/schema.ts';
+import type { Job, Order, Part, Printer, Shop } from '../model.ts';
+import { type OrderItem, partsToSlice } from '../orders/schema.ts';
 import { minimumsOf } from '../orders/stock.ts';
 import { setupOf } from '../parts/files.ts';
 import {
@@ -18,10 +18,17 @@ import {
   mainMaterial,
   withFile,
 } from '../parts/plates.ts';
-import { awaitsReview, isOutdated, MAX_PART_PLATES, type PartModel, sourceOf } from '../parts/schema.ts';
+import {
+  awaitsReview,
+  isOutdated,
+  MAX_PART_PLATES,
+  type PartChoice,
+  type PartModel,
+  sourceOf,
+} from '../parts/schema.ts';
 import { isSameSetup } from '../parts/suggestions.ts';
 import { type Id, inIdOrder } from '../text.ts';
-import { meshOf } from './models.ts';
+import { doubtAbout, meshOf } from './models.ts';
 import { type Attempt, hasFailed, type SlicingState } from './schema.ts';
 
 /** PrusaSlicer takes minutes to arrange many more. */
@@ -39,6 +46,9 @@ export type Demand = Readonly<{
   isRequest?: true;
 }>;
 
+/** A job that counts the copies of a plate keeps that plate. */
+const takesAnyPlate = (job: Job) => job.parts !== null || job.fileId === null;
+
 /** Someone is waiting at the screen for a request, so those come first. */
 export function demandsOf(shop: Shop): Demand[] {
   if (![...shop.parts.values()].some(hasModel)) return [];
@@ -54,8 +64,7 @@ export function demandsOf(shop: Shop): Demand[] {
     for (const item of order.items)
       add(item.part, { material: item.material, quantity: partsToSlice(order, item), order });
   for (const job of shop.jobs.values())
-    // A job that counts the copies of a plate keeps that plate.
-    if (job.completedAt === null && (job.parts !== null || job.fileId === null))
+    if (job.completedAt === null && takesAnyPlate(job))
       add(job.part, {
         material: mainMaterial(job.materials),
         quantity: waitingParts(job),
@@ -75,6 +84,8 @@ export const profilesOf = ({ files }: Pick<Shop, 'files'>): LibraryFile[] =>
     .filter(({ profile }) => profile !== null)
     .sort((a, b) => a.createdAt - b.createdAt || inIdOrder(a, b));
 
+type Records = Pick<Shop, 'parts' | 'files' | 'printers' | 'slicings' | 'slicers'>;
+type IsOnline = (workstation: Id) => boolean;
 type Wanted = Pick<Demand, 'part' | 'material'>;
 
 /** The material for a model if nobody names one: that of its plates, or else of the first profile. Null without either. */
@@ -89,7 +100,7 @@ export function usualMaterial(
 }
 
 /** The profiles for a demand: those for the shop's printers, if any. */
-function profilesFor(shop: Shop, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
+function profilesFor(shop: Records, { part, material }: Wanted, all = profilesOf(shop)): LibraryFile[] {
   const chosen = material ?? usualMaterial(shop, part, all);
   const profiles = all.filter((file) => isInMaterial(setupOf(file), chosen));
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);
@@ -100,6 +111,23 @@ function profilesFor(shop: Shop, { part, material }: Wanted, all = profilesOf(sh
 export const slicesToReview = (library: Library, part: Part): LibraryPlate[] =>
   part.plates.flatMap((entry) => (awaitsReview(part, entry) ? (withFile(library, entry) ?? []) : []));
 
+/** Whether a model has been sliced in this material, and waits only for approval. */
+const hasSliceToReview = (
+  library: Library,
+  { part: id, material }: Pick<PartChoice, 'part' | 'material'>,
+) => {
+  const part = findPart(library, id);
+  return part !== undefined && slicesToReview(library, part).some((plate) => isInMaterial(plate, material));
+};
+
+/** What some of an order's items wait for first, and which of them do. Null if none waits for a plate. */
+export function slicingStep(library: Library, order: Order, among: readonly OrderItem[]) {
+  const waiting = among.filter((item) => partsToSlice(order, item) > 0);
+  const items = waiting.filter((item) => !hasSliceToReview(library, item));
+  if (items.length > 0) return { code: 'toSlice', items } as const;
+  return waiting.length > 0 ? ({ code: 'toReview', items: waiting } as const) : null;
+}
+
 /** A plate of up to `copies` with a profile, or without one the conversion of a STEP file. */
 export type Task = Readonly<{ part: ModelPart; profile: LibraryFile | null; copies: number }>;
 
@@ -107,7 +135,7 @@ export type Task = Readonly<{ part: ModelPart; profile: LibraryFile | null; copi
  * The copies for a new plate with this profile, or null if none is needed. A plate that a person sliced is left to do the
  * work. Otherwise there is one for as many as are wanted and fit, so the rest of an order gets a smaller one.
  */
-function copiesFor(shop: Shop, { part, quantity }: Demand, profile: LibraryFile): number | null {
+function copiesFor(shop: Library, { part, quantity }: Demand, profile: LibraryFile): number | null {
   const plates = part.plates
     .flatMap((entry) => (entry.replacedBy || isOutdated(part, entry) ? [] : (withFile(shop, entry) ?? [])))
     .filter((plate) => plate.slice?.profile === profile.id || isSameSetup(plate, setupOf(profile)));
@@ -126,7 +154,7 @@ export const attemptAt = (
     .get(part.id)
     ?.attempts.find((one) => one.profile === (profile?.id ?? null) && one.source === sourceOf(part.model));
 
-/** What can be sliced now, the most urgent first. Tasks that have failed are left out until a person tries again. */
+/** What can be sliced now, the most urgent first. Tasks that have failed are left out. */
 export function tasksOf(shop: Shop): Task[] {
   const conversions = [...shop.parts.values()]
     .filter(hasModel)
@@ -149,27 +177,46 @@ export function tasksOf(shop: Shop): Task[] {
   return tasks.filter((task) => !hasFailed(attemptAt(shop, task)));
 }
 
-/** Whether a job's part is about to get a new plate for a printer, with as many copies as are wanted now. */
-export function isBeingSliced(shop: Shop, jobId: Id, printerId: Id): boolean {
-  const part = findPart(shop, shop.jobs.get(jobId)?.part);
-  const printer = shop.printers.get(printerId);
-  if (!hasModel(part) || printer === undefined || shop.slicers.size === 0) return false;
-  return tasksOf(shop).some((task) => task.part === part && task.profile && fitsFile(task.profile, printer));
-}
-
 /** Such as `2.9`. A slicer ignores the settings of later releases, or fails on them. */
 const releaseOf = (version?: string | null) => /^\d+\.\d+/.exec(version ?? '')?.[0] ?? '0';
 
 export const canUse = (version: string, profile: LibraryFile | null): boolean =>
   compareNatural(releaseOf(version), releaseOf(profile?.slicerVersion)) >= 0;
 
+const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: IsOnline) =>
+  [...slicers.values()].some(({ id, version }) => isOnline(id) && canUse(version, profile));
+
+/**
+ * Whether a printer will get a plate that suits this many of a job's parts, which it lacks so far. That ends with the
+ * plate, with a problem, or with the last workstation that could slice it.
+ */
+export function isPlateComing(
+  shop: Records,
+  job: Job,
+  quantity: number,
+  printer: Printer,
+  isOnline: IsOnline,
+): boolean {
+  const part = findPart(shop, job.part);
+  if (!hasModel(part) || !takesAnyPlate(job) || meshOf(shop, part) === null) return false;
+  const demand = { part, material: mainMaterial(job.materials), quantity };
+  return profilesFor(shop, demand).some(
+    (profile) =>
+      fitsFile(profile, printer) &&
+      copiesFor(shop, demand, profile) !== null &&
+      !attemptAt(shop, { part, profile })?.problem &&
+      hasSlicer(shop, profile, isOnline),
+  );
+}
+
 /**
  * Says what a model waits for. Null once it has a plate in the material, and no slice waits for approval.
  * @param isOnline whether the workstation with this id can be reached
  */
-export function slicingState(shop: Shop, wanted: Wanted, isOnline: (id: Id) => boolean): SlicingState | null {
+export function slicingState(shop: Shop, wanted: Wanted, isOnline: IsOnline): SlicingState | null {
   const { part, material } = wanted;
-  if (slicesToReview(shop, part).some((plate) => isInMaterial(plate, material))) return { code: 'review' };
+  if (hasSliceToReview(shop, { part: part.id, material }))
+    return { code: 'review', doubt: doubtAbout(meshOf(shop, part), part.model.settings) };
   if (!awaitsSlicing(shop, { part: part.id, material })) return null;
   // A full export brings back a part without its files.
   if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
@@ -179,11 +226,13 @@ export function slicingState(shop: Shop, wanted: Wanted, isOnline: (id: Id) => b
     ...attemptAt(shop, { part, profile }),
     file: profile,
   }));
-  const versions = [...shop.slicers.values()].filter(({ id }) => isOnline(id)).map(({ version }) => version);
   const open = steps.filter(({ problem }) => !problem);
-  if (open.some(({ file }) => versions.some((version) => canUse(version, file))))
+  if (open.some(({ file }) => hasSlicer(shop, file, isOnline)))
     return { code: 'slicing', percent: Math.max(...open.map(({ percent = 0 }) => percent)) };
   const problem = open.length === 0 && steps[0]?.problem;
   if (problem) return { code: 'failed', problem };
-  return { code: 'noSlicer', version: versions.length > 0 ? releaseOf(open[0]?.file?.slicerVersion) : null };
+  return {
+    code: 'noSlicer',
+    version: hasSlicer(shop, null, isOnline) ? releaseOf(open[0]?.file?.slicerVersion) : null,
+  };
 }

@@ -123,7 +123,12 @@ function followPaid(draft: Draft, store: Store, stored: Order, given: StoreOrder
     ...contents,
     customer: isRenamed ? given.customer : order.customer,
     ...(source === null && { dueAt: order.dueAt ?? dueAfter(store, given.paidAt) }),
-    ...(isReinstated && { state: 'open', cancelledAt: null, dueAt: dueAfter(store, meta.at) }),
+    ...(isReinstated && {
+      state: 'open',
+      cancelledAt: null,
+      declineReason: null,
+      dueAt: dueAfter(store, meta.at),
+    }),
   };
   if (!isSameValue(edited, stored)) {
     const from: Order = isReinstated ? { ...order, state: 'open', items: [] } : order;

@@ -31,7 +31,7 @@ export class ModelShop extends OrderShop {
   }
 
   /** The command that hands in a plate with as many of the task's copies as fit. Each takes 10 g. */
-  result(task: Task, capacity = 9, holder?: string): InternalCommand {
+  result(task: Task, capacity = 9, holder?: string): Extract<InternalCommand, { type: 'slice.finish' }> {
     const quantity = Math.min(task.copies, capacity);
     const { printerModel, plates } = task.profile ?? {};
     const file = plateFile(`slice-${(this.#slices += 1)}`, {

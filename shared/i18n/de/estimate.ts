@@ -27,6 +27,7 @@ export const estimate: Translation<typeof english> = {
     unknownSku: 'Unbekannte SKU {{skus}}',
     missing_one: '1 Teil ist nicht eingeplant',
     missing_other: '{{count}} Teile sind nicht eingeplant',
+    toReview: 'Slicing prüfen: {{names}}',
     toSlice: 'Zu slicen: {{names}}',
     noPrintTime: 'Keine Druckdauer',
   },

@@ -15,6 +15,14 @@ export const slicing: Translation<typeof english> = {
   adjust: 'Anpassen…',
   checkTitle: 'So wird {{name}} geslict',
   approve: 'Freigeben',
+  submitted: '{{name}} möchte {{number}} Stück.',
+  approvesToo: 'Die Freigabe des Slicings gilt auch dafür.',
+  decline: {
+    open: 'Ablehnen…',
+    title: 'Bestellung von {{name}} ablehnen?',
+    description: 'Davon wird nichts mehr gedruckt. Wer sie eingereicht hat, sieht den Grund.',
+    submit: 'Bestellung ablehnen',
+  },
   download: 'Modell herunterladen',
   open: 'Im Slicer öffnen',
   openIn: 'In {{slicer}} öffnen',
@@ -24,6 +32,11 @@ export const slicing: Translation<typeof english> = {
   warnings: {
     inches: 'Das ist winzig. Vermutlich wurde es in Zoll gezeichnet.',
     metres: 'Das ist winzig. Vermutlich wurde es in Metern gezeichnet.',
+    plates: 'Dieses Projekt hat mehrere Platten, die als ein Teil gedruckt würden. Bitte von Hand slicen.',
+    negativeVolumes:
+      'Dieses Projekt hat negative Volumen, deren Löcher gefüllt würden. Bitte von Hand slicen.',
+    modifiers: 'Dieses Projekt hat Modifikatoren, die ignoriert würden. Bitte von Hand slicen.',
+    painting: 'Dieses Projekt ist bemalt, würde aber einfarbig gedruckt. Bitte von Hand slicen.',
     fitsNoPrinter: 'Es passt auf keinen der Drucker. Skalieren oder auf eine andere Seite legen.',
     open: 'Die Oberfläche hat Löcher, die der Slicer nach Gutdünken schließt.',
   },
@@ -82,6 +95,8 @@ export const slicing: Translation<typeof english> = {
   },
   refusals: {
     notSlicedYet: '{{name}} ist noch nicht geslict. In eine Bestellung aufnehmen oder zuerst slicen.',
+    hasPartsOfSize:
+      '{{name}} lässt sich nicht skalieren, solange Teile der bisherigen Größe auf Lager, in einer offenen Bestellung oder im Druck sind. Den Bestand auf 0 setzen und die übrigen fertigstellen oder aussortieren.',
     noModel: '{{name}} hat kein Modell.',
     twoModels:
       'Ein Teil hat nur ein Modell, und {{name}} brächte ein zweites mit. Zuerst das ältere Modell löschen.',

@@ -37,6 +37,7 @@ export const dispatch = {
     identityInDoubt: 'Waiting for someone to confirm its address.',
     settling: 'The printer’s nozzles or slots have just changed.',
     noJob: 'No waiting job can start automatically on this printer.',
+    slicing: 'Starts once a plate with the right number of parts has been sliced.',
     spares: 'Another printer will make the last parts, with fewer spares.',
     needsSpool: 'The waiting jobs need another spool.',
     unapproved: 'Waiting for approval.',

@@ -24,6 +24,7 @@ export const estimate = {
     unknownSku: 'Unknown SKU {{skus}}',
     missing_one: '1 part is not queued',
     missing_other: '{{count}} parts are not queued',
+    toReview: 'Check the slice: {{names}}',
     toSlice: 'To slice: {{names}}',
     noPrintTime: 'No print time',
   },

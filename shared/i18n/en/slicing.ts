@@ -13,6 +13,14 @@ export const slicing = {
   adjust: 'Adjust…',
   checkTitle: 'How {{name}} is sliced',
   approve: 'Approve',
+  submitted: '{{name}} asks for {{number}}.',
+  approvesToo: 'Approving the slice approves that too.',
+  decline: {
+    open: 'Decline…',
+    title: 'Decline the order of {{name}}?',
+    description: 'Nothing more of it will be printed. The submitter can see your reason.',
+    submit: 'Decline order',
+  },
   download: 'Download model',
   open: 'Open in slicer',
   openIn: 'Open in {{slicer}}',
@@ -21,6 +29,10 @@ export const slicing = {
   warnings: {
     inches: 'This is tiny. It was probably drawn in inches.',
     metres: 'This is tiny. It was probably drawn in metres.',
+    plates: 'This project has several plates, which would print as one part. Slice it by hand.',
+    negativeVolumes: 'This project has negative volumes, whose holes would be filled. Slice it by hand.',
+    modifiers: 'This project has modifiers, which would be ignored. Slice it by hand.',
+    painting: 'This project is painted, but would print in one colour. Slice it by hand.',
     fitsNoPrinter: 'This fits none of your printers. Scale it, or lay it on another side.',
     open: 'Its surface has holes, which the slicer closes by guessing.',
   },
@@ -79,6 +91,8 @@ export const slicing = {
   },
   refusals: {
     notSlicedYet: '{{name}} has not been sliced yet. Put it on an order, or slice it first.',
+    hasPartsOfSize:
+      '{{name}} cannot be scaled while parts of its present size are in stock, in an open order or printing. Set its stock to 0, and finish or reject the others.',
     noModel: '{{name}} has no model.',
     twoModels: 'A part has one model, and {{name}} would bring a second. Delete the older model first.',
     notProfile: '{{name}} cannot be a profile. Choose a file that PrusaSlicer sliced for one filament.',

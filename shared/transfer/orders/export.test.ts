@@ -26,6 +26,7 @@ const WITHOUT_OWN_COLUMN = [
   'needsApproval',
   'readyAt',
   'cancelledAt',
+  'declineReason',
 ];
 
 const newShop = () => new OrderShop().do(product());

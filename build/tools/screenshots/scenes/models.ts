@@ -1,4 +1,5 @@
 /** An ordered model in a shop that has a profile. */
+import type { Page } from 'playwright-core';
 import { uploadFile } from '#electron/cli/demo/demo-api.ts';
 import { BOOKEND_OBJ } from '#electron/cli/demo/sample-model.ts';
 import { ownerHeaders, seedAsOwner } from '#electron/test/support/owner.ts';
@@ -32,6 +33,14 @@ export const MODELS: readonly Scene[] = [
   },
 ];
 
+async function reloadWith(page: Page, dialog: object): Promise<void> {
+  await page.evaluate(
+    (ui) => sessionStorage.setItem('printraft.ui', ui),
+    JSON.stringify({ state: { dialog }, version: 1 }),
+  );
+  await page.reload();
+}
+
 export const MODEL_FORMS = {
   'part.approve': {
     name: 'models-check',
@@ -40,12 +49,16 @@ export const MODEL_FORMS = {
     // Today offers the dialog only in a shop with a slicer, so it is opened as after a reload.
     async act({ page, dialog }) {
       const href = await page.getByRole('link', { name: 'bookend' }).getAttribute('href');
-      const state = { dialog: { form: 'part.approve', id: href?.split('/').at(-1) } };
-      await page.evaluate(
-        (ui) => sessionStorage.setItem('printraft.ui', ui),
-        JSON.stringify({ state, version: 1 }),
-      );
-      await page.reload();
+      await reloadWith(page, { form: 'part.approve', id: href?.split('/').at(-1) });
+      await dialog().waitFor();
+    },
+  },
+  'order.decline': {
+    name: 'models-decline',
+    stage,
+    screen: 'today',
+    async act({ page, dialog }) {
+      await reloadWith(page, { form: 'order.decline', id: 'bookend' });
       await dialog().waitFor();
     },
   },

@@ -1,9 +1,10 @@
-import { hasUnknownSku, type Order, partsToSlice } from '#shared/domain/orders/schema.ts';
+import { hasUnknownSku, type Order } from '#shared/domain/orders/schema.ts';
 import type { LineSummary, OrderSummary } from '#shared/domain/orders/summary.ts';
+import { slicingStep } from '#shared/domain/slicing/tasks.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { routeHref } from '../../../shell/route.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
-import { partHref } from '../../files/parts.ts';
+import { partHref, useLibrary } from '../../files/parts.ts';
 import { Money } from '../figures.tsx';
 import { LineName } from '../line-name.tsx';
 
@@ -67,7 +68,7 @@ function Line(summary: LineProps) {
 function Parts({ good, wanted, fromStock, missing, items, order }: LineProps) {
   const { t, number } = useTranslator();
   const printed = good - fromStock;
-  const unsliced = items.find((item) => partsToSlice(order, item) > 0);
+  const unsliced = slicingStep(useLibrary(), order, items);
   return (
     <>
       <p>{t('jobs.copies', { done: number(good), copies: number(wanted) })}</p>
@@ -78,8 +79,8 @@ function Parts({ good, wanted, fromStock, missing, items, order }: LineProps) {
         )}
       </p>
       {unsliced && (
-        <a className="job-tone" data-tone="task" href={partHref(unsliced.part)}>
-          {t('slicing.toSlice')}
+        <a className="job-tone" data-tone="task" href={partHref(unsliced.items[0]?.part ?? '')}>
+          {t(`slicing.${unsliced.code}`)}
         </a>
       )}
       {missing > 0 && (
