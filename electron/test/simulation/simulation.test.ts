@@ -5,15 +5,18 @@
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { isFullDepth } from '#shared/testing/depth.ts';
-import { runShop, type ShopRunResult } from './run.ts';
+import { importBundled } from '../support/bundled.ts';
+import type * as Run from './run.ts';
 import { Timeline } from './timeline.ts';
+
+const { runShop } = await importBundled<typeof Run>(new URL('run.ts', import.meta.url));
 
 const SEEDS = isFullDepth ? 24 : 5;
 const STEPS = 200;
 
 describe('a shop of real replicas under process, power, network, disk and clock faults', () => {
   it('stays linearizable, applies acknowledged writes exactly once and recovers after healing', async () => {
-    const results: ShopRunResult[] = [];
+    const results: Run.ShopRunResult[] = [];
     for (let seed = 1; seed <= SEEDS; seed++) {
       results.push(
         await runShop(seed, { steps: STEPS }).catch((cause: unknown) => {

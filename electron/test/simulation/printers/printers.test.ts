@@ -1,13 +1,18 @@
 import { expect, it } from 'vitest';
 import { isFullDepth } from '#shared/testing/depth.ts';
 import { IMITATED_KINDS } from '../../../printers/testing/memory-driver.ts';
+import { importBundled } from '../../support/bundled.ts';
 import { HAZARDS, USAGE_EVENTS } from './disturbances.ts';
 import { EJECTION_EVENTS } from './ejector.ts';
 import { FAULT_POINTS } from './fault-injector.ts';
 import { POWER_EVENTS } from './power.ts';
-import { DEFAULT_STEPS, runNight, runPrinters } from './run.ts';
+import type * as Run from './run.ts';
 import { REPORT_FAULTS } from './spoolman-client.ts';
 import { WAIT_EVENTS } from './waits.ts';
+
+const { DEFAULT_STEPS, runNight, runPrinters } = await importBundled<typeof Run>(
+  new URL('run.ts', import.meta.url),
+);
 
 /** Seed 6 is the quickest with plugs. The next ones have the experimental printers, and every other has several workstations. */
 const FIRST_SEED = Number(process.env['PRINTRAFT_SIM_FROM'] ?? (isFullDepth ? 1 : 6));
