@@ -4,6 +4,7 @@ import { omitAdditions, omitNewerThan, restoreAdditions } from '../additions.ts'
 import { fieldsOf } from '../entities.ts';
 import { type Field, mapFields, valueSchema } from '../fields.ts';
 import { type Activity, type ActivityChange, type TableName, TABLES } from '../model.ts';
+import { RULES_VERSION } from '../versions.ts';
 
 const schemas = (schemaOf: (field: Field) => z.ZodType) =>
   Object.fromEntries(
@@ -36,4 +37,6 @@ export const fromStored = (table: TableName | 'activity', stored: unknown): unkn
 
 /** Resets the fields that are newer than `version` to their defaults. */
 export const resetNewerFields = <T>(version: number, table: TableName, record: T): T =>
-  restoreAdditions(RECORDS[table], omitNewerThan(version, RECORDS[table], record));
+  version < RULES_VERSION
+    ? restoreAdditions(RECORDS[table], omitNewerThan(version, RECORDS[table], record))
+    : record;
