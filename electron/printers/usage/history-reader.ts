@@ -3,7 +3,7 @@ import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';
 import { unreadUpTo } from '#shared/domain/journal/statement.ts';
 import { HISTORY_KEYS } from '#shared/domain/prints/history.ts';
 import { hasLiveAttempt } from '#shared/domain/prints/schema.ts';
-import { align, runsIn } from '#shared/domain/journal/align.ts';
+import { align, identityOf, runsIn } from '#shared/domain/journal/align.ts';
 import type { Driver } from '../drivers/driver.ts';
 import { slotsOf, spoolsOfUnseenRun } from './feeds.ts';
 import {
@@ -259,15 +259,19 @@ export class HistoryReader {
       const reading = finalReading(track, { shop, printer, ...found });
       figures = { reading, details: detailsOf(found.plan, track.plateIndex) };
     }
-    const newest = entry === this.#unrecorded.at(-1);
+    const index = this.#unrecorded.indexOf(entry);
+    // The history's order places a new run among those on record, whatever its date.
+    const later = this.#unrecorded.slice(index + 1);
+    const next = print ? undefined : later.find((other) => this.#printOf(other, printer.id));
     await this.#task.commit({
       type: 'printer.pastRun',
       printer: printer.id,
       ...sighting,
       ...figures,
-      newest,
+      newest: entry === this.#unrecorded.at(-1),
+      next: next && identityOf(next),
       successes: entry.successes,
-      skipped: this.#unrecorded.slice(0, this.#unrecorded.indexOf(entry)).map(({ key }) => key),
+      skipped: this.#unrecorded.slice(0, index).map(({ key }) => key),
     });
     this.#unrecorded = this.#unrecorded.filter((other) => other !== entry);
   }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
+import { runsIn } from '#shared/domain/journal/align.ts';
 import { MAX_ROWS } from '#shared/domain/journal/schema.ts';
 import { clearPlate, connect, reportsOf } from '#shared/domain/testing/connected.ts';
 import { printer, spool } from '#shared/domain/testing/shop-fixture.ts';
@@ -466,6 +467,25 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
       expect(((endedAt ?? 0) - startedAt) / 1_000).toBeCloseTo(100, -1.7);
     }
     expect([farm.grams[0], farm.questions]).toEqual([400, []]);
+  });
+
+  it('lists a missed run before one that was watched, also by a clock that has been set forward', async () => {
+    const farm = new UsageFixture(kind);
+    let isReadable = true;
+    const { listRuns } = memoryDriver(farm.machine, kind, async (_operation, perform) => {
+      if (!isReadable) throw new DriverError('badResponse');
+      return await perform();
+    });
+    farm.driver = { ...(listRuns && { listRuns }) };
+    await farm.outage(() => undefined);
+    isReadable = false;
+    await farm.outage(() => print(farm, 'a.gcode', 'b.gcode').then(() => farm.machine.reboot()));
+    await print(farm, 'c.gcode');
+    farm.shop.advance(24 * HOUR_MS);
+    isReadable = true;
+    await farm.wait(30);
+    const files = runsIn(farm.shop, 'P').map(({ outside }) => outside?.file?.[0]);
+    expect([files.join(''), farm.grams[0]]).toEqual(['abc', 300]);
   });
 
   it('is left alone while another machine may be answering', async () => {

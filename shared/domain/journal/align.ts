@@ -120,9 +120,10 @@ function openRuns(runs: readonly Print[], { historyKey, order }: Sighting): read
 /** Whether a recorded run followed a new one. */
 function isLater(print: Print, sighting: Evidence['sighting'], now: number): boolean {
   const { run, outcome, startedAt } = print;
-  const { next } = sighting;
-  if (next?.runId ? runIdOf(print) === next.runId : print.attempt?.fileName === (next?.file ?? ''))
-    return true;
+  const { next, historyKey } = sighting;
+  // A history names only a run that is on record. For any other witness, only an upload's name is unique.
+  const file = historyKey ? fileOf(print) : print.attempt?.fileName;
+  if (next?.runId ? runIdOf(print) === next.runId : file === (next?.file ?? '')) return true;
   // A result that is found after a gap is recorded before the earlier runs of that gap.
   if (sighting.newest === false && run?.seen === 'result') return true;
   return startedAt > sighting.startedAt && startedAt <= now && (!sighting.newest || outcome === 'running');

@@ -34,7 +34,7 @@ export const Sighting = z.object({
    * ended. A witness that was cut off or asleep may be wrong about the time, but not about this.
    */
   order: z.object({ after: z.string(), index: Count }).optional(),
-  /** The print of the run that the witness saw before this one, and the run that it saw next. */
+  /** The print of the run that the witness saw before this one, and the run that it saw next, or lists next of those on record. */
   previous: Id.nullish(),
   next: RunIdentity.nullish(),
   /** Whether the history lists no later run. */
