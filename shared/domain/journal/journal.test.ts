@@ -243,6 +243,24 @@ describe('a weighing', () => {
     expect(left(shop, 'S1')).toEqual([900]);
   });
 
+  it('still includes a print that a person finished, when a fast clock dates its entry in the history', () => {
+    const shop = connected().do(fileJob('J'), { type: 'job.start', id: 'J', printer: 'P1' });
+    shop.do(reportsOf(shop, 'P1').advance('starting'));
+    shop.do(reportsOf(shop, 'P1').advance('printing')).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').advance('unknown', { reason: { code: 'endUnseen', detail: '' } }));
+    shop.do({ type: 'job.finish', id: 'J' }).advance(HOUR_MS).do(weigh('S1', 900)).advance(DAY_MS);
+    shop.do({ ...listed(1, shop.now), file: shop.print('P-0001').attempt?.fileName ?? null });
+    expect([shop.prints.size, left(shop, 'S1')]).toEqual([1, [900]]);
+  });
+
+  it('includes what it found missing of a run that was lost from sight, and is given up later', () => {
+    const shop = connected();
+    shop.do(reportsOf(shop, 'P1').run(true, { reading: null })).advance(HOUR_MS);
+    shop.do(weigh('S1', 940)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(false, { outcome: null, reading: readingOf(60) }));
+    expect(left(shop, 'S1')).toEqual([940]);
+  });
+
   it('still includes a print whose finish is undone, and recorded again', () => {
     const shop = byHand();
     const { job: id } = shop.print(print(shop));

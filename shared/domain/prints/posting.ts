@@ -52,8 +52,9 @@ export function placeRun(draft: Draft, before: Print | undefined, print: Print, 
   const now = nextPosition(draft);
   const byAge = now - Math.max(0, Math.round(draft.at - at));
   const [previous, following] = neighboursOf(draft, print, next);
-  const isRedated = before?.run?.recordedAt === print.run?.recordedAt;
-  const latest = Math.min((isRedated ? old?.latest : undefined) ?? now, following?.latest ?? now);
+  // A person may have finished a print too early, but not one that its printer had shown to be over.
+  const wasOver = before?.run?.recordedAt === print.run?.recordedAt || print.attempt?.overAt !== undefined;
+  const latest = Math.min((wasOver ? old?.latest : undefined) ?? now, following?.latest ?? now);
   const dated = isRunning ? byAge : Math.min(latest, weighedAfter(draft, print) ?? byAge);
   const known = startedAt === before?.startedAt ? old?.start : undefined;
   // The owner would have recorded an outside run that was under way when it last read the printer.
@@ -85,7 +86,9 @@ function shareAtEnd(
   run: Readonly<{ start: number; position: number; isUnread: boolean }>,
 ): Partial<Share> | null {
   const isClose = isSameMoment(run.position, weighing.position);
-  if (share?.isOpen) return isClose && reportedOn(print, weighing.spool ?? '') === 0 ? { byScale: true } : {};
+  const mayHaveEnded = isClose || print.outcome === 'unknown';
+  if (share?.isOpen)
+    return mayHaveEnded && reportedOn(print, weighing.spool ?? '') === 0 ? { byScale: true } : {};
   // If the dates and the positions disagree about the order, a clock has been set.
   const isInDoubt = isClose || (print.endedAt ?? 0) <= weighing.at;
   const byScale = isInDoubt && run.isUnread ? ({ byScale: true } as const) : null;
