@@ -270,6 +270,7 @@ export class HistoryReader {
       ...figures,
       newest: entry === this.#unrecorded.at(-1),
       next: next && identityOf(next),
+      isTimed,
       successes: entry.successes,
       skipped: this.#unrecorded.slice(0, index).map(({ key }) => key),
     });

@@ -548,6 +548,21 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
     expect([farm.prints.length, farm.grams[0], farm.questions]).toEqual([2, 220, []]);
   });
 
+  it('charges a run that a stopped clock dates before a weighing, if that found its filament on the spool', async () => {
+    const farm = new UsageFixture(kind);
+    await farm.wait(3);
+    farm.isReachable = false;
+    await farm.wait(600);
+    farm.shop.do({ type: 'spool.weigh', id: 'S', remainingMg: 1_000_000 });
+    await farm.outage(async () => {
+      await print(farm, 'a.gcode').then(() => farm.machine.reboot());
+      await farm.wait(100);
+      farm.shop.advance(-300_000);
+      farm.isReachable = true;
+    });
+    expect([farm.prints.length, farm.grams[0]]).toEqual([1, 100]);
+  });
+
   it('asks about a spool that was loaded in the same gap, since its clock may be behind', async () => {
     const farm = new UsageFixture(kind);
     await farm.wait(3);

@@ -169,12 +169,13 @@ function lastResult({ runs, candidates, sighting }: Evidence, connection?: Conne
   return print.endedAt === null || isNewest || isLastRun(runs, print) ? print : undefined;
 }
 
-/** A start that is dated after the run's end was recorded is from a clock that was ahead. */
+/** A start or an end that is dated after the run's end was recorded is from a clock that was ahead. */
 const hasBegun = ({ run, startedAt }: Print, { endedAt }: Evidence['sighting']) =>
   run?.seen === 'result' || endedAt > Math.min(startedAt, run?.recordedAt ?? Infinity);
 
 const overlaps = (print: Print, sighting: Evidence['sighting']) =>
-  hasBegun(print, sighting) && sighting.startedAt < (print.endedAt ?? Infinity);
+  hasBegun(print, sighting) &&
+  sighting.startedAt < Math.min(print.endedAt ?? Infinity, print.run?.recordedAt ?? Infinity);
 
 function nearest(prints: readonly Print[], at: number): Print | undefined {
   const distance = ({ endedAt }: Print) => Math.abs((endedAt ?? at) - at);

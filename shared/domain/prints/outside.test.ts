@@ -174,6 +174,16 @@ it('asks about a run that a new owner saw with a spool that had been replaced', 
   expect(shop.print(id).usage).toMatchObject([{ spool: 'S2', source: 'estimated' }]);
 });
 
+it("keeps what a run's file says when a workstation that never read the file tells of the run", () => {
+  const unread = { weights: [], estimateSeconds: null, parts: 1, fileId: null, plateIndex: null };
+  const details = { ...unread, weights: [{ tool: 0, weightMg: 100 * G }], estimateSeconds: 3_600, parts: 4 };
+  const shop = end(begin(newShop()).advance(HOUR_MS), { details });
+  shop.do(entry('', shop.now, { historyKey: null, details: unread }));
+  expect([...shop.prints.values()]).toMatchObject([
+    { parts: 4, estimateSeconds: 3_600, materials: [{ weightMg: 100 * G }] },
+  ]);
+});
+
 describe('with a clock that is set in between', () => {
   const weigh = (grams: number) => ({ type: 'spool.weigh', id: 'S1', remainingMg: grams * G }) as const;
   const correct = (grams: number) => ({ type: 'print.correct' as const, id, usage: [{ usedMg: grams * G }] });
@@ -207,6 +217,14 @@ describe('with a clock that is set in between', () => {
     const run = { file: 'next.gcode', order: { after: id, index: 0 }, historyKey: null };
     shop.advance(2 * HOUR_MS).do(entry('', shop.now, run), entry('', shop.now - DAY_MS, run));
     expect(left(shop)).toBe(800);
+  });
+
+  it('a reprint is not the run that began before the clock was set back', () => {
+    const shop = end(begin(newShop().advance(DAY_MS)).advance(-DAY_MS)).advance(HOUR_MS);
+    shop.do(reportsOf(shop, 'P1').run(true, { file: 'next.gcode' })).advance(HOUR_MS);
+    end(shop, { file: 'next.gcode' }).advance(2 * HOUR_MS);
+    const order = { after: 'P-0002', index: 0 };
+    expect(shop.do(entry('', shop.now, { historyKey: null, order, previous: 'P-0002' })).prints.size).toBe(3);
   });
 
   it('a run that was lost from sight is one print with an entry that a fast clock has dated', () => {

@@ -20,7 +20,7 @@ import { type Figure, Reading } from './usage-schema.ts';
 import { isBetter, isUncertain, summarise, worstSource } from './usage.ts';
 import { advanceHistory, countFile } from './history.ts';
 import { runsOf } from './lookup.ts';
-import { placeRun } from './posting.ts';
+import { placeRun, wasStillOnSpool } from './posting.ts';
 import { ownFigures } from './reports.ts';
 import { isUnresolved } from './resolution.ts';
 import { printFields } from './schema.ts';
@@ -67,8 +67,10 @@ export const recordPastRun = command(
     imported: z.boolean().optional(),
     skipped: z.array(reportedText(2_000)).optional(),
     successes: Count.optional(),
+    /** False if a clock may have been set, or have stood still, since the printer was last read. */
+    isTimed: z.boolean().optional(),
   }),
-  (draft, { printer: id, imported = false, skipped = [], successes, ...told }, { at, index }) => {
+  (draft, { printer: id, imported = false, skipped = [], successes, isTimed, ...told }, { at, index }) => {
     const printer = draft.get('printers', id);
     draft.event = 'unlogged';
     if (printer === undefined) return accept(id);
@@ -80,7 +82,9 @@ export const recordPastRun = command(
     if (successes !== undefined && !known?.attempt)
       countFile(draft, id, { file: told.file ?? '', successes });
     if (known && (imported || isSplit(runs, known, told))) return accept(id);
-    const sighting = known || imported ? told : checkedTimes(runBefore(runs, next), told, at);
+    const last = runBefore(runs, next);
+    const isMisdated = endsBefore(last, told, at) || (isTimed === false && wasStillOnSpool(draft, id, told));
+    const sighting = known || imported || !isMisdated ? told : asResult(last, told, at);
     endRun(draft, known ?? newPrint(draft, id, sighting, at, next, imported), sighting, at);
     if (imported) draft.event = 'unlogged';
     const isLast = known ? known.run?.seen === 'result' && !printer.connection?.external : !next && !imported;
@@ -91,14 +95,17 @@ export const recordPastRun = command(
   },
 );
 
-/** A run cannot have ended before the previous one began. Its clock was wrong, so only its result is known. */
-function checkedTimes(last: Print | undefined, sighting: Sighting, at: number): Sighting {
+/** Whether a run is dated before the previous one began. */
+const endsBefore = (last: Print | undefined, { endedAt }: Sighting, at: number) =>
+  last?.endedAt ? (endedAt ?? at) <= last.startedAt && last.endedAt < at : false;
+
+/** All that is known of a run whose clock was wrong. */
+function asResult(last: Print | undefined, sighting: Sighting, at: number): Sighting {
   const { endedAt = at, startedAt = endedAt } = sighting;
-  if (!last?.endedAt || endedAt > last.startedAt || last.endedAt >= at) return sighting;
   return {
     ...sighting,
     seen: 'result',
-    startedAt: Math.max(last.endedAt, at - (endedAt - startedAt)),
+    startedAt: Math.max(last?.endedAt ?? 0, at - (endedAt - startedAt)),
     endedAt: at,
   };
 }
@@ -275,6 +282,8 @@ const asWhole = (print: Print): Print =>
 
 function withDetails(print: Print, details: FileDetails | null | undefined): Print {
   if (!details || print.outside === null) return print;
+  // A workstation that lacks the file knows no better than one that has read it.
+  if (details.weights.length === 0 && print.materials.some(({ weightMg }) => weightMg > 0)) return print;
   const { weights, estimateSeconds, parts, fileId, plateIndex } = details;
   const unused = { spool: '', slot: null, plannedMg: 0, usedMg: 0, earlier: [], next: [] };
   const tools = distinct([...weights, ...print.materials].map(({ tool }) => tool)).sort((a, b) => a - b);

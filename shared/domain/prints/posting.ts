@@ -1,14 +1,22 @@
 /** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
-import { distinct } from '../../lib/arrays.ts';
+import { distinct, sumBy } from '../../lib/arrays.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
 import type { Journal, Ledger, Row, RunRow, Share } from '../journal/schema.ts';
-import { isSameMoment, mgAfter, SCALE_STEP_MG, statementOf, withShare } from '../journal/statement.ts';
+import {
+  isSameMoment,
+  mgAfter,
+  SCALE_STEP_MG,
+  SCALE_TOLERANCE_MG,
+  statementOf,
+  withShare,
+} from '../journal/statement.ts';
 import type { Print } from '../model.ts';
 import { markUsed } from '../slots/slots.ts';
 import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 import { isUndoneStart, runsOf } from './lookup.ts';
 import { reportedOn, mgOn } from './reports.ts';
+import type { Sighting } from './sighting-schema.ts';
 import { usageBySpool, worstSource } from './usage.ts';
 
 /**
@@ -149,11 +157,25 @@ function weighedAfter(draft: Draft, print: Print): number | undefined {
   return weighing && weighing.position - 0.5;
 }
 
+/** Whether a weighing that is dated after a new run, and since the printer was read, found that run's filament unused. */
+export function wasStillOnSpool(
+  draft: Draft,
+  printer: Id,
+  { reading, endedAt = Infinity }: Sighting,
+): boolean {
+  const { rows, readUpTo } = journalOf(draft, printer);
+  return rows.some((row) => {
+    if (row.kind !== 'weigh' || row.isVoid || row.position <= readUpTo || row.at <= endedAt) return false;
+    const mg = sumBy(reading?.usage.filter(({ spool }) => spool === row.spool) ?? [], 'usedMg');
+    return mg > SCALE_TOLERANCE_MG && lossAt(draft, row) < mg / 2;
+  });
+}
+
 /** How much lighter a weighing found its spool than everything but `print` accounts for. */
-function lossAt(draft: Draft, weighing: Row, print: Print): number {
+function lossAt(draft: Draft, weighing: Row, print?: Print): number {
   const ledger = ledgerOf(draft, weighing.spool ?? '');
   if (ledger === undefined) return 0;
-  const rows = ledger.rows.filter(({ id }) => id !== print.id);
+  const rows = ledger.rows.filter(({ id }) => id !== print?.id);
   return -(statementOf({ ...ledger, rows }).lines.find(({ row }) => row.id === weighing.id)?.changeMg ?? 0);
 }
 
