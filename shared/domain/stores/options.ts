@@ -3,10 +3,10 @@ import type { Option, StoreLine } from './schema.ts';
 
 /** "Text colour" and "Secondary colour" are not among them, since they concern only some of the product. */
 const COLOUR_NAME =
-  /^(?:(?:pa|primary|main|filament|print|haupt|druck|(?:choose|select|pick)(?: an?| your)?)[ _-]?)?(?:colou?rs?|farben?|couleur|colore|kleur)$/i;
+  /^(?:(?:pa|primary|primär|main|filament|print|haupt|druck|(?:choose|select|pick)(?: an?| your)?)[ _-]?)?(?:colou?rs?|farb(?:en?)?|couleur|colore|kleur)(?: ?(?:options?|choice|name|wählen|(?:aus)?wahl|principale?))?$/i;
 const PERSONAL_NAME =
-  /personali[sz]|engrav|gravur|monogram|initial|message|nachricht|add?ress|anschrift|phone|telefon|mail|(?:text|name)$/i;
-const NOT_REQUESTED = /^(?:not requested on this item\.?|no|none|nein|ohne)?$/i;
+  /personn?ali[sz]|engrav|gravur|monogram|initial|message|nachricht|add?ress|anschrift|phone|telefon|mail|(?:text|name)(?:$| (?:on|for|auf|für) )/i;
+const NOT_REQUESTED = /^(?:not requested on this item\.?|no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)?$/i;
 /** An e-mail address, a long number or several lines were typed by the buyer, whatever the seller has called the field. */
 const FREE_TEXT = /@|\d(?:[ ()/-]?\d){4}|[\r\n]/;
 
@@ -14,8 +14,9 @@ export const isColourOption = ({ name }: Option): boolean => COLOUR_NAME.test(na
 
 const isUnused = ({ name, value }: Option) =>
   value === '' || (PERSONAL_NAME.test(name) && NOT_REQUESTED.test(value));
-const isPersonal = ({ name, value }: Option) =>
-  PERSONAL_NAME.test(name) || FREE_TEXT.test(`${name} ${value}`);
+const isPersonal = (option: Option) =>
+  (PERSONAL_NAME.test(option.name) && !isColourOption(option)) ||
+  FREE_TEXT.test(`${option.name} ${option.value}`);
 
 /**
  * Keeps the options up to the first that the buyer typed. In a file, what follows may be more of that text.

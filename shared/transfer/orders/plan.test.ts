@@ -230,6 +230,14 @@ describe('what was ordered', () => {
   it.each([
     ['Primary color:Red', 'PD Red'],
     ['Farbe:rot', 'PD Red'],
+    ['Primärfarbe:Rot', 'PD Red'],
+    ['Farbe wählen:Rot', 'PD Red'],
+    ['Farbauswahl:Rot', 'PD Red'],
+    ['Couleur principale:Rouge', 'PD Red'],
+    ['Colour options:Red', 'PD Red'],
+    ['Colour name:Red', 'PD Red'],
+    ['Text colour:Red', '? LID (Text colour:Red) null'],
+    ['Add personalization:No thanks', 'PD null'],
     ['Colour:Galaxy Black', 'PD Galaxy Black'],
     ['Colour:Ocean', 'PD Ocean'],
     ['Keyring:Silver', '? LID (Keyring:Silver) null'],
@@ -241,6 +249,29 @@ describe('what was ordered', () => {
       colours: ['Red', 'Ocean'],
     });
     run(shop, etsyCsv({ Variations }));
+    expect(asked(shop)).toEqual([expected]);
+  });
+
+  it.each(['Personnalisation', 'Name on tag'])('drops the text of the option %s', (name) => {
+    const shop = newShop();
+    run(shop, etsyCsv({ Variations: `${name}:Secret` }));
+    expect(asked(shop)).toEqual([expect.stringContaining('personalised')]);
+    expect([...exportShop(shop)].join('')).not.toMatch(PRIVATE);
+  });
+
+  it.each([
+    ['Order,SKU,Quantity,Item\n1,LID,1,Lid - Red', 'PD Red'],
+    ['Order,SKU,Quantity,Item\n1,LID,1,Lid - for jars', 'PD null'],
+    ['Order,SKU,Quantity,Item,Colour\n1,LID,1,Lid - Red,Blue', 'PD Blue'],
+    ['Bestellnummer;SKU;Anzahl;Varianten\n1;LID;1;Farbe:Rot', 'PD Rot'],
+    [
+      'Bestellnummer;SKU;Menge;Artikelname;Bestellstatus\n1;LID;1;Lid - Rot;Offen\n2;LID;1;Lid;Storniert',
+      'PD Rot',
+    ],
+    ['Order,SKU,Quantity,Order Status\n1,LID,1,Processing\n2,LID,1,Cancelled', 'PD null'],
+  ])('reads the file %j of another store', (csv, expected) => {
+    const shop = newShop();
+    run(shop, csv);
     expect(asked(shop)).toEqual([expected]);
   });
 

@@ -4,6 +4,7 @@
  */
 import { type FileMessage, fileMessage, type SkipReason } from '../../contract/file-issues.ts';
 import type { FileColumn, ImportOptions, OrderPreset } from '../../contract/import-export.ts';
+import { isPlainColour } from '../../domain/filaments/matching.ts';
 import type { Order, State } from '../../domain/model.ts';
 import { findByExternalId } from '../../domain/orders/lookup.ts';
 import { liveOrArchived } from '../../domain/state/archives.ts';
@@ -91,8 +92,11 @@ function otherInputsOf(rows: readonly Fields[]): Fields {
 /** @param row has a SKU or an item name */
 function toStoreLine(row: OrderRow, position: number, preset: OrderPreset | undefined): StoreLine {
   const { item = '', variations } = row;
-  const named =
-    preset === 'shopify' || preset === 'woocommerce' ? splitName(item) : { title: item, variant: '' };
+  const split = splitName(item);
+  // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
+  const hasVariant =
+    preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';
+  const named = hasVariant ? split : { title: item, variant: '' };
   const { options, personalised } =
     variations === undefined
       ? { options: parseValues(named.variant), personalised: false }
