@@ -5,10 +5,12 @@ import { bySku } from '#shared/domain/state/keys.ts';
 import {
   hasUnknownSku,
   MAX_PRODUCT_PARTS,
+  type OrderLine,
   PartsPerProduct,
   type Product,
   productFields,
 } from '#shared/domain/orders/schema.ts';
+import { splitName } from '#shared/domain/stores/options.ts';
 import { sameText } from '#shared/domain/text.ts';
 import { CommandForm } from '../../components/forms/command-form.tsx';
 import { formSchema, formValues } from '../../components/forms/entity-form.ts';
@@ -45,6 +47,12 @@ const waitingLine = ({ orders }: Shop, sku: string) =>
     .flatMap(({ state, lines }) => (state === 'open' ? lines.filter(hasUnknownSku) : []))
     .findLast((line) => bySku(line.sku) === bySku(sku));
 
+/** A store calls a line `Vase - Red`, but the product is the vase in every colour. */
+function nameWithoutColour({ name, colour }: OrderLine): string {
+  const { title, variant } = splitName(name);
+  return colour !== null && sameText(variant, colour) ? title : name;
+}
+
 type CreateProductProps = Readonly<{ sku?: string | undefined; parts?: readonly string[] | undefined }>;
 
 export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
@@ -58,7 +66,7 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line?.name ?? tables.parts.get(parts[0] ?? '')?.name ?? '',
+      name: line ? nameWithoutColour(line) : (tables.parts.get(parts[0] ?? '')?.name ?? ''),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
       ...addLines(

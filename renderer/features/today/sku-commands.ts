@@ -13,6 +13,10 @@ export const ordersWaitingFor = (orders: Shop['orders'], sku: string): Order[] =
 
 export const hasOnly = ({ lines }: Order, sku: string): boolean => lines.every((line) => waitsFor(line, sku));
 
+/** False for a colour that was not understood, which is part of the SKU instead. */
+export const namesColour = ({ lines }: Order, sku: string): boolean =>
+  lines.some((line) => waitsFor(line, sku) && line.colour !== null);
+
 /** Later orders with this SKU get the product too, and the colour unless they name one. */
 export const addAlias = (
   { id, aliases, aliasColours }: Product,

@@ -16,7 +16,7 @@ import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { ColourField } from '../orders/form/choice-fields.tsx';
 import { productOption, productsOnSale } from './record-pickers.tsx';
-import { addAlias, hasOnly, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
+import { addAlias, hasOnly, namesColour, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -104,12 +104,12 @@ export function ChooseProduct({ sku }: SkuProps) {
       }
     >
       <PickerField name="product" label={t('tasks.sku.product')} values={values} describe={describe} />
-      <ProductDetails canRemember={canRemember} />
+      <ProductDetails canRemember={canRemember} hasColour={orders.some((order) => namesColour(order, sku))} />
     </CommandForm>
   );
 }
 
-function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
+function ProductDetails({ canRemember, hasColour }: Readonly<{ canRemember: boolean; hasColour: boolean }>) {
   const { t } = useTranslator();
   const id = useWatch<Values>({ name: 'product' });
   const product = useTable('products').get(id);
@@ -120,7 +120,7 @@ function ProductDetails({ canRemember }: Readonly<{ canRemember: boolean }>) {
           name="colour"
           parts={product.parts}
           offered={product.colours}
-          placeholder={t('tasks.sku.asOrdered')}
+          placeholder={hasColour ? t('tasks.sku.asOrdered') : undefined}
         />
       )}
       {canRemember && <CheckboxField name="remember" label={t('tasks.sku.remember')} />}
