@@ -21,6 +21,7 @@ import { CROWDED, EMPTY, SCREENS } from './scenes/screens.ts';
 import { RECOVERY } from './scenes/recovery.ts';
 import { LIVE } from './scenes/live.ts';
 import { SCHEDULE } from './scenes/schedule.ts';
+import { STORES } from './scenes/stores.ts';
 import { MODELS } from './scenes/models.ts';
 
 export const SCENES: readonly Scene[] = [
@@ -36,6 +37,7 @@ export const SCENES: readonly Scene[] = [
   MAINTENANCE,
   ...ACCESS,
   ...CHANNELS,
+  ...STORES,
   ...MENUS,
   ...IMPORTS,
   ...Object.values(FORMS),
