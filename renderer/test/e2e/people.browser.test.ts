@@ -64,6 +64,27 @@ it("turns a submitter's model into an order in their name, which they can withdr
   await expectText(row, 'Cancelled');
 });
 
+it("declines a submitter's model with a reason", async () => {
+  const { ada, sam } = await openBoth();
+  const approval = ada.getByRole('switch', { name: 'Require approval' });
+  await approval.check();
+  const chooser = sam.waitForEvent('filechooser');
+  await button(sam, 'Send a print').click();
+  await (
+    await chooser
+  ).setFiles({ name: 'tower.stl', mimeType: 'model/stl', buffer: binaryStlOf(box(20, 20, 90)) });
+  const row = sam.getByRole('listitem', { name: 'tower' });
+  await expectText(row, 'Waiting to be sliced');
+  await approval.uncheck();
+  await goTo(ada, 'Today');
+  await todayRow(ada, /tower/).getByRole('link', { name: 'tower' }).click();
+  await expectText(ada.getByRole('main'), 'Sam asks for 1.');
+  await button(ada, 'Decline…').click();
+  await ada.getByRole('dialog').getByLabel('Reason').fill('Too tall');
+  await button(ada, 'Decline order').click();
+  await expectText(row, 'Declined', 'Too tall');
+});
+
 it('gives a submitter one page, to send prints and follow their own', async () => {
   const { shop } = fixture();
   const { ada, sam } = await openBoth();
