@@ -4,8 +4,10 @@ import { useReplica } from '../../store/replica/replica-store.ts';
 import { TaskAction } from '../today/task-action.tsx';
 import { EndButtons } from './running-job.tsx';
 
-/** The one button of a tile or a row: what fixes the printer's item, or ends a print that is tracked by hand. */
-export function MainAction({ printer, item }: Readonly<{ printer: string; item: AttentionItem | null }>) {
+type MainActionProps = Readonly<{ printer: string; item: AttentionItem | null; roomy: boolean }>;
+
+/** The main button of a tile: what fixes the printer's item, or ends a print that is tracked by hand. */
+export function MainAction({ printer, item, roomy }: MainActionProps) {
   const print = useReplica(({ tables }) => {
     const running = tables.prints.get(tables.printers.get(printer)?.print ?? '');
     return running && endsByHand(tables, running) ? running : undefined;
@@ -13,7 +15,11 @@ export function MainAction({ printer, item }: Readonly<{ printer: string; item: 
   if (item === null && print === undefined) return null;
   return (
     <div className="main-action">
-      {item ? <TaskAction key={item.id} item={item} /> : print && <EndButtons print={print} brief />}
+      {item ? (
+        <TaskAction key={item.id} item={item} roomy={roomy} />
+      ) : (
+        print && <EndButtons print={print} brief />
+      )}
     </div>
   );
 }

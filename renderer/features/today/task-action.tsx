@@ -38,7 +38,7 @@ import { UnknownSkuMenu } from './unknown-sku.tsx';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
-/** A `roomy` place offers more than a tile does. */
+/** A `roomy` place offers more than a compact tile does. */
 type Props = Readonly<{ item: AttentionItem; roomy?: boolean }>;
 
 /**

@@ -14,6 +14,7 @@ import {
   expectText,
   fill,
   openByButton,
+  printerOf,
   submit,
   waitForDetached,
 } from '../support/pages.ts';
@@ -65,6 +66,17 @@ async function clicksFor(page: Page, task: () => Promise<void>): Promise<number>
   await task();
   return (await counted()).clicks;
 }
+
+// This comes first, because only a shop with few printers has large tiles.
+it('clears a plate and starts the next job by hand in one click on a large tile', async () => {
+  const { printer, page } = await printing('T');
+  await page.evaluate(() => (location.hash = '#/printers'));
+  printer.finish();
+  const tile = printerOf(page, 'T');
+  await button(tile, 'Only clear').waitFor();
+  await button(tile, 'Plate is clear, start corner-bracket').click();
+  await expect.poll(() => printer.starts, WAIT).toHaveLength(2);
+});
 
 it('clears a good plate in one click, and takes bad parts in its dialog', async () => {
   const { printer, page, rows } = await printing('A', true);

@@ -53,7 +53,7 @@ export const PrinterTile = memo(function PrinterTile({ id, roomy, camera }: Prin
       <PrinterPicture printer={id} camera={camera} />
       <footer>
         {!item && <ProgressFigures printer={id} />}
-        <MainAction printer={id} item={item} />
+        <MainAction printer={id} item={item} roomy={roomy} />
       </footer>
       {!isOpen && <InlineNotice scope={`printer:${id}`} />}
     </article>
