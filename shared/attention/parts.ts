@@ -34,7 +34,7 @@ function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
   const wanted = demandsOf(shop).filter(({ isRequest }) => !isRequest);
   return [...groupBy(wanted, ({ part, material }) => `${part.id}/${material}`)].flatMap(([key, demands]) => {
     const [first] = demands;
-    const state = first && slicingState(shop, first, onlineIn(health));
+    const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
     if (!first || !state) return [];
     return {
       ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),

@@ -1,5 +1,6 @@
 /** A start waits for the plate of the right size for as long as that can be made. */
 import { beforeEach, expect, it } from 'vitest';
+import { partItems } from '../attention/parts.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import { tasksOf } from '../domain/slicing/tasks.ts';
 import { drain } from '../domain/steps.ts';
@@ -50,12 +51,13 @@ beforeEach(() => {
   shop.do({ type: 'order.cancel', id: 'earlier' });
 });
 
-it('says so on the job and its printer, and then starts the new plate', () => {
+it('says so on Today, the job and its printer, and then starts the new plate', () => {
   shop.do(clips('O', 1));
   const { starts, jobs, printers } = plan();
   expect([starts, jobs.get(jobId()), printers.get('A')]).toEqual([[], SLICING, SLICING]);
+  expect(partItems(shop)).toMatchObject([{ kind: 'toSlice', severity: 'notice', state: SLICING }]);
   shop.sliceAll();
-  expect(dispatchAll()).toEqual([1]);
+  expect([partItems(shop), dispatchAll()]).toEqual([[], [1]]);
 });
 
 it('starts the full plates of an order at once, and waits only with its rest', () => {

@@ -187,9 +187,18 @@ const hasSlicer = ({ slicers }: Records, profile: LibraryFile | null, isOnline: 
   [...slicers.values()].some(({ id, version }) => isOnline(id) && canUse(version, profile));
 
 /**
- * Whether a printer will get a plate that suits this many of a job's parts, which it lacks so far. That ends with the
- * plate, with a problem, or with the last workstation that could slice it.
+ * The profiles that will give a plate for this many parts, which is lacking so far. That ends with the plate, with a
+ * problem, or with the last workstation that could slice it.
  */
+const pendingProfiles = (shop: Records, demand: Demand, isOnline: IsOnline) =>
+  (meshOf(shop, demand.part) ? profilesFor(shop, demand) : []).filter(
+    (profile) =>
+      copiesFor(shop, demand, profile) !== null &&
+      !attemptAt(shop, { part: demand.part, profile })?.problem &&
+      hasSlicer(shop, profile, isOnline),
+  );
+
+/** Whether a printer will get a plate that suits this many of a job's parts. */
 export function isPlateComing(
   shop: Records,
   job: Job,
@@ -198,26 +207,25 @@ export function isPlateComing(
   isOnline: IsOnline,
 ): boolean {
   const part = findPart(shop, job.part);
-  if (!hasModel(part) || !takesAnyPlate(job) || meshOf(shop, part) === null) return false;
+  if (!hasModel(part) || !takesAnyPlate(job)) return false;
   const demand = { part, material: mainMaterial(job.materials), quantity };
-  return profilesFor(shop, demand).some(
-    (profile) =>
-      fitsFile(profile, printer) &&
-      copiesFor(shop, demand, profile) !== null &&
-      !attemptAt(shop, { part, profile })?.problem &&
-      hasSlicer(shop, profile, isOnline),
-  );
+  return pendingProfiles(shop, demand, isOnline).some((profile) => fitsFile(profile, printer));
 }
 
 /**
- * Says what a model waits for. Null once it has a plate in the material, and no slice waits for approval.
+ * Says what a model waits for. Null once it has a plate in the material, and no other is being sliced or waits for approval.
  * @param isOnline whether the workstation with this id can be reached
  */
-export function slicingState(shop: Shop, wanted: Wanted, isOnline: IsOnline): SlicingState | null {
-  const { part, material } = wanted;
+export function slicingState(
+  shop: Shop,
+  wanted: Wanted & Partial<Demand>,
+  isOnline: IsOnline,
+): SlicingState | null {
+  const { part, material, quantity } = wanted;
   if (hasSliceToReview(shop, { part: part.id, material }))
     return { code: 'review', doubt: doubtAbout(meshOf(shop, part), part.model.settings) };
-  if (!awaitsSlicing(shop, { part: part.id, material })) return null;
+  const isPending = quantity && pendingProfiles(shop, { ...wanted, quantity }, isOnline).length > 0;
+  if (!isPending && !awaitsSlicing(shop, { part: part.id, material })) return null;
   // A full export brings back a part without its files.
   if (!shop.files.has(part.model.fileId)) return { code: 'failed', problem: { code: 'noFile', detail: '' } };
   const profiles = profilesFor(shop, wanted);
