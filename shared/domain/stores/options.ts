@@ -7,8 +7,8 @@ const COLOUR_NAME =
 const PERSONAL_NAME =
   /personn?ali[sz]|engrav|gravur|monogram|initial|message|nachricht|add?ress|anschrift|phone|telefon|mail|(?:text|name)(?:$| (?:on|for|auf|für) )/i;
 const NOT_REQUESTED = /^(?:not requested on this item\.?|no(?:,? thanks)?|none|nein(?:,? danke)?|ohne)?$/i;
-/** An e-mail address, a long number or several lines were typed by the buyer, whatever the seller has called the field. */
-const FREE_TEXT = /@|\d(?:[ ()/-]?\d){4}|[\r\n]/;
+/** An e-mail address, a long number that is no size, or several lines were typed by the buyer, whatever the seller has called the field. */
+const FREE_TEXT = /@|\d(?:[ ()/-]?\d){4}(?!\d* ?[mc]m\b)|[\r\n]/;
 
 export const isColourOption = ({ name }: Option): boolean => COLOUR_NAME.test(name);
 

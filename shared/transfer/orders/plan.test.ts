@@ -240,6 +240,7 @@ describe('what was ordered', () => {
     ['Add personalization:No thanks', 'PD null'],
     ['Colour:Galaxy Black', 'PD Galaxy Black'],
     ['Colour:Ocean', 'PD Ocean'],
+    ['Size:100-150 mm', '? LID (Size:100-150 mm) null'],
     ['Keyring:Silver', '? LID (Keyring:Silver) null'],
     ['Size:1,5 cm,Colour:Red', '? LID (Size:1,5 cm) Red'],
   ])("reads Etsy's %s", (Variations, expected) => {
@@ -261,7 +262,11 @@ describe('what was ordered', () => {
 
   it.each([
     ['Order,SKU,Quantity,Item\n1,LID,1,Lid - Red', 'PD Red'],
+    ['Order,SKU,Quantity,Item\n1,LID,1,Lid – Red', 'PD Red'],
+    ['Order,SKU,Quantity,Item\n1,LID,1,Lid (Red)', 'PD Red'],
     ['Order,SKU,Quantity,Item\n1,LID,1,Lid - for jars', 'PD null'],
+    ['Order,SKU,Quantity,Item\n1,LID,1,Lid (for jars)', 'PD null'],
+    ['Bestellnummer;SKU;Anzahl;Versanddatum\n1;LID;1;\n2;LID;1;04.01.2027', 'PD null'],
     ['Order,SKU,Quantity,Item,Colour\n1,LID,1,Lid - Red,Blue', 'PD Blue'],
     ['Bestellnummer;SKU;Anzahl;Varianten\n1;LID;1;Farbe:Rot', 'PD Rot'],
     [

@@ -92,7 +92,7 @@ function otherInputsOf(rows: readonly Fields[]): Fields {
 /** @param row has a SKU or an item name */
 function toStoreLine(row: OrderRow, position: number, preset: OrderPreset | undefined): StoreLine {
   const { item = '', variations } = row;
-  const split = splitName(item);
+  const split = splitName(preset === undefined ? item.replace(/ (?:[–—] (.+)|\((.+)\))$/, ' - $1$2') : item);
   // Other sources have no rule for naming a variant, so only a colour after a SKU's name is taken for one.
   const hasVariant =
     preset === undefined ? row.sku !== undefined && isPlainColour(split.variant) : preset !== 'etsy';

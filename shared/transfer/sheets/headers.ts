@@ -60,6 +60,7 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   quantity: 'qty, lineitem quantity, count, anzahl, stückzahl, menge',
   personalised: 'personalization, personalisierung',
   cancelled: 'canceled at, cancelled at',
+  shipped: 'shipped at, shipped on, versanddatum',
   status: 'order status, bestellstatus',
   payment: 'financial status',
   note: 'comments, note text, remarks, description, notiz, bemerkung, kommentar, name',
