@@ -16,7 +16,7 @@ import { openZip } from '../../platform/zip.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-export const FORMAT = 9;
+export const FORMAT = 10;
 /** The format that commit d0cef8e5 wrote. It must stay restorable when `FORMAT` is raised. */
 export const BASELINE_FORMAT = 6;
 /** The folder of blobs, inside the archive or next to it. */
