@@ -30,24 +30,24 @@ describe('readShopFile', () => {
     const { membership } = await shop();
     await writeShopFile(directory, membership);
     await writeShopFile(directory, { ...membership, started: true });
-    expect(await readShopFile(directory)).toEqual({ format: 11, ...membership, started: true });
+    expect(await readShopFile(directory)).toEqual({ format: 12, ...membership, started: true });
     expect(await readdir(directory)).toEqual(['shop.json']);
   });
 
   it.each([
-    ['half a file', '{"format":11,"node":"n-1"', /is damaged: it is not JSON\.$/],
+    ['half a file', '{"format":12,"node":"n-1"', /is damaged: it is not JSON\.$/],
     ['nothing', '', /is damaged: it is not JSON\.$/],
     ['no object', '7', /is damaged: /],
-    ['a missing part', '{"format":11,"node":"n-1","started":true}', /is damaged at bootstrap: /],
-    ['an empty id', '{"format":11,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
+    ['a missing part', '{"format":12,"node":"n-1","started":true}', /is damaged at bootstrap: /],
+    ['an empty id', '{"format":12,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
     [
       'a newer format',
-      '{"format":12,"whatever":true}',
+      '{"format":13,"whatever":true}',
       /was written by a newer version of PrintRaft: please update this computer\.$/,
     ],
     [
       'an earlier format',
-      '{"format":10,"whatever":true}',
+      '{"format":11,"whatever":true}',
       /is from an earlier version of PrintRaft, .* Save a backup with that version/,
     ],
   ])('rejects a file that contains %s with a one-line error that names it', async (_label, text, pattern) => {
