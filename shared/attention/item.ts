@@ -291,7 +291,9 @@ export const ITEM_SCHEMAS = [
   ),
   item('stock', ['reorder'], 'Filament to buy.', {
     filaments: z.array(Named).meta({ description: 'Below their reorder level.' }),
-    shortages: z.array(Content).meta({ description: 'What waiting jobs lack.' }),
+    shortages: z
+      .array(Content.extend({ shortMg: z.number() }))
+      .meta({ description: 'What waiting jobs lack.' }),
   }),
   item('usage', ['checkPrint'], "A printer's ended prints have open questions.", {
     print: PrintSummary.meta({ description: 'The one to check first.' }),

@@ -227,6 +227,7 @@ describe('the queue', () => {
       { type: 'printer.edit', id: 'P2', materials: ['PLA'] },
     );
     expect(ids(shop)).toEqual(['unfit', 'stock']);
+    expect(list(shop).map((item) => formatItem(ENGLISH, item).detail)[1]).toMatch(/^ABS \(100\sg\)$/);
   });
 
   it('asks for staffed hours once a job is due, and only those who can set them', () => {

@@ -234,7 +234,9 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [
         t(item.shortages.length > 0 ? 'attention.titles.shortage' : 'attention.titles.stock'),
         formatNames(translator, [
-          ...item.shortages.map((one) => formatMaterial(translator, one)),
+          ...item.shortages.map(
+            (one) => `${formatMaterial(translator, one)} (${translator.roundedWeight(one.shortMg)})`,
+          ),
           ...namesOf(item.filaments),
         ]),
       ];

@@ -30,7 +30,7 @@ export function lowStock(shop: PlanInput['shop']): LowStock {
       .map(({ filament }) => ({ id: filament.id, name: productName(filament) })),
     shortages: shortagesOf(shop)
       .filter(({ filament, jobs }) => filament !== null || !jobs.every((id) => asked.has(id)))
-      .map(({ material, colour }) => ({ material, colour })),
+      .map(({ material, colour, shortMg }) => ({ material, colour, shortMg })),
   };
 }
 

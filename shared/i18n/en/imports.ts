@@ -105,7 +105,7 @@ export const imports = {
     orders: 'Orders (CSV, Shopify, WooCommerce or Etsy)',
     everything: 'Full PrintRaft export (JSON)',
     spoolman: 'Spoolman export (JSON or CSV)',
-    original: 'Legacy state file (JSON)',
+    original: 'State file of the original Python system (JSON)',
   },
   counted: {
     printers_one: '{{count}} printer',
