@@ -22,6 +22,8 @@ const ISOLATED = [
   'electron/cluster/replica/next-version.test.ts',
   'electron/test/added-driver.test.ts',
   'shared/transfer/orders/export.test.ts',
+  'electron/desktop/settings/settings.test.ts',
+  'electron/stores/{shopify,woocommerce}.test.ts',
   // Counts timers, which whatever another file left running could add to.
   'electron/cluster/transport/channel.test.ts',
   // Changes the process's time zone, which @internationalized/date caches.

@@ -25,7 +25,10 @@ export const printedSize = ({ sizeMm }: Mesh, { down, scalePercent }: SliceSetti
 export const UNIT_SCALES = { inches: 2_540, metres: 100_000 } as const;
 
 /** STL and OBJ name no unit. Returns the likely one of a model that is too small to be in millimetres, unless it is scaled. */
-export function likelyUnit({ sizeMm }: Mesh, { scalePercent }: SliceSettings): keyof typeof UNIT_SCALES | null {
+export function likelyUnit(
+  { sizeMm }: Mesh,
+  { scalePercent }: SliceSettings,
+): keyof typeof UNIT_SCALES | null {
   const largest = Math.max(...sizeMm);
   const volume = sizeMm.reduce((product, side) => product * side);
   if (scalePercent !== 100 || largest >= 12 || volume >= 50) return null;
