@@ -10,6 +10,7 @@ import {
   type InternalCommand,
   type SingleCommand,
 } from './commands.ts';
+import { resumeSlicing } from './slicing/attempts.ts';
 import { Draft } from './state/draft.ts';
 import { archiveFinished } from './state/archive-append.ts';
 import { logActivity } from './activity/log.ts';
@@ -142,6 +143,7 @@ function runCommand(draft: Draft, command: SingleCommand | InternalCommand, meta
   followParts(draft, parts);
   followPlates(draft, parts, meta, isUndo);
   followChoices(draft, parts);
+  resumeSlicing(draft);
   settle(draft, parts, meta, isUndo);
   excludeOtherColours(draft);
   trimJournals(draft);

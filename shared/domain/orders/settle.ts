@@ -12,7 +12,6 @@ import type { StockEntry } from '../parts/schema.ts';
 import { countOf, type Filter, madeOf, sameAs, stockKey, suiting, withEntries } from '../parts/stock.ts';
 import { otherPartOf } from '../prints/substitutes.ts';
 import type { Meta } from '../results.ts';
-import { resumeSlicing } from '../slicing/attempts.ts';
 import type { Draft, Touched } from '../state/draft.ts';
 import { byId, type Id, inIdOrder } from '../text.ts';
 import { libraryBefore, withCurrentPart } from './choices.ts';
@@ -40,7 +39,6 @@ export function settle(draft: Draft, changed: ReadonlySet<Id>, meta: Meta, isUnd
       restock(draft, part, meta);
   const touched = [...draft.touched()];
   if (!touched.some((one) => concernsOrders(draft, one))) return;
-  resumeSlicing(draft, touched);
   bookCosts(draft, touched);
   const counted = countPrints(draft, touched, meta);
   const orders = new Set<Id>();

@@ -30,10 +30,10 @@ function wantsMore(draft: Draft, { table, id, before }: Touched, part: Id): bool
 }
 
 /** Has slicing that was cancelled or hit a limit tried again, if the command asks for more of the part. */
-export function resumeSlicing(draft: Draft, touched: readonly Touched[]): void {
+export function resumeSlicing(draft: Draft): void {
   for (const { id, attempts } of [...draft.all('slicings')]) {
     const kept = attempts.filter(({ problem }) => !isCircumstantial(problem));
-    if (kept.length < attempts.length && touched.some((one) => wantsMore(draft, one, id)))
+    if (kept.length < attempts.length && draft.touched().some((one) => wantsMore(draft, one, id)))
       saveSlicing(draft, id, { attempts: kept });
   }
 }
