@@ -472,11 +472,11 @@ describe.each(['moonraker', 'octoprint'] as const)('the history of %s', (kind) =
   it('lists a missed run before one that was watched, also by a clock that has been set forward', async () => {
     const farm = new UsageFixture(kind);
     let isReadable = true;
-    const { listRuns } = memoryDriver(farm.machine, kind, async (_operation, perform) => {
+    const driver = memoryDriver(farm.machine, kind, async (_operation, perform) => {
       if (!isReadable) throw new DriverError('badResponse');
       return await perform();
     });
-    farm.driver = { ...(listRuns && { listRuns }) };
+    farm.driver = { ...(driver.listRuns && { listRuns: driver.listRuns.bind(driver) }) };
     await farm.outage(() => undefined);
     isReadable = false;
     await farm.outage(() => print(farm, 'a.gcode', 'b.gcode').then(() => farm.machine.reboot()));
