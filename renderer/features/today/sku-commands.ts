@@ -13,6 +13,10 @@ export const ordersWaitingFor = (orders: Shop['orders'], sku: string): Order[] =
 
 export const hasOnly = ({ lines }: Order, sku: string): boolean => lines.every((line) => waitsFor(line, sku));
 
+/** What the first order calls the item. Its SKU may be made up, from a listing's id or for a personalised line. */
+export const nameOf = ([first]: readonly Order[], sku: string): string =>
+  first?.lines.find((line) => waitsFor(line, sku))?.name ?? sku;
+
 /** False for a colour that was not understood, which is part of the SKU instead. */
 export const namesColour = ({ lines }: Order, sku: string): boolean =>
   lines.some((line) => waitsFor(line, sku) && line.colour !== null);

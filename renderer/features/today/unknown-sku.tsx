@@ -16,7 +16,7 @@ import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { ColourField } from '../orders/form/choice-fields.tsx';
 import { productOption, productsOnSale } from './record-pickers.tsx';
-import { addAlias, hasOnly, namesColour, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
+import { addAlias, hasOnly, nameOf, namesColour, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
@@ -25,7 +25,7 @@ export function UnknownSkuMenu({ item }: Readonly<{ item: ItemOf<'unknownSku'> }
   const hasProducts = useReplica(({ tables }) =>
     [...tables.products.values()].some(({ retired }) => !retired),
   );
-  const { sku, personalised, orders } = item;
+  const { sku, name, personalised, orders } = item;
   const [first, second] = orders;
   const choose: MenuAction = {
     label: t('tasks.sku.choose'),
@@ -55,7 +55,7 @@ export function UnknownSkuMenu({ item }: Readonly<{ item: ItemOf<'unknownSku'> }
   const actions = [hasProducts && choose, !personalised && add, !second && edit, remove];
   return (
     <ActionMenu
-      label={t('tasks.sku.question', { sku })}
+      label={t('tasks.sku.question', { name })}
       trigger={t('tasks.sku.resolve')}
       actions={actions.flatMap((action) => action || [])}
     />
@@ -95,7 +95,7 @@ export function ChooseProduct({ sku }: SkuProps) {
   return (
     <CommandForm
       title={t('tasks.sku.chooseTitle')}
-      description={t('tasks.sku.waiting', { sku, count: orders.length })}
+      description={t('tasks.sku.waiting', { name: nameOf(orders, sku), count: orders.length })}
       submit={t('tasks.sku.chooseSubmit')}
       schema={schema}
       defaults={{ product: '', colour: '', remember: canRemember ? 'yes' : '' }}
@@ -137,7 +137,7 @@ export function RemoveSku({ sku }: SkuProps) {
     <CommandForm
       title={t('tasks.sku.removeTitle', { count: orders.length })}
       description={[
-        t('tasks.sku.waiting', { sku, count: orders.length }),
+        t('tasks.sku.waiting', { name: nameOf(orders, sku), count: orders.length }),
         ...(emptied > 0 ? [t('tasks.sku.cancels', { count: emptied })] : []),
       ].join(' ')}
       submit={t('tasks.sku.removeSubmit')}
