@@ -66,6 +66,7 @@ describe('packaged app', () => {
       '/dist/renderer/assets/chart-canvas-HASH.js',
       '/dist/renderer/assets/index-HASH.css',
       '/dist/renderer/assets/index-HASH.js',
+      '/dist/renderer/assets/model-scene-HASH.js',
       ...icons,
     ];
     const listed = listPackage(join(packed.app, 'resources', 'app.asar'), { isPack: false });

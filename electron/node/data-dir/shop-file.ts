@@ -19,7 +19,7 @@ import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
  * Format of the data directory as a whole. Until the first release, raise it whenever the stored form changes. A
  * directory in an older format is left untouched, and its newest backup is offered (docs/development/backups.md).
  */
-const FORMAT = 12;
+export const FORMAT = 12;
 
 const Header = z.object({ format: z.number() });
 

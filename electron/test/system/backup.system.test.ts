@@ -89,8 +89,9 @@ it('restores the demo’s shop identically from a backup made while it is read-o
   await cli(restored.url, 'backup', 'create', second, '--passphrase');
   const before = await readBackup(first);
   const after = await readBackup(second);
+  // The new workstation, unlike the demo's, has a random id. It reports its slicer, if this computer has one.
   const records = (lines: string[]) =>
-    lines.filter((line) => !/^\["(state|session)"/.test(line)).map(parseStable);
+    lines.filter((line) => !/^\["(state"|session"|slicers",{"id":"n-)/.test(line)).map(parseStable);
   expect(records(after.lines)).toEqual(records(before.lines));
   expect(after.lines.join()).toContain('"printerControl":false');
   expect(after.manifest.blobs).toEqual(before.manifest.blobs);

@@ -8,6 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { provisionShop } from '../../cli/demo/provision.ts';
 import { withChecksum } from '../../cluster/storage/checksum.ts';
+import { FORMAT } from '../../node/data-dir/shop-file.ts';
 import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { addPrinter } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';
@@ -218,11 +219,11 @@ describe('data directory', () => {
   });
 
   it.each([
-    { name: 'not JSON', text: '{"format":10,', expected: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'malformed', text: '{"format":10,"node":7}', expected: /shop\.json is damaged at node: .*\.$/ },
+    { name: 'not JSON', text: `{"format":${FORMAT},`, expected: /shop\.json is damaged: it is not JSON\.$/ },
+    { name: 'malformed', text: `{"format":${FORMAT},"node":7}`, expected: /shop\.json is damaged at node: .*\.$/ },
     {
       name: 'from a newer version',
-      text: '{"format":11}',
+      text: `{"format":${FORMAT + 1}}`,
       expected: /newer version of PrintRaft: please update this computer\.$/,
     },
   ])('is left untouched if shop.json is $name', async ({ text, expected }) => {

@@ -143,6 +143,7 @@ const INPUTS: Fields = {
   hourlyRateCents: '1.25',
   powerWatts: '140',
   electricityCentsPerMwh: '0.31',
+  markupPercent: '80',
   staggerSeconds: '45',
   failureLimit: '4',
   folder: 'Acme',

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { startStopwatch } from '../../testing/stopwatch.ts';
 import type { CommandInput } from '../commands.ts';
 import type { PlateFilament } from '../files/schema.ts';
 import { fileIdsOf } from '../jobs/variants.ts';
@@ -169,11 +170,13 @@ it('keeps a job within the limit on plates when its quantity falls', () => {
 });
 
 it('finds a part that has been merged 15,000 times', () => {
+  const elapsedMs = startStopwatch();
   const commands = Array.from({ length: 500 }, () => ({ name: 'Box', plates: [{ fileId: BOX }] }));
   for (let batch = 0; batch < 30; batch += 1)
     shop.do({ type: 'batch', commands: commands.map((body) => ({ type: 'part.create', ...body })) });
   expect(shop.refusal(order('O', [{ part: 'PT-0002', quantity: 1 }]))).toBe('accepted');
-}, 30_000);
+  expect(elapsedMs()).toBeLessThan(30_000);
+});
 
 describe('in a shop that requires approval, a part to which a submitter has added a plate', () => {
   const OWN = fileId('own');
