@@ -125,6 +125,9 @@ function place(figures: readonly Figure[], amounts: readonly Amount[]): readonly
   });
 }
 
+const amountsOf = (figures: readonly Figure[]) =>
+  JSON.stringify(figures.map(({ tool, spool, usedMg }) => [tool, spool, usedMg]));
+
 /**
  * An ended print's figures without its reports. Null once a person has checked or changed the booked ones, which reports
  * then leave alone.
@@ -135,9 +138,19 @@ export function ownFigures(print: Print): readonly BookedFigure[] | null {
   // Reports name no slot. They have left these figures alone, for a correction that has been undone since.
   const isUntouched = reports.own.length === 0 && usage.some(({ slot }) => slot !== null);
   if (reports.spools.length === 0 || isUntouched) return usage;
-  const stated = (figures: readonly Figure[]) =>
-    JSON.stringify(figures.filter(isStated).map(({ tool, spool, usedMg }) => [tool, spool, usedMg]));
+  const stated = (figures: readonly Figure[]) => amountsOf(figures.filter(isStated));
   return stated(resolve(print, reports.own)) === stated(usage) ? reports.own : null;
+}
+
+/**
+ * The print's reports once an undo has given it `usage` again. If they were first weighed against the correction, its
+ * figures are no longer the print's own.
+ */
+export function reportsAfterUndo(print: Print, usage: Print['usage']): Print['reports'] {
+  const { reports } = print;
+  const booked = amountsOf(resolve(print, reports.own));
+  const isStale = reports.own.length > 0 && booked === amountsOf(print.usage) && booked !== amountsOf(usage);
+  return isStale ? { ...reports, own: usage } : reports;
 }
 
 /** What the print was charged, or would be, and no report has covered. */

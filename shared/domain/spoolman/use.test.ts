@@ -560,3 +560,14 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
   );
   fc.assert(property, { numRuns: fuzzRuns(300) });
 });
+
+it.each([100, 98, 70])('charges a report of %i g again after a wrong correction is undone', (grams) => {
+  const { shop, startJob, reportWeight, used, last } = connected(false);
+  startJob();
+  shop.do(reportsOf(shop, 'P1').end('cancelled', { reading: readingOf(figure(30, 'estimated')) }));
+  reportWeight('S1', grams);
+  const before = [used(), last().usage];
+  shop.do({ type: 'print.correct', id: last().id, outcome: 'done' });
+  shop.do({ type: 'activity.undo', id: String(shop.archive.activity.length) });
+  expect([used(), last().usage]).toEqual(before);
+});
