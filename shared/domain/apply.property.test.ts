@@ -20,6 +20,7 @@ import {
   TABLES,
 } from './model.ts';
 import { entryOf, findPart, latestRevision, platesOf } from './parts/plates.ts';
+import { isUndoneStart } from './prints/lookup.ts';
 import { summarise, usageBySpool } from './prints/usage.ts';
 import { reservationsOf } from './prints/schema.ts';
 import { productKey } from './state/keys.ts';
@@ -235,7 +236,7 @@ describe('invariants after every command', () => {
   it('the activity log names the actor and replays to the current records', () => {
     assertInvariant(() => {
       const mirror = new Map<string, Record<string, unknown>>();
-      return ({ command, answer, appends, shop }) => {
+      return ({ command, answer, changes, appends, shop }) => {
         const done = appends.filter(({ archive }) => archive === 'activity');
         if (!answer.ok) expect(done).toEqual([]);
         for (const append of done) {
@@ -251,6 +252,13 @@ describe('invariants after every command', () => {
               expect([name, known?.[name]]).toEqual([name, value]);
             mirror.set(`${table}/${id}`, { ...known, ...after });
           }
+        }
+        // So does a job whose plate has gone to another part.
+        for (const { table, id, entity } of changes) {
+          const known = mirror.get(`${table}/${id}`);
+          const isMoved = changes.some((one) => one.table === 'parts' && one.id === known?.part);
+          if (table === 'jobs' && known && isMoved)
+            for (const name of Object.keys(known)) known[name] = (entity as Record<string, unknown>)[name];
         }
         for (const [key, fields] of mirror) {
           const table = key.slice(0, key.indexOf('/'));
@@ -312,10 +320,19 @@ describe('invariants after every command', () => {
   it('an automatic start has a confirmation of its own, and nothing has used the plate since', () => {
     assertInvariant(() => {
       const confirmed = new Set<string>();
-      return ({ command, answer, shop }) => {
+      const dispatched = new Set<string>();
+      return ({ command, answer, changes, shop }) => {
         if (!answer.ok) return;
         if (command.type === 'printer.clear') confirmed.add(command.id);
-        if (command.type === 'job.dispatch') expect(confirmed).toContain(command.printer);
+        if (command.type === 'job.dispatch') {
+          expect(confirmed).toContain(command.printer);
+          dispatched.add(shop.printers.get(command.printer)?.print ?? '');
+        }
+        // An automatic start that never began has not used the plate.
+        for (const { table, id } of changes) {
+          const print = table === 'prints' ? shop.prints.get(id) : undefined;
+          if (print && isUndoneStart(print) && dispatched.delete(id)) confirmed.add(print.printer);
+        }
         for (const { id, state, print, autoDispatch } of shop.printers.values())
           if (state !== 'ready' || print !== null || !autoDispatch) confirmed.delete(id);
       };
