@@ -36,7 +36,8 @@ extraResources:
 electronFuses:
   # The executable runs only this app: no Node mode, no inspector and no unpacked app next to the asar.
   runAsNode: false
-  enableNodeOptionsEnvironmentVariable: false
+  # Without it, Electron drops NODE_EXTRA_CA_CERTS. A packaged app ignores the NODE_OPTIONS that load code.
+  enableNodeOptionsEnvironmentVariable: true
   enableNodeCliInspectArguments: false
   onlyLoadAppFromAsar: true
   # Enforced on Windows and macOS only. On Linux, only root can write to /opt.

@@ -5,9 +5,11 @@ import { fileURLToPath } from 'node:url';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { WooStore } from '#electron/stores/testing/woo-store.ts';
 import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
 import { runApp } from '#electron/test/support/app-process.ts';
 import type { RunningApp } from '#electron/test/support/app-process.ts';
+import { sendAsOwner } from '#electron/test/support/canary.ts';
 import { freePorts } from '#electron/test/support/free-ports.ts';
 import { createTempDir } from '#electron/test/support/fixtures.ts';
 import { RunningProcess } from '#electron/test/support/running-process.ts';
@@ -152,13 +154,20 @@ describe('fuses', () => {
     }).toEqual({
       runAsNode: false,
       cookieEncryption: false,
-      nodeOptions: false,
+      nodeOptions: true,
       nodeInspect: false,
       asarIntegrity: true,
       onlyAsar: true,
       ownSnapshot: false,
       filePrivileges: false,
     });
+  });
+
+  it('let NODE_EXTRA_CA_CERTS add the certificate of a store', async () => {
+    const store = await WooStore.start();
+    const { url } = await start([], store.env);
+    await addPrinterWithRetry(url, 'packed');
+    expect((await sendAsOwner(url, 'POST', '/stores', store.connection)).status).toBe(201);
   });
 
   it('block run-as-Node, NODE_OPTIONS, --inspect and loading an unpacked app', async () => {

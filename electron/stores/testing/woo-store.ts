@@ -1,4 +1,5 @@
 /** A stand-in for WooCommerce 10.9, compared with the real one as docs/development/stores.md describes. */
+import { KeyObject, webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
@@ -8,12 +9,34 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
-import { createSelfSignedSource } from '../../http/lan/certificate.ts';
+import { loadX509 } from '../../platform/x509.ts';
+
+const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+
+/** Like one from `openssl req -x509`, it limits no key usage. Electron trusts only a certificate that may sign itself. */
+async function createCertificate() {
+  const x509 = await loadX509();
+  const keys = await webcrypto.subtle.generateKey(ALGORITHM, true, ['sign', 'verify']);
+  const certificate = await x509.X509CertificateGenerator.createSelfSigned({
+    keys,
+    name: 'CN=Store',
+    signingAlgorithm: ALGORITHM,
+    extensions: [
+      new x509.BasicConstraintsExtension(true),
+      new x509.SubjectAlternativeNameExtension([
+        { type: 'ip', value: '127.0.0.1' },
+        { type: 'dns', value: 'localhost' },
+      ]),
+    ],
+  });
+  const key = KeyObject.from(keys.privateKey).export({ format: 'pem', type: 'pkcs8' });
+  return { key, cert: certificate.toString('pem') };
+}
 
 /** Serves HTTPS on loopback until the test ends. Give a workstation `env`, so that it trusts the certificate. */
 export async function serveHttps(listener: RequestListener) {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-store-'));
-  const certificate = await createSelfSignedSource(directory)({ addresses: [], names: [] });
+  const certificate = await createCertificate();
   const env = { NODE_EXTRA_CA_CERTS: join(directory, 'store.pem') };
   await writeFile(env.NODE_EXTRA_CA_CERTS, certificate.cert);
   const server = createServer(certificate, listener);
