@@ -152,7 +152,7 @@ export function DataTable<Row, SortKey extends string>(props: DataTableProps<Row
           {(row, position) => (
             <>
               {props.headings?.has(getKey(row)) && (
-                <tr aria-hidden className="group-row">
+                <tr aria-hidden data-heading className="group-row">
                   <td>{props.headings.get(getKey(row))}</td>
                 </tr>
               )}

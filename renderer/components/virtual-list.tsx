@@ -102,6 +102,7 @@ function useMountedRows<T>(
     getItemKey: useCallback((index: number) => keys[index] ?? index, [keys]),
     rangeExtractor: useCallback((range: Range) => withPinnedRows(range, active), [active]),
     estimateSize: () => rowHeight,
+    measureElement: heightWithHeading,
     // Without a size the first render has no rows, and a list that just became long would lose the focus.
     initialRect: { width: innerWidth, height: innerHeight },
     overscan: OVERSCAN,
@@ -122,6 +123,14 @@ function useMountedRows<T>(
     const isAdjacent = previous === undefined || previous.index === index - 1;
     return { index, spaceBefore: isAdjacent ? 0 : start - previous.end - 2 * gap };
   });
+}
+
+/** A sibling with `data-heading` is unmounted with the row below it, so the spacer must make up for both. */
+function heightWithHeading(row: HTMLElement): number {
+  const above = row.previousElementSibling;
+  return (
+    row.offsetHeight + (above instanceof HTMLElement && 'heading' in above.dataset ? above.offsetHeight : 0)
+  );
 }
 
 /**
