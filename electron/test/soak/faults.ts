@@ -22,6 +22,8 @@ export const SURVIVOR = 1;
  * driver's report before it fails, and its last position is as well known as a real one's.
  */
 const DWELL_MS = 4_500;
+/** Only detects a hang. A restart replays the log, and shares the processor with the farm and with other suites. */
+const HANG_MS = 180_000;
 
 /** Deals every card once in a random order, and then again. */
 function* deal<T>(cards: readonly T[], random: Random): Generator<T, never> {
@@ -101,13 +103,13 @@ export class Faults {
       await Promise.all(victims.map((number) => shop.kill(number)));
       for (const number of victims) saveOutput(shop, number);
       await delay(forMs);
-      await Promise.all(victims.map((number) => shop.start(number)));
+      await Promise.all(victims.map((number) => shop.start(number, HANG_MS)));
     }
     client.log(`FAULT ${fault} is over`);
   }
 
   #leader(): Promise<number> {
-    return until('a leader that all agree on', () => this.#setting.shop.leader(), 180_000);
+    return until('a leader that all agree on', () => this.#setting.shop.leader(), HANG_MS);
   }
 
   async #freeze(number: number, ms: number): Promise<void> {

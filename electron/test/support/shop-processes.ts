@@ -97,10 +97,10 @@ export class ShopProcesses {
   /**
    * Resolves once the workstation serves HTTP and any window is open. Rejects with its output if it exits.
    */
-  async start(number: number): Promise<void> {
+  async start(number: number, limitMs?: number): Promise<void> {
     const child = this.spawn(number);
     if (child instanceof RunningApp) await child.ready();
-    else await child.waitForOutput(/ · http:\/\//);
+    else await child.waitForOutput(/ · http:\/\//, limitMs);
   }
 
   /** Starts the process without waiting for it. */
