@@ -74,15 +74,26 @@ const Statuses = z.object({ items: z.array(PrinterStatus) });
 
 export type DemoPrinter = Machine & RunningPrinter;
 
+function cached<T>(compute: () => T, forMs: number): () => T {
+  let last: Readonly<{ value: T; at: number }> | undefined;
+  return () => {
+    if (last === undefined || performance.now() - last.at >= forMs)
+      last = { value: compute(), at: performance.now() };
+    return last.value;
+  };
+}
+
 /** Starts the printers on free ports. Any file takes `printMs` to print. */
 export function startDemoPrinters(printMs: number, machines = MACHINES): Promise<DemoPrinter[]> {
   // Every tick sends a status, so a large shop ticks less often.
   const tickMs = Math.max(250, 25 * machines.length);
+  // A picture takes some 50 ms to draw, so a farm's cameras would otherwise keep this process busy.
+  const frameMs = 250 * machines.filter(({ colour }) => colour !== undefined).length;
   return Promise.all(
     machines.map(async (machine) => {
       const { id, kind, model, colour } = machine;
       const printer = new SimulatedPrinter({ printMs }, Date.now());
-      const camera = colour === undefined ? undefined : () => cameraPicture(printer, colour);
+      const camera = colour === undefined ? undefined : cached(() => cameraPicture(printer, colour), frameMs);
       const options = { printer, name: id, identity: `SIM-${id}`, secret: SECRET, model, camera, tickMs };
       return { ...machine, ...(await startSimulatedPrinter(kind, options)) };
     }),
