@@ -96,7 +96,7 @@ function useMountedRows<T>(
   const keys = useMemo(() => items.map(getKey), [items, getKey]);
   const active = activeKey === null ? -1 : keys.indexOf(activeKey);
   const { top, gap } = useListLayout(enabled ? list : null);
-  const virtualizer = useWindowVirtualizer({
+  const virtualizer = useWindowVirtualizer<HTMLElement>({
     enabled,
     count: keys.length,
     getItemKey: useCallback((index: number) => keys[index] ?? index, [keys]),
@@ -115,7 +115,8 @@ function useMountedRows<T>(
   }, [virtualizer]);
   useLayoutEffect(() => {
     if (!enabled || list === null) return;
-    for (const row of list.querySelectorAll(':scope > [data-index]')) virtualizer.measureElement(row);
+    for (const row of list.querySelectorAll<HTMLElement>(':scope > [data-index]'))
+      virtualizer.measureElement(row);
   });
   if (!enabled) return keys.map((_, index) => ({ index, spaceBefore: 0 }));
   return virtualizer.getVirtualItems().map(({ index, start }, at, all) => {

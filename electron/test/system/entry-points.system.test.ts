@@ -220,7 +220,11 @@ describe('data directory', () => {
 
   it.each([
     { name: 'not JSON', text: `{"format":${FORMAT},`, expected: /shop\.json is damaged: it is not JSON\.$/ },
-    { name: 'malformed', text: `{"format":${FORMAT},"node":7}`, expected: /shop\.json is damaged at node: .*\.$/ },
+    {
+      name: 'malformed',
+      text: `{"format":${FORMAT},"node":7}`,
+      expected: /shop\.json is damaged at node: .*\.$/,
+    },
     {
       name: 'from a newer version',
       text: `{"format":${FORMAT + 1}}`,

@@ -16,7 +16,15 @@ import { useReplica, useTable } from '../../store/replica/replica-store.ts';
 import { openDialog } from '../../store/ui-store.ts';
 import { ColourField } from '../orders/form/choice-fields.tsx';
 import { productOption, productsOnSale } from './record-pickers.tsx';
-import { addAlias, hasOnly, nameOf, namesColour, ordersWaitingFor, removeSku, replaceSku } from './sku-commands.ts';
+import {
+  addAlias,
+  hasOnly,
+  nameOf,
+  namesColour,
+  ordersWaitingFor,
+  removeSku,
+  replaceSku,
+} from './sku-commands.ts';
 
 const ICON = { 'aria-hidden': true, size: 15 } as const;
 
