@@ -66,13 +66,17 @@ class FlashForgeDriver implements Driver {
   #detail: Detail;
   /** The `jobKey` of the last upload, if it was completed. */
   #uploaded: string | null = null;
+  /** The file of a print that is over, for as long as its result may still be on the screen. */
+  #endedFile: string | null;
 
   constructor(options: ConnectOptions, client: FlashForgeClient, serial: string, detail: Detail) {
     const model = modelOf(detail);
     this.#options = options;
     this.#client = client;
     this.#detail = detail;
-    this.#poller = new Poller(options, async () => toReport((this.#detail = await client.detail())));
+    // A print that is being prepared has made no progress.
+    this.#endedFile = detail.printProgress ? detail.printFileName : null;
+    this.#poller = new Poller(options, () => this.#read());
     this.info = {
       identity: serial,
       fingerprint: null,
@@ -105,6 +109,17 @@ class FlashForgeDriver implements Driver {
 
   status(): Promise<PrinterReport> {
     return this.#poller.status();
+  }
+
+  /** A task, such as changing filament, hides a result but still names its file. That is not a print being prepared. */
+  async #read(): Promise<PrinterReport> {
+    this.#detail = await this.#client.detail();
+    const report = toReport(this.#detail);
+    const { state, file, outcome } = report;
+    if (state === 'busy' && outcome === null)
+      return file === this.#endedFile ? { ...report, file: null } : report;
+    if (state !== 'error') this.#endedFile = outcome === null ? null : file;
+    return report;
   }
 
   /** The protocol has no checksum. The printer is told the size, and must confirm the upload. A complete list of files must have it. */

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { flashforge } from '#shared/drivers/flashforge.ts';
+import { type Run, trackRun } from '../../print-loop/runs.ts';
 import { newSpool } from '../../simulator/printer.ts';
 import { DriverError } from '../driver.ts';
 import { eventually, openDriver, problemOf } from '../testing/contract.ts';
@@ -114,6 +116,36 @@ describe('a result on the screen', () => {
     expect(dismissals()).toBe(0);
     await driver.start(request());
     expect([dismissals(), started()]).toEqual([1, ['a.gcode']]);
+  });
+
+  it.each([
+    ['finish', 'filament'],
+    ['finish', 'heating'],
+    ['cancel', 'calibrating'],
+  ] as const)('is not taken for a new print during a task: %s, %s', async (ending, task) => {
+    const { driver, printer } = await afterPrint(ending);
+    const result = await driver.status();
+    printer.occupy(task);
+    const during = [await driver.status(), await driver.status()];
+    expect(during).toMatchObject([{ state: 'busy' }, { state: 'busy' }]);
+    printer.release();
+    const reports = [result, ...during, await driver.status()];
+    const run = reports.reduce<Run | null>((last, report) => trackRun(last, report, flashforge), null);
+    expect(run).toMatchObject({ number: 1, outcome: result.outcome });
+  });
+
+  it('is not taken for a new print by a computer that connects during a task', async () => {
+    const { printer, url, secret } = await afterPrint();
+    printer.occupy('filament');
+    const { driver } = await openDriver(connectFlashForge, { url, secret }, UNPOLLED);
+    expect(await driver.status()).toMatchObject({ state: 'busy', file: null });
+  });
+
+  it('does not hide the next print of the same file while it heats', async () => {
+    const { driver, server } = await afterPrint();
+    await driver.start({ ...request(), name: 'old.gcode' });
+    server.overrides = { status: 'heating', printProgress: 1 };
+    expect(await driver.status()).toMatchObject({ state: 'busy', file: 'old.gcode', outcome: null });
   });
 
   it('is not dismissed again if a person has done that', async () => {
