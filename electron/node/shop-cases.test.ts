@@ -114,7 +114,7 @@ async function runCase(name: string): Promise<void> {
     const { url, secret } = simulated;
     await write('PUT', `printers/${printer}/connection`, { kind: 'moonraker', url, secret });
     await expect
-      .poll(async () => (await send('GET', `printers/${printer}/status`)).body, { timeout: 10_000 })
+      .poll(async () => (await send('GET', `printers/${printer}/status`)).body)
       .toMatchObject({ state: 'idle' });
     await write('POST', `printers/${printer}/clear`, {});
   };
@@ -179,7 +179,7 @@ it('saves ejection G-code with a warning if Klipper lacks a command, but not if 
   const save = (ejectSnippet: string) => send('PATCH', 'printers/P1', JSON.stringify({ ejectSnippet }));
   const warning: unknown = expect.stringContaining('does not know EJECT_PART,');
   await expect
-    .poll(() => save('M400\nEJECT_PART'), { timeout: 10_000 })
+    .poll(() => save('M400\nEJECT_PART'))
     .toMatchObject({ status: 200, body: { entity: { ejectSnippetWarning: warning } } });
   expect((await send('GET', 'printers/P1')).body['connection']).not.toHaveProperty('commands');
   expect(await save('G1 Y0')).toMatchObject({ body: { entity: { ejectSnippetWarning: null } } });

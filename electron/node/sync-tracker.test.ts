@@ -14,7 +14,7 @@ it('keeps the time of the last sync, not of the last run, across a crash', async
   tracker.observe(alone);
   tracker.observe({ ...alone, now: NOON + 500 });
   tracker.observe({ ...alone, now: NOON + 90_000, isCurrent: false });
-  await expect.poll(async () => (await open(directory)).syncedAt, { timeout: 10_000 }).toBe(NOON + 500);
+  await expect.poll(async () => (await open(directory)).syncedAt).toBe(NOON + 500);
   await tracker.flush();
 });
 

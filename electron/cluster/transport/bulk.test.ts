@@ -60,6 +60,6 @@ it('makes a sender wait instead of dropping bulk messages', async () => {
   const sending = Array.from({ length: 100 }, () => sendBulk('b', 'x'.repeat(60_000)));
   expect(a!.transport.backlogs().get('b')).toBeLessThan(2 * 60_000);
   await Promise.all(sending);
-  await expect.poll(() => received.length, { timeout: 10_000 }).toBe(100);
+  await expect.poll(() => received.length).toBe(100);
   expect(backlogDrops(a!)).toBe(0);
 });

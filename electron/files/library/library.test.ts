@@ -180,7 +180,7 @@ describe('a damaged copy', () => {
     await damage(a);
     const b = await shop.start('b');
     await expect(b.served(ID)).rejects.toMatchObject({ code: 'fileUnavailable' });
-    await expect.poll(a.names, { timeout: 10_000 }).toEqual([]);
+    await expect.poll(a.names).toEqual([]);
     await a.replicator.reconcile();
     expect([await b.names(), shop.holdersOf(ID)]).toEqual([[], []]);
     expect((await b.add(BYTES)).holders).toEqual(['b', 'a']);

@@ -206,7 +206,7 @@ describe('sending from a slicer', () => {
     sending.write(
       `--b\r\nContent-Disposition: form-data; name="file"; filename="a.gcode"\r\n\r\n${BRACKET.toString()}`,
     );
-    const stored = () => expect.poll(() => listDirectory(solo.filesDirectory), { timeout: 10_000 });
+    const stored = () => expect.poll(() => listDirectory(solo.filesDirectory));
     await stored().toHaveLength(1);
     sending.destroy();
     await stored().toEqual([]);

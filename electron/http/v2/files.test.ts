@@ -96,9 +96,9 @@ describe('POST /files', () => {
       `POST /api/v2/files?name=a HTTP/1.1\r\nHost: localhost:${served.port}\r\nContent-Length: ${2 * LID.length}\r\n\r\n`,
     );
     socket.write(LID);
-    await expect.poll(stored, { timeout: 10_000 }).toHaveLength(1);
+    await expect.poll(stored).toHaveLength(1);
     socket.destroy();
-    await expect.poll(stored, { timeout: 10_000 }).toEqual([]);
+    await expect.poll(stored).toEqual([]);
     expect(served.solo.shop.files.size).toBe(0);
   });
 

@@ -119,7 +119,7 @@ it('scans its files', async () => {
   const Files = z.array(z.object({ plates: z.array(z.object({ scan: z.unknown().optional() })) }));
   const unscanned = async () =>
     Files.parse(await list('/files')).filter(({ plates }) => plates.some(({ scan }) => !scan));
-  await expect.poll(unscanned, { timeout: 10_000 }).toEqual([]);
+  await expect.poll(unscanned).toEqual([]);
 });
 
 it('prints as many plates and parts as before, even after the scan', async () => {
