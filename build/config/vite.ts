@@ -58,7 +58,7 @@ const common: InlineConfig = {
   logLevel: 'warn',
   define: { __BUILD__: JSON.stringify(buildId()), __VERSION__: JSON.stringify(version) },
 };
-const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node20', sourcemap: true };
+const forNode = { ssr: true, outDir: 'dist/node', emptyOutDir: false, target: 'node26', sourcemap: true };
 
 /**
  * V8 keeps a script's source in memory, with two bytes for each character if any of them needs that. Names and lines
@@ -148,7 +148,7 @@ export const preload: InlineConfig = {
   build: {
     outDir: 'dist/node',
     emptyOutDir: false,
-    target: 'es2023',
+    target: 'es2025',
     minify: false,
     lib: {
       entry: {
@@ -172,7 +172,7 @@ export const renderer: InlineConfig = {
   build: {
     outDir: '../dist/renderer',
     emptyOutDir: true,
-    target: 'es2023',
+    target: 'es2025',
     // The bundle loads from the local disk, so its size matters little.
     chunkSizeWarningLimit: 3_000,
   },

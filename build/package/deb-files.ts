@@ -54,8 +54,7 @@ export const DESKTOP_PACKAGE: DebPackage = {
 export const HEADLESS_PACKAGE: DebPackage = {
   name: 'printraft-headless',
   synopsis: 'always-on workstation for a 3D-printing shop',
-  // Debian 13 and the Raspberry Pi OS based on it ship Node.js 20.19.
-  depends: ['nodejs (>= 20.19)', 'systemd (>= 247)'],
+  depends: ['nodejs (>= 26)', 'systemd (>= 247)'],
   conflicts: 'printraft',
 };
 

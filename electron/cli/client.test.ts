@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { PrinterList } from '#shared/contract/v1.ts';
@@ -163,7 +163,7 @@ describe('write', () => {
       ...[400, 404, 409, 500, 503, 504].map((s) => refusal(s)),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(response, { minLength: 1, maxLength: 5 }), async (responses) => {
+      fc.property(fc.array(response, { minLength: 1, maxLength: 5 }), async (responses) => {
         const stub = stubClient(responses);
         const reason = await stub.write().then(
           () => 'done',
@@ -268,7 +268,7 @@ describe('read', () => {
     const status = fc.constantFrom(100, 200, 201, 204, 301, 404, 500, 599);
     const text = fc.oneof(fc.string(), fc.json(), fc.constant('{"success":true}'));
     await fc.assert(
-      fc.asyncProperty(status, text, async (code, body) => {
+      fc.property(status, text, async (code, body) => {
         const result = await readOf({ status: code, text: body }).catch((cause: unknown) => cause);
         if (result instanceof CliError) expect(result.reason).toBe('unavailable');
         else expect(result).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Columns, parseGrams, formatTable, escapeText, toSafeJson, displayWidth } from './format.ts';
 
@@ -33,16 +33,16 @@ describe('escaping', () => {
     expect(escapeText(text)).toBe(shown);
   });
 
-  it('leaves no control characters in text', () => {
-    fc.assert(
+  it('leaves no control characters in text', async () => {
+    await fc.assert(
       fc.property(hostile, (text) => {
         expect(escapeText(text)).not.toMatch(UNSAFE);
       }),
     );
   });
 
-  it('leaves no control characters in JSON, and preserves its value', () => {
-    fc.assert(
+  it('leaves no control characters in JSON, and preserves its value', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.record({ id: hostile }), { maxLength: 3 }), (value) => {
         const json = toSafeJson(value);
         expect(json.replaceAll('\n', '')).not.toMatch(UNSAFE);
@@ -93,9 +93,9 @@ describe('formatTable', () => {
     ).toBe(['ID      WEIGHT  FILE', 'J1         5 g  a', 'Job 印  1200 g  b', ''].join('\n'));
   });
 
-  it('keeps rows aligned for arbitrary text', () => {
+  it('keeps rows aligned for arbitrary text', async () => {
     const row = fc.tuple(hostile, hostile, fc.constant('|'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(row, { maxLength: 5 }), (rows) => {
         const lines = formatTable(rows, columns).split('\n');
         expect(lines).toHaveLength(rows.length + 2);
@@ -140,13 +140,13 @@ describe('parseGrams', () => {
     },
   );
 
-  it('round-trips finite numbers and returns no others', () => {
-    fc.assert(
+  it('round-trips finite numbers and returns no others', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (number) => {
         expect(parseGrams(String(number))).toBe(Number(String(number)));
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         const grams = parseGrams(text);
         expect(grams === null || Number.isFinite(grams)).toBe(true);

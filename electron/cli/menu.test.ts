@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CliError, UnknownOutcomeError } from './errors.ts';
 import { runMenu } from './menu.ts';
@@ -150,7 +150,7 @@ it('survives arbitrary input until it ends', async () => {
     },
   );
   await fc.assert(
-    fc.asyncProperty(fc.array(line), failing, fc.boolean(), async (answers, api, interactive) => {
+    fc.property(fc.array(line), failing, fc.boolean(), async (answers, api, interactive) => {
       const { output, asked } = await session(answers, api, interactive);
       expect(output).toMatch(/Goodbye!\n$/);
       expect(output).not.toContain('\u001b');

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NO_SHOP } from '#shared/contract/health.ts';
 import type { JoinProgress } from '#shared/contract/membership.ts';
@@ -70,7 +70,7 @@ it('reports that no workstation is running', () => {
   );
 });
 
-it('never leaks secrets, addresses or the home directory', () => {
+it('never leaks secrets, addresses or the home directory', async () => {
   const token = () => randomBytes(32).toString('base64url');
   const secrets = {
     token: token(),
@@ -94,7 +94,7 @@ it('never leaks secrets, addresses or the home directory', () => {
     'adas-laptop',
     '/home/ada',
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(message), message, fc.array(message), (log, crash, warnings) => {
       const shop = {
         health: aHealth({ warnings: warnings.map((detail) => ({ code: 'dataDamaged', detail })) }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { ERROR_PAGE_URL, renderErrorPage, parseRecoveryAction } from './error-page.ts';
@@ -6,8 +6,8 @@ import { ERROR_PAGE_URL, renderErrorPage, parseRecoveryAction } from './error-pa
 const ERROR = { message: 'x', help: '' };
 
 describe('error page', () => {
-  it('escapes the error message', () => {
-    fc.assert(
+  it('escapes the error message', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (message) => {
         const [, shown = ''] =
           /<p role="alert">([^]*?)<\/p>/.exec(renderErrorPage(ENGLISH, { message, help: '' })) ?? [];

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { escapeMenuLabel, sanitiseLine } from './native-text.ts';
 
 describe('untrusted text in native UI', () => {
   const anyText = fc.oneof(fc.string({ unit: 'binary' }), fc.string({ unit: 'grapheme', maxLength: 60 }));
 
-  it('becomes one well-formed line of bounded length, without controls or markup', () => {
-    fc.assert(
+  it('becomes one well-formed line of bounded length, without controls or markup', async () => {
+    await fc.assert(
       fc.property(anyText, fc.integer({ min: 1, max: 40 }), (text, maxLength) => {
         const line = sanitiseLine(text, maxLength);
         expect(line.length).toBeLessThanOrEqual(maxLength);

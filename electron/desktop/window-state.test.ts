@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../test/support/fixtures.ts';
 import { MIN_SIZE, initialBounds, readWindowState, createWindowStateWriter } from './window-state.ts';
@@ -40,10 +40,10 @@ describe('initialBounds', () => {
     expect(initialBounds(saved, [SCREEN])).not.toHaveProperty('x');
   });
 
-  it('is always on screen and at least the minimum size', () => {
+  it('is always on screen and at least the minimum size', async () => {
     const side = fc.integer({ min: 1, max: 32_767 });
     const coordinate = fc.integer({ min: -32_767, max: 32_767 });
-    fc.assert(
+    await fc.assert(
       fc.property(coordinate, coordinate, side, side, (x, y, width, height) => {
         const opened = initialBounds(at(x, y, width, height), [SCREEN, LEFT]);
         expect(opened.width).toBeGreaterThanOrEqual(MIN_SIZE.width);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { computeHealth, warningsToReport } from './health.ts';
@@ -179,11 +179,11 @@ describe('shop health', () => {
     expect(computeHealth(inputs(3, 0)).conflict).toBe(false);
   });
 
-  it('reports either spare voters or missing voters, never both', () => {
+  it('reports either spare voters or missing voters, never both', async () => {
     const shops = fc
       .integer({ min: 1, max: 9 })
       .chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1)));
-    fc.assert(
+    await fc.assert(
       fc.property(shops, ([size, reached]) => {
         const { mayFail, waitingFor, mode } = computeHealth(inputs(size, reached));
         const majority = Math.floor(size / 2) + 1;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createProgram, parseAddress, UsageError } from './flags.ts';
 
@@ -43,9 +43,9 @@ describe('createProgram', () => {
 });
 
 describe('parseAddress', () => {
-  it('round-trips any address', () => {
+  it('round-trips any address', async () => {
     const host = fc.oneof(fc.constantFrom('127.0.0.1', 'localhost', '::1', 'fe80::1'), fc.domain());
-    fc.assert(
+    await fc.assert(
       fc.property(host, fc.nat(65_535), (name, port) => {
         const written = name.includes(':') ? `[${name}]:${port}` : `${name}:${port}`;
         expect(parseAddress('--http', written)).toEqual({ host: name, port });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { aHealth } from '../test/support/records.ts';
 import { parseFrame, parseMessage } from './messages.ts';
@@ -63,8 +63,8 @@ describe('invalid input', () => {
     expect(parseMessage({ id: 1, error: { code: 'strange', message: '' } })).toBeNull();
   });
 
-  it('never throws', () => {
-    fc.assert(
+  it('never throws', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json(), fc.anything()), (frame) => {
         parseFrame(frame);
         parseMessage(frame);

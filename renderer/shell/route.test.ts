@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { routeHref, parseRoute, SCREENS, wallHref, parseWallRoute } from './route.ts';
 
@@ -18,8 +18,8 @@ it.each([
   expect(parseRoute(hash)).toEqual({ screen, item });
 });
 
-it('round-trips any record id', () => {
-  fc.assert(
+it('round-trips any record id', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...SCREENS),
       fc.string({ minLength: 1, unit: 'grapheme' }),
@@ -30,9 +30,9 @@ it('round-trips any record id', () => {
   );
 });
 
-it('resolves any hash to a screen', () => {
+it('resolves any hash to a screen', async () => {
   const rest = fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[%/#?.0-9a-f]{0,30}$/));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom('', '#', '#/', '#/join/', '#/wall/', '#/printers/'), rest, (prefix, text) => {
       expect(SCREENS).toContain(parseRoute(prefix + text).screen);
       parseWallRoute(prefix + text);
@@ -40,11 +40,11 @@ it('resolves any hash to a screen', () => {
   );
 });
 
-it('round-trips wall routes with and without a group', () => {
+it('round-trips wall routes with and without a group', async () => {
   expect(parseWallRoute('#/wall')).toBeNull();
   expect(parseWallRoute('#/printers/wall')).toBeUndefined();
   expect(parseWallRoute('#/wallet')).toBeUndefined();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.option(fc.string({ unit: 'grapheme' })), (group) => {
       expect(parseWallRoute(wallHref(group))).toBe(group);
     }),

@@ -6,7 +6,6 @@ import { unrecordedIn } from '../domain/machines/slot-states.ts';
 import type { Job, JobMaterial } from '../domain/model.ts';
 import { findPlate } from '../domain/parts/plates.ts';
 import { SpoolFinder } from '../domain/preflight/spool-finder.ts';
-import { groupBy } from '../lib/maps.ts';
 import { about, type ItemOf, SHOP } from './item.ts';
 
 /** One question for each colour that the shop does not keep, if it has the material in another. */
@@ -26,7 +25,7 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
     const entry = fromFile(shop, job).find((one) => !isKept(one) && hasOther(one));
     return entry ? { job, id: `colour/${entry.material}/${entry.colour}`, entry } : [];
   });
-  return [...groupBy(asked, ({ id }) => id)].map(([id, group]) => ({
+  return [...Map.groupBy(asked, ({ id }) => id)].map(([id, group]) => ({
     ...about('colour', 'task', SHOP),
     id,
     action: 'allowAnyColour',

@@ -10,7 +10,6 @@ import { isSamePlate, type Part } from '../domain/parts/schema.ts';
 import { type Match, type Suggestion, suggestions } from '../domain/parts/suggestions.ts';
 import { demandsOf, slicingState } from '../domain/slicing/tasks.ts';
 import { distinct, sumBy } from '../lib/arrays.ts';
-import { groupBy } from '../lib/maps.ts';
 import { about, type AttentionItem, type ItemOf, type Subject } from './item.ts';
 
 const subjectOf = ({ id, name }: Part): Subject => ({ type: 'part', id, name });
@@ -32,22 +31,24 @@ export const onlineIn = (health: Health | null) => (id: string) =>
 /** Returns an item for each model and material that orders, jobs or minimum stocks wait for. */
 function sliceItems(shop: Shop, health: Health | null): ItemOf<'toSlice'>[] {
   const wanted = demandsOf(shop).filter(({ isRequest }) => !isRequest);
-  return [...groupBy(wanted, ({ part, material }) => `${part.id}/${material}`)].flatMap(([key, demands]) => {
-    const [first] = demands;
-    const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
-    if (!first || !state) return [];
-    return {
-      ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
-      id: `toSlice/${key}`,
-      action: state.code === 'review' ? 'review' : 'openPart',
-      material: first.material,
-      state,
-      orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
-        id,
-        name: customer,
-      })),
-    };
-  });
+  return [...Map.groupBy(wanted, ({ part, material }) => `${part.id}/${material}`)].flatMap(
+    ([key, demands]) => {
+      const [first] = demands;
+      const [state] = demands.flatMap((demand) => slicingState(shop, demand, onlineIn(health)) ?? []);
+      if (!first || !state) return [];
+      return {
+        ...about('toSlice', state.code === 'slicing' ? 'notice' : 'task', subjectOf(first.part)),
+        id: `toSlice/${key}`,
+        action: state.code === 'review' ? 'review' : 'openPart',
+        material: first.material,
+        state,
+        orders: distinct(demands.flatMap(({ order }) => order ?? [])).map(({ id, customer }) => ({
+          id,
+          name: customer,
+        })),
+      };
+    },
+  );
 }
 
 /** Returns an item for each part with a guessed quantity that matters: to an open order, a product or a job's choice of plates. */
@@ -82,7 +83,7 @@ export function suggestionItems(
   shop: Pick<Shop, 'parts' | 'files' | 'jobs' | 'orders'>,
 ): ItemOf<'samePart'>[] {
   const found = suggestions(shop);
-  const jobs = groupBy(found.length > 0 ? shop.jobs.values() : [], ({ part }) => part);
+  const jobs = Map.groupBy(found.length > 0 ? shop.jobs.values() : [], ({ part }) => part);
   return found.flatMap((matches) => suggestionItem(shop, matches, ({ id }) => jobs.get(id) ?? []));
 }
 

@@ -20,7 +20,6 @@ import { usageQuestions } from '../domain/prints/questions.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { byId } from '../domain/text.ts';
-import { groupBy } from '../lib/maps.ts';
 import {
   about,
   type AttentionItem,
@@ -380,7 +379,7 @@ function slotsItem(
 /** Returns one item per printer with prints to check. It names a print whose outcome nobody knows, or else the newest. */
 function usageItems(shop: Shop): AttentionItem[] {
   const toCheck = [...shop.prints.values()].filter((print) => usageQuestions(print).length > 0);
-  const open = groupBy(toCheck, ({ printer }) => printer);
+  const open = Map.groupBy(toCheck, ({ printer }) => printer);
   return [...open].flatMap(([id, prints]) => {
     const isUnknown = ({ outcome }: Print) => Number(outcome === 'unknown');
     const [first] = prints.toSorted((a, b) => isUnknown(b) - isUnknown(a) || byId(b.id, a.id));

@@ -1,5 +1,4 @@
 /** The rows of Today. Every count of what needs a person is a count of these. */
-import { groupBy } from '../lib/maps.ts';
 import type { AttentionItem, Severity } from './item.ts';
 
 /** A printer has one row, which shows its next step. Any other item has a row of its own. */
@@ -11,7 +10,7 @@ export const rowId = ({ id, subject }: AttentionItem): string =>
  * @param items worst first
  */
 export const leadingItems = (items: readonly AttentionItem[]): AttentionItem[] =>
-  [...groupBy(items, rowId).values()].flatMap(([first]) => first ?? []);
+  [...Map.groupBy(items, rowId).values()].flatMap(([first]) => first ?? []);
 
 export function countRows(items: readonly AttentionItem[]): Record<Severity, number> {
   const counts = { trouble: 0, task: 0, notice: 0 };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '../i18n/language.ts';
 import { createTranslator, ENGLISH } from '../i18n/translator.ts';
@@ -42,8 +42,8 @@ const healths: fc.Arbitrary<Health> = fc
 const TRANSLATORS = LANGUAGES.map((language) => createTranslator({ language, locale: language }));
 
 describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
-  it('returns a sentence without Raft jargon for any health state', () => {
-    fc.assert(
+  it('returns a sentence without Raft jargon for any health state', async () => {
+    await fc.assert(
       fc.property(healths, (health) => {
         const { short, message } = formatShopHealth(translator, health);
         expect(short).toMatch(/^\p{Lu}\P{Cc}{2,30}$/u);
@@ -55,8 +55,8 @@ describe.each(TRANSLATORS)('formatShopHealth in $language', (translator) => {
     );
   });
 
-  it('names exactly the workstations that the shop is waiting for', () => {
-    fc.assert(
+  it('names exactly the workstations that the shop is waiting for', async () => {
+    await fc.assert(
       fc.property(healths, (health) => {
         const { message } = formatShopHealth(translator, health);
         const named = NAMES.filter((name) => message.includes(name));

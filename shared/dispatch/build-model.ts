@@ -17,7 +17,6 @@ import type { Job, JobMaterial, Print, Printer } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { type Id, inIdOrder } from '../domain/text.ts';
-import { groupBy } from '../lib/maps.ts';
 import { DAY_MS, HOUR_MS } from '../lib/time.ts';
 import { availabilityOf, type Surroundings } from './availability.ts';
 import { periodsOf } from './hours.ts';
@@ -246,7 +245,7 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>, printers: readonly Pr
     ...printers.flatMap(({ slots }) => slots.flatMap((one) => one ?? [])),
   ]);
   const requirements = new Map<string, Requirement>();
-  const byFilament = groupBy(all, ({ filament }) => filament);
+  const byFilament = Map.groupBy(all, ({ filament }) => filament);
   const inTrays = [...all].filter((spool) => spool.trayColour !== null);
 
   function resolve(entry: JobMaterial): Requirement {

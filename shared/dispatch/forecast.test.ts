@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
 import type { CommandInput, InternalCommand } from '../domain/commands.ts';
@@ -61,10 +61,10 @@ const inputOf = (shop: ShopFixture, ...reports: Partial<LiveStatus>[]): PlanInpu
   statuses: new Map(['P1', 'P2'].map((id, n) => [id, { ...IDLE, ...reports[n] }])),
 });
 
-it('starts at once exactly what dispatch starts, and nothing on a printer that is blocked', () => {
+it('starts at once exactly what dispatch starts, and nothing on a printer that is blocked', async () => {
   const report = fc.oneof(fc.constant({}), fc.constantFrom(...REPORTS));
   const halts = fc.constantFrom(null, null, null, 'clock', 'superseded');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.shuffledSubarray(CHANGES, { maxLength: 6 }),
       report,

@@ -7,7 +7,6 @@ import { platesOf } from '../domain/parts/plates.ts';
 import { needsSlicing } from '../domain/preflight/blockers.ts';
 import { ShopFacts } from '../domain/preflight/facts.ts';
 import { distinctBy } from '../lib/arrays.ts';
-import { groupBy } from '../lib/maps.ts';
 import { DAY_MS } from '../lib/time.ts';
 import { isInService } from './availability.ts';
 import { type Forecast, forecast, type TimelineEntry } from './forecast.ts';
@@ -57,7 +56,7 @@ export function* missingPlates(
   );
   if (expectedAt >= (before ?? Infinity) || used.length === 0) return null;
   const parts = used.map(({ job }) => ({ id: job.part ?? '', name: job.name }));
-  const byModel = [...groupBy(used, ({ printer }) => modelOf(printer))];
+  const byModel = [...Map.groupBy(used, ({ printer }) => modelOf(printer))];
   const models = byModel.sort(([, a], [, b]) => b.length - a.length).map(([model]) => model);
   return { models, parts: distinctBy(parts, ({ id }) => id), expectedAt };
 }

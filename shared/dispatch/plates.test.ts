@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { partItems } from '../attention/parts.ts';
 import { OFFLINE_REPORT } from '../contract/printer-status.ts';
@@ -183,7 +183,7 @@ describe('several plates for one model', () => {
     expect(forecastHours().MK4S).toEqual(expected);
   });
 
-  it('starts the very plates that it planned, and forecasts enough of them', () => {
+  it('starts the very plates that it planned, and forecasts enough of them', async () => {
     const quantities = fc.uniqueArray(fc.integer({ min: 1, max: 12 }), { minLength: 1, maxLength: 3 });
     const amount = fc.oneof(
       fc.record({ parts: fc.integer({ min: 1, max: 40 }) }),
@@ -203,7 +203,7 @@ describe('several plates for one model', () => {
         expect(started).toBe(`${id} ${planned[id]?.[0]}`);
       }
     });
-    fc.assert(property, { numRuns: 60 });
+    await fc.assert(property, { numRuns: 60 });
   });
 
   it.each<[string, Partial<FileMetadata>]>([

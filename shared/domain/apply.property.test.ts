@@ -1,5 +1,5 @@
 /** Invariants that hold after every command, in any order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../lib/arrays.ts';
 import { fuzzRuns } from '../testing/depth.ts';
@@ -83,8 +83,8 @@ const assertInvariant = (check: () => (step: Step) => void, logs = allLogs) =>
   );
 
 describe('invariants after every command', () => {
-  it('a spool never holds less than zero, and its reservations match its jobs', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('a spool never holds less than zero, and its reservations match its jobs', async () => {
+    await assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const spool of shop.spools.values()) {
         expect(spool.remainingMg).toBeGreaterThanOrEqual(0);
@@ -94,7 +94,7 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('the amount missing from an unweighed spool equals the usage recorded by prints', () => {
+  it('the amount missing from an unweighed spool equals the usage recorded by prints', async () => {
     const unweighed = fc
       .oneof(singleJobLogs, runOutLogs, partsLogs)
       .map((log) => log.filter(({ type }) => type !== 'spool.weigh'));
@@ -108,16 +108,16 @@ describe('invariants after every command', () => {
         expect(totalMg - remainingMg).toBe(recordedMg);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(unweighed, (log) => void applyLog(log, check)),
       { numRuns: fuzzRuns(1_000) },
     );
   });
 
-  it('filament is overbooked only by commands that correct the stock, or by starting anyway', () => {
+  it('filament is overbooked only by commands that correct the stock, or by starting anyway', async () => {
     // Weighings and actual usage record facts, so they may overbook.
     const corrections = ['spool.weigh', 'job.finish', 'job.fail', 'job.cancel', 'job.changeSpool'];
-    assertInvariant(() => {
+    await assertInvariant(() => {
       let overdrawn: ReadonlyMap<string, number> = new Map();
       return ({ command, shop }) => {
         const now = overbooked(shop);
@@ -131,8 +131,8 @@ describe('invariants after every command', () => {
     }, manualLogs);
   });
 
-  it('the summary fields of jobs and prints match their materials', () => {
-    assertInvariant(() => ({ changes }) => {
+  it('the summary fields of jobs and prints match their materials', async () => {
+    await assertInvariant(() => ({ changes }) => {
       for (const { table, entity } of changes) {
         if (table === 'jobs' && entity) expect(entity).toMatchObject(withMaterials(entity.materials));
         if (table === 'prints' && entity) expect(entity).toMatchObject(summarise(entity.materials));
@@ -140,8 +140,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('the allocation and product indexes match a full scan', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('the allocation and product indexes match a full scan', async () => {
+    await assertInvariant(() => ({ shop }) => {
       const waiting = [...shop.jobs.values()].filter(needsAllocation).map(({ id }) => id);
       expect([...shop.index.jobsToAllocate()].sort()).toEqual(waiting.sort());
       for (const filament of shop.filaments.values())
@@ -155,8 +155,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('a spool is in at most one slot, and the printer agrees', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('a spool is in at most one slot, and the printer agrees', async () => {
+    await assertInvariant(() => ({ shop }) => {
       const fromPrinters = new Set<string>();
       for (const { id, slots, loaded, retired } of shop.printers.values()) {
         expect(loaded.length).toBeLessThanOrEqual(slots);
@@ -176,8 +176,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('job status is consistent with the copy counts', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('job status is consistent with the copy counts', async () => {
+    await assertInvariant(() => ({ shop }) => {
       for (const { copies, done, running, status, completedAt } of shop.jobs.values()) {
         expect(done + running).toBeLessThanOrEqual(copies);
         expect(status === 'Running').toBe(running > 0);
@@ -194,8 +194,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('a job plans just enough plates for its parts, and counts them from its prints', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('a job plans just enough plates for its parts, and counts them from its prints', async () => {
+    await assertInvariant(() => ({ shop }) => {
       for (const job of shop.jobs.values()) {
         const prints = (outcome: Print['outcome']) =>
           [...shop.prints.values()].filter((print) => print.job === job.id && print.outcome === outcome);
@@ -218,8 +218,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('a moved job comes directly before its target', () => {
-    assertInvariant(() => ({ command, answer, shop }) => {
+  it('a moved job comes directly before its target', async () => {
+    await assertInvariant(() => ({ command, answer, shop }) => {
       if (
         command.type !== 'job.move' ||
         !answer.ok ||
@@ -233,8 +233,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('the activity log names the actor and replays to the current records', () => {
-    assertInvariant(() => {
+  it('the activity log names the actor and replays to the current records', async () => {
+    await assertInvariant(() => {
       const mirror = new Map<string, Record<string, unknown>>();
       return ({ command, answer, changes, appends, shop }) => {
         const done = appends.filter(({ archive }) => archive === 'activity');
@@ -272,8 +272,8 @@ describe('invariants after every command', () => {
     }, manualLogs);
   });
 
-  it('a printer has at most one running print and references it', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('a printer has at most one running print and references it', async () => {
+    await assertInvariant(() => ({ shop }) => {
       const counted = recount(shop);
       for (const printer of shop.printers.values()) {
         expect(counted.running.get(printer.id) ?? []).toEqual(printer.print === null ? [] : [printer.print]);
@@ -282,8 +282,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('an unconnected printer never prints on an occupied plate', () => {
-    assertInvariant(
+  it('an unconnected printer never prints on an occupied plate', async () => {
+    await assertInvariant(
       () =>
         ({ shop }) => {
           for (const { print, state } of shop.printers.values())
@@ -293,8 +293,8 @@ describe('invariants after every command', () => {
     );
   });
 
-  it('an attempt starts at most once and stays ended, and only a person clears a connected plate', () => {
-    assertInvariant(
+  it('an attempt starts at most once and stays ended, and only a person clears a connected plate', async () => {
+    await assertInvariant(
       () => {
         const states = new Map<string, string | undefined>();
         return ({ command, shop }) => {
@@ -317,8 +317,8 @@ describe('invariants after every command', () => {
     );
   });
 
-  it('an automatic start has a confirmation of its own, and nothing has used the plate since', () => {
-    assertInvariant(() => {
+  it('an automatic start has a confirmation of its own, and nothing has used the plate since', async () => {
+    await assertInvariant(() => {
       const confirmed = new Set<string>();
       const dispatched = new Set<string>();
       return ({ command, answer, changes, shop }) => {
@@ -339,8 +339,8 @@ describe('invariants after every command', () => {
     }, connectedLogs);
   });
 
-  it('no retired record is in use, and active filaments are unique', () => {
-    assertInvariant(() => ({ shop }) => {
+  it('no retired record is in use, and active filaments are unique', async () => {
+    await assertInvariant(() => ({ shop }) => {
       const { openJobs, reservedMg, spools } = recount(shop);
       for (const { id, retired } of shop.printers.values())
         if (retired) expect(openJobs.get(id)).toBeUndefined();
@@ -365,8 +365,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('records are never deleted and ids are never reused', () => {
-    assertInvariant(() => {
+  it('records are never deleted and ids are never reused', async () => {
+    await assertInvariant(() => {
       const known = new Map<string, number>();
       return ({ command, answer, changes, shop }) => {
         for (const { id, entity } of changes) if (entity !== null) expect(entity.id).toBe(id);
@@ -391,8 +391,8 @@ describe('invariants after every command', () => {
     });
   });
 
-  it('a refusal changes nothing, and no record is changed twice or holds undefined', () => {
-    assertInvariant(() => ({ answer, changes }) => {
+  it('a refusal changes nothing, and no record is changed twice or holds undefined', async () => {
+    await assertInvariant(() => ({ answer, changes }) => {
       if (!answer.ok) expect(changes).toEqual([]);
       expect(new Set(changes.map(({ table, id }) => `${table}/${id}`)).size).toBe(changes.length);
       for (const { entity } of changes) expect(Object.values(entity ?? {})).not.toContain(undefined);
@@ -401,8 +401,8 @@ describe('invariants after every command', () => {
 });
 
 describe('parts after every command', () => {
-  it('every library plate is in exactly one part, and no revision or merge leads in a circle', () => {
-    assertInvariant(
+  it('every library plate is in exactly one part, and no revision or merge leads in a circle', async () => {
+    await assertInvariant(
       () =>
         ({ shop: { files, parts } }) => {
           const plates = [...files.values()].flatMap(({ id, plates }) =>
@@ -421,8 +421,8 @@ describe('parts after every command', () => {
     );
   });
 
-  it('an open job, and a print that is being uploaded, have a current plate of their part', () => {
-    assertInvariant(
+  it('an open job, and a print that is being uploaded, have a current plate of their part', async () => {
+    await assertInvariant(
       () =>
         ({ shop }) => {
           for (const job of shop.jobs.values()) {
@@ -445,8 +445,8 @@ describe('parts after every command', () => {
     );
   });
 
-  it('reservations add up', () => {
-    assertInvariant(
+  it('reservations add up', async () => {
+    await assertInvariant(
       () =>
         ({ shop }) => {
           const { reservedMg } = recount(shop);
@@ -459,8 +459,8 @@ describe('parts after every command', () => {
 });
 
 describe('determinism', () => {
-  it('replaying a log gives the same records and results', () => {
-    fc.assert(
+  it('replaying a log gives the same records and results', async () => {
+    await fc.assert(
       fc.property(commandLogs, (log) => {
         const first = applyLog(log);
         const second = applyLog(log);
@@ -471,8 +471,8 @@ describe('determinism', () => {
     );
   });
 
-  it('results do not depend on table iteration order', () => {
-    fc.assert(
+  it('results do not depend on table iteration order', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(commandLogs, runOutLogs, partsLogs, spoolmanLogs, usageLogs, libraryLogs),
         (log) => {
@@ -500,8 +500,8 @@ describe('determinism', () => {
   });
 
   // Also catches `apply` mutating the shop directly, which the mirror would miss.
-  it('a mirror fed only the JSON changes has the same records', () => {
-    fc.assert(
+  it('a mirror fed only the JSON changes has the same records', async () => {
+    await fc.assert(
       fc.property(commandLogs, (log) => {
         const mirror = new Tables();
         applyLog(log, ({ changes, shop }) => {
@@ -549,8 +549,8 @@ function withoutLeftovers(shop: Tables, started: Print | undefined): string {
 }
 
 describe('undo', () => {
-  it('undoing a list has the same effect as undoing its activities one by one', () => {
-    fc.assert(
+  it('undoing a list has the same effect as undoing its activities one by one', async () => {
+    await fc.assert(
       fc.property(commandLogs, (log) => {
         const together = new Tables();
         const oneByOne = new Tables();
@@ -570,7 +570,7 @@ describe('undo', () => {
     );
   });
 
-  it('undoing a corrected outcome restores the print, its job and its spools, and neither clears a plate', () => {
+  it('undoing a corrected outcome restores the print, its job and its spools, and neither clears a plate', async () => {
     const records = (shop: Tables, id: string) => {
       const print = shop.prints.get(id);
       const { copies, parts, done, failed, goodParts, status, held, failedStarts } =
@@ -583,7 +583,7 @@ describe('undo', () => {
     };
     const plates = ({ printers }: Tables) => [...printers.values()].map(({ state }) => state);
     let undone = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(outcomeLogs, (log) => {
         const shop = new Tables();
         log.forEach((command, n) => {
@@ -614,13 +614,13 @@ describe('undo', () => {
     expect(undone).toBeGreaterThan(0);
   });
 
-  it('an immediate undo restores the previous state, and undoing that reapplies the command', () => {
-    const examples = fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
+  it('an immediate undo restores the previous state, and undoing that reapplies the command', async () => {
+    const examples = await fc.sample(fc.tuple(commandLogs), { numRuns: 80, seed: 1 });
     examples.push([
       WALKTHROUGH_LOG.filter(({ type }) => !/^(file|order|product|part)\./.test(type)) as Command[],
     ]);
     const undone = new Map<string, number>();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(commandLogs, runOutLogs, partsLogs), (log) => {
         const shop = new Tables();
         log.forEach((command, n) => {
@@ -699,15 +699,15 @@ describe('undo', () => {
   });
 });
 
-it('the generated logs cover every command outcome', () => {
+it('the generated logs cover every command outcome', async () => {
   const reached = new Map<string, number>();
   const sample = (logs: typeof partsLogs, numRuns: number) => fc.sample(logs, { numRuns, seed: 1 });
   for (const log of [
-    ...sample(commandLogs, 1_500),
-    ...sample(runOutLogs, 100),
-    ...sample(partsLogs, 100),
-    ...sample(connectedLogs, 100),
-    ...sample(libraryLogs, 100),
+    ...(await sample(commandLogs, 1_500)),
+    ...(await sample(runOutLogs, 100)),
+    ...(await sample(partsLogs, 100)),
+    ...(await sample(connectedLogs, 100)),
+    ...(await sample(libraryLogs, 100)),
   ]) {
     applyLog(log, ({ command, answer }) => {
       const outcome = `${command.type} ${answer.ok ? 'ok' : answer.refusal.code}`;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import type { CommandResult } from './results.ts';
@@ -135,8 +135,8 @@ it('undoes a bulk cancellation of more jobs than stay out of the archive', () =>
 });
 
 describe('for any command sequence', () => {
-  it('no spool goes negative or is overbooked, and a printer runs at most one print', () => {
-    fc.assert(
+  it('no spool goes negative or is overbooked, and a printer runs at most one print', async () => {
+    await fc.assert(
       fc.property(commands, (inputs) => {
         const open = new Map<string, number>();
         applyAll(inputs, (shop, { type }) => {
@@ -166,8 +166,8 @@ describe('for any command sequence', () => {
     );
   });
 
-  it('no record is deleted or changes id, and derived counts are correct', () => {
-    fc.assert(
+  it('no record is deleted or changes id, and derived counts are correct', async () => {
+    await fc.assert(
       fc.property(commands, (inputs) => {
         const sizes = new Map<string, number>();
         const { shop } = applyAll(inputs, (now, _command, changes) => {
@@ -196,8 +196,8 @@ describe('for any command sequence', () => {
     );
   });
 
-  it('replay is deterministic, and the changes reproduce the state', () => {
-    fc.assert(
+  it('replay is deterministic, and the changes reproduce the state', async () => {
+    await fc.assert(
       fc.property(commands, (inputs) => {
         const mirror = new Tables();
         const first = applyAll(inputs, (_shop, _command, changes) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { apply } from './apply.ts';
@@ -18,8 +18,8 @@ const serialise = (shop: Tables) =>
   ]);
 
 describe('batch', () => {
-  it('equals applying its commands in sequence, and logs each one', () => {
-    fc.assert(
+  it('equals applying its commands in sequence, and logs each one', async () => {
+    await fc.assert(
       fc.property(commandLogs, fc.integer({ min: 0, max: 60 }), (log, splitAt) => {
         const sequential = new Tables();
         const meta = metaOf(1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { canonical, isSameValue } from './canonical.ts';
 
@@ -13,16 +13,16 @@ function reverseKeys(value: unknown): unknown {
   );
 }
 
-it('produces the same output regardless of key order', () => {
-  fc.assert(
+it('produces the same output regardless of key order', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(canonical(reverseKeys(value))).toBe(canonical(value));
     }),
   );
 });
 
-it('produces equivalent JSON', () => {
-  fc.assert(
+it('produces equivalent JSON', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       expect(JSON.parse(canonical(value))).toEqual(JSON.parse(JSON.stringify(value)));
     }),
@@ -35,21 +35,21 @@ it('sorts keys by code unit and omits undefined values', () => {
   );
 });
 
-it('encodes strings, keys and numbers like JSON.stringify', () => {
+it('encodes strings, keys and numbers like JSON.stringify', async () => {
   const text = fc.string({
     unit: fc.oneof(fc.constantFrom('"', '\\', '\n', '\u007f', '\ud800', 'é'), fc.string()),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.oneof(text, fc.double(), fc.boolean()), (key, value) => {
       expect(canonical({ [`_${key}`]: value })).toBe(JSON.stringify({ [`_${key}`]: value }));
     }),
   );
 });
 
-it('takes two objects for the same exactly if they are serialised alike', () => {
+it('takes two objects for the same exactly if they are serialised alike', async () => {
   const values = [fc.constantFrom(undefined, null, NaN, 0, -0, '0')];
   const object = fc.object({ key: fc.constantFrom('0', 'length'), values, maxDepth: 1, maxKeys: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(object, object, (a, b) => {
       expect(isSameValue(a, b)).toBe(canonical(a) === canonical(b));
       expect(isSameValue(a, reverseKeys(a))).toBe(true);

@@ -2,7 +2,7 @@
  * Snapshots are validated against these schemas when written, so an invalid record would stop every
  * workstation.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { z } from 'zod';
@@ -35,8 +35,8 @@ function* changesOf(log: Log): Generator<Change> {
   }
 }
 
-it('every record that a command produces fits its schema', () => {
-  fc.assert(
+it('every record that a command produces fits its schema', async () => {
+  await fc.assert(
     fc.property(logs, (log) => {
       for (const { table, entity } of changesOf(log)) {
         expect(SCHEMAS.get(table)?.safeParse(entity).error).toBeUndefined();

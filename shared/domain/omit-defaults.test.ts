@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Command, type CommandInput, CommandSchema } from './commands.ts';
 import { omitDefaults } from './omit-defaults.ts';
@@ -7,8 +7,8 @@ import { job, spool } from './testing/shop-fixture.ts';
 
 const withoutUndefined = (command: Command): unknown => JSON.parse(JSON.stringify(command));
 
-it('omits defaults without changing what a command means', () => {
-  fc.assert(
+it('omits defaults without changing what a command means', async () => {
+  await fc.assert(
     fc.property(commandLogs, (log) => {
       for (const command of log) {
         const short = JSON.parse(JSON.stringify(omitDefaults(command))) as CommandInput;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from './translator.ts';
 
@@ -54,8 +54,8 @@ describe('durations', () => {
     expect(duration(ms)).toBe(expected);
   });
 
-  it('formats any number of milliseconds', () => {
-    fc.assert(
+  it('formats any number of milliseconds', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (ms) => {
         expect(duration(ms)).toMatch(/^\d+ (s|min|h \d\d min|days?)$/);
       }),

@@ -65,7 +65,7 @@ export function createTranslator({ language, locale }: ResolvedLocale, isolate =
 export function withNames(translator: Translator, names: Partial<Names>): Translator {
   const named = { ...translator, ...names };
   // The overloads of `TFunction` cannot be implemented without a cast.
-  const lookUp = translator.t as (key: unknown, params?: object) => string;
+  const lookUp = translator.t as unknown as (key: unknown, params?: object) => string;
   const t = (key: unknown, given?: Readonly<Record<string, unknown>>) => {
     let params = given;
     for (const kind of NAMED_PARAMS) {
@@ -75,7 +75,7 @@ export function withNames(translator: Translator, names: Partial<Names>): Transl
     const text = lookUp(key, params);
     return names.host ? NAME_HOST[named.language](text, named.isolate(names.host)) : text;
   };
-  return { ...named, t: t as TFunction };
+  return { ...named, t: t as unknown as TFunction };
 }
 
 /** The translator for REST and the CLI, which always use English. */

@@ -1,12 +1,5 @@
 import { expect, it } from 'vitest';
-import { addTo, groupBy } from './maps.ts';
-
-it('preserves input order within groups', () => {
-  expect([...groupBy([1, 2, 3, 4], (value) => value % 2)]).toEqual([
-    [1, [1, 3]],
-    [0, [2, 4]],
-  ]);
-});
+import { addTo } from './maps.ts';
 
 it('adds to a total, which starts at 0', () => {
   const totals = new Map([['a', 1]]);

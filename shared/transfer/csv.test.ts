@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { startStopwatch } from '../testing/stopwatch.ts';
 import {
@@ -142,8 +142,8 @@ const table = fc
     fc.array(fc.array(text, { minLength: width, maxLength: width }), { minLength: 1, maxLength: 6 }),
   );
 
-it('round-trips any table with any delimiter', () => {
-  fc.assert(
+it('round-trips any table with any delimiter', async () => {
+  await fc.assert(
     fc.property(table, fc.constantFrom(...DELIMITERS), (rows, delimiter) => {
       const csv = [...writeCsv(rows, delimiter)].join('');
       const explicit = delimiter === ',' || (rows[0]?.length ?? 0) > 1 ? undefined : delimiter;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSteps } from './decode.ts';
 import { drain } from '../domain/steps.ts';
@@ -18,16 +18,16 @@ function utf16(text: string, littleEndian: boolean): Uint8Array {
 const texts = fc.string({ unit: 'grapheme' }).filter((text) => !text.startsWith('\uFEFF'));
 
 describe('decodeSteps', () => {
-  it('decodes UTF-8 with or without a BOM', () => {
-    fc.assert(
+  it('decodes UTF-8 with or without a BOM', async () => {
+    await fc.assert(
       fc.property(texts, fc.constantFrom('', '\uFEFF'), (text, mark) => {
         expect(decode(utf8(mark + text))).toEqual({ ok: true, text, encoding: 'utf-8' });
       }),
     );
   });
 
-  it('decodes UTF-16 with a BOM in either byte order', () => {
-    fc.assert(
+  it('decodes UTF-16 with a BOM in either byte order', async () => {
+    await fc.assert(
       fc.property(texts, (text) => {
         expect(decode(utf16(text, true))).toEqual({ ok: true, text, encoding: 'utf-16le' });
         expect(decode(utf16(text, false))).toEqual({ ok: true, text, encoding: 'utf-16be' });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { Tables } from '../domain/state/tables.ts';
@@ -26,8 +26,8 @@ it('exports an empty shop', () => {
   });
 });
 
-it('includes every record in full', () => {
-  fc.assert(
+it('includes every record in full', async () => {
+  await fc.assert(
     fc.property(shops, (shop) => {
       const { filaments, spools, printers, jobs, prints, activity } = parseExport(shop);
       expect(filaments).toEqual([...shop.filaments.values()]);

@@ -1,5 +1,5 @@
 /** Any file is either imported correctly or rejected with a position and a reason. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { FILE_KINDS, type FileKind, type FileNote } from '../contract/import-export.ts';
@@ -338,7 +338,7 @@ describe('a malicious file', () => {
   });
 });
 
-it('arbitrary bytes produce commands or error messages, never both', () => {
+it('arbitrary bytes produce commands or error messages, never both', async () => {
   const tokens = fc.constantFrom(
     'ID',
     'Material',
@@ -374,7 +374,7 @@ it('arbitrary bytes produce commands or error messages, never both', () => {
     fc.array(tokens, { maxLength: 40 }).map((parts) => utf8(parts.join(''))),
     fc.json().map(utf8),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.constantFrom(...FILE_KINDS), (file, kind) => {
       const { errors, commands } = plan(kind, file);
       if (errors.length > 0) expect(commands).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Tables } from '../domain/state/tables.ts';
 import { legacySteps } from './legacy.ts';
@@ -125,7 +125,7 @@ describe('legacy import', () => {
   });
 });
 
-it('preserves remaining weights and job statuses for any legacy state', () => {
+it('preserves remaining weights and job statuses for any legacy state', async () => {
   const jobs = fc.array(
     fc.record({
       weight: fc.integer({ min: 1, max: 400 }),
@@ -133,7 +133,7 @@ it('preserves remaining weights and job statuses for any legacy state', () => {
     }),
     { maxLength: 12 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(jobs, fc.integer({ min: 0, max: 1_000 }), (generated, remaining) => {
       // Apply the legacy rules: one running job per printer, and open jobs had enough filament when created.
       let running = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { withoutHistory } from '../contract/full-export.ts';
@@ -62,8 +62,8 @@ const job = (id: string, weightMg: number, on = 'S'): CommandInput => ({
   weightMg,
 });
 
-it('restores every record or warns about it, and is idempotent', () => {
-  fc.assert(
+it('restores every record or warns about it, and is idempotent', async () => {
+  await fc.assert(
     fc.property(anyShop, (shop) => {
       const other = new Tables();
       const { errors, warnings } = restore(exported(shop), other);
@@ -82,13 +82,13 @@ it('restores every record or warns about it, and is idempotent', () => {
   );
 });
 
-it('preserves queue order after any moves', () => {
+it('preserves queue order after any moves', async () => {
   const ids = ['E', 'B', 'A', 'D', 'C'];
   const id = fc.constantFrom(...ids);
   const placed = fc.record({ priority: fc.nat(1), dueAt: fc.option(fc.nat(3)) });
   const move = fc.record({ type: fc.constant('job.move' as const), id, before: fc.option(id) });
   const queueOf = ({ jobs }: Tables) => [...jobs.values()].sort(inQueueOrder).map((item) => item.id);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(placed, { minLength: 5, maxLength: 5 }), fc.array(move), (places, moves) => {
       const jobs = ids.map((item, n) => ({ ...job(item, 1), ...places[n] }));
       const shop = shopOf([spool('S'), ...jobs, ...moves]);
@@ -170,8 +170,8 @@ describe('restoring into a non-empty shop', () => {
 });
 
 describe('withoutHistory', () => {
-  it('removes only finished jobs, prints, files and activity', () => {
-    fc.assert(
+  it('removes only finished jobs, prints, files and activity', async () => {
+    await fc.assert(
       fc.property(anyShop, (shop) => {
         const whole = JSON.parse(exported(shop)) as Record<string, Job[]>;
         const cut = drain(withoutHistory(exported(shop)));

@@ -1,5 +1,5 @@
 /** Exporting and re-importing CSV loses nothing. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../testing/depth.ts';
 import { SHEET_NAMES, type SheetName } from '../contract/import-export.ts';
@@ -29,10 +29,10 @@ const cellsOf = (csv: string) =>
   [...parseCsv(csv)].flatMap((row) => (row.kind === 'row' ? [row.cells.map(unescapeFormula)] : []));
 
 describe('re-importing an export into the same shop changes nothing', () => {
-  it.each(names)('%s', (name) => {
+  it.each(names)('%s', async (name) => {
     // Semicolon files usually have decimal commas, so decimal points would be ambiguous.
     const anyDelimiter = fc.constantFrom(...DELIMITERS.filter((delimiter) => delimiter !== ';'));
-    fc.assert(
+    await fc.assert(
       fc.property(anyShop, anyDelimiter, (shop, delimiter) => {
         const written = [...writeSheet(SHEETS[name], shop, { includeArchived: true, withBom: true })].join(
           '',
@@ -63,8 +63,8 @@ function userFields(name: SheetName, shop: Tables, excluded: readonly string[] =
 const hasRetiredFilamentSpools = (shop: Shop) =>
   [...shop.spools.values()].some(({ filament }) => shop.filaments.get(filament)?.retired === true);
 
-it('importing an export into an empty shop reproduces the records', () => {
-  fc.assert(
+it('importing an export into an empty shop reproduces the records', async () => {
+  await fc.assert(
     fc.property(anyShop, (shop) => {
       fc.pre(!hasRetiredFilamentSpools(shop));
       const other = new Tables();
@@ -81,8 +81,8 @@ it('importing an export into an empty shop reproduces the records', () => {
   );
 });
 
-it('open jobs are imported as queued, with their remaining copies', () => {
-  fc.assert(
+it('open jobs are imported as queued, with their remaining copies', async () => {
+  await fc.assert(
     fc.property(anyShop, (shop) => {
       fc.pre(!hasRetiredFilamentSpools(shop));
       // A weighing or rename may have overbooked the source shop, so give the target plenty of stock.

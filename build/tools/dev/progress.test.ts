@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advance, nextAction, NOTHING_BUILT, PARTS } from './progress.ts';
 import type { BuildEvent, Part, Progress } from './progress.ts';
@@ -10,8 +10,8 @@ const ALL_BUILT = PARTS.map((part) => [part, 'built'] as const);
 const running = nextAction(after(NOTHING_BUILT, ...ALL_BUILT)).after;
 
 describe('nextAction', () => {
-  it('starts the app only once all parts are built, in any order', () => {
-    fc.assert(
+  it('starts the app only once all parts are built, in any order', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray([...ALL_BUILT], { minLength: PARTS.length }), (events) => {
         const last = events.length - 1;
         for (const [n] of events.entries()) {
@@ -42,12 +42,12 @@ describe('nextAction', () => {
     expect(nextAction(after(broken, ['renderer', 'begun'], ['renderer', 'built'])).action).toBe('restart');
   });
 
-  it('never runs inconsistent parts or misses a rebuild, in any event order', () => {
+  it('never runs inconsistent parts or misses a rebuild, in any event order', async () => {
     const event = fc.tuple(
       fc.constantFrom(...PARTS),
       fc.constantFrom<BuildEvent>('begun', 'built', 'failed'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(event), (events) => {
         let progress = NOTHING_BUILT;
         const missed = new Set<Part>();

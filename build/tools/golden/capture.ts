@@ -29,7 +29,6 @@ const asLogged = ({ name, entries }: CommandLog): CommandLog => ({
 export async function captureLogs(): Promise<CommandLog[]> {
   const output = join(tmpdir(), `printraft-commands-${process.pid}.jsonl`);
   await startVitest(
-    'test',
     [],
     {
       config: false,

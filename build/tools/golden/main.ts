@@ -9,7 +9,7 @@ const isFrozen = RULES_VERSION <= FROZEN_VERSION;
 
 async function recordLog(): Promise<void> {
   const options = { config: 'build/config/vitest.ts', project: 'unit', update: true, watch: false };
-  await startVitest('test', ['golden-log'], options);
+  await startVitest(['golden-log'], options);
   if (process.exitCode) program.error('The golden log could not be recorded.');
 }
 

@@ -6,7 +6,7 @@ export const VITEST_CONFIG = 'build/config/vitest.ts';
 
 /** Returns each suite's test files, sorted, as paths from the project's root with forward slashes. */
 export async function listSuiteFiles(): Promise<SuiteFiles> {
-  const vitest = await createVitest('test', { config: VITEST_CONFIG, watch: false });
+  const vitest = await createVitest({ config: VITEST_CONFIG, watch: false });
   const suites = new Map<string, string[]>();
   for (const project of vitest.projects) {
     const { testFiles } = await project.globTestFiles();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { z } from 'zod';
@@ -28,8 +28,8 @@ function listsIn(
 }
 
 describe('truncateCommand', () => {
-  it('does not change the result of parsing', () => {
-    fc.assert(
+  it('does not change the result of parsing', async () => {
+    await fc.assert(
       fc.property(commandLogs, fc.array(fc.jsonValue(), { maxLength: 1 }), (log, invalid) => {
         for (const command of [...log, ...invalid, batch([...log, ...invalid, ...log])])
           expect(CommandSchema.safeParse(truncateCommand(command)).data).toEqual(

@@ -184,7 +184,7 @@ describe('users', () => {
         new AbortController(),
       );
     expect(await type('long enough\rlong enough\r')).toBe('long enough');
-    expect(String(screen.read())).toBe('New password: \nRepeat the password: \n');
+    expect(String(screen.read(screen.readableLength))).toBe('New password: \nRepeat the password: \n');
     await expect(type('long enough\rlong enoguh\r')).rejects.toThrow('do not match');
   });
 });

@@ -1,5 +1,5 @@
 import { DNSPacket } from 'dns-js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { checkPacket } from './packet-check.ts';
@@ -143,9 +143,9 @@ describe('checkPacket (fuzzed)', () => {
       }, Buffer.from(packet)),
     );
 
-  it('accepts only mutations that parse to one packet without hanging or throwing', () => {
+  it('accepts only mutations that parse to one packet without hanging or throwing', async () => {
     let passed = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(mutated, (bytes) => {
         const verdict = checkPacket(bytes);
         if (verdict !== 'ours') return;
@@ -158,10 +158,10 @@ describe('checkPacket (fuzzed)', () => {
     expect(passed).toBeGreaterThan(500);
   });
 
-  it('handles random bytes', () => {
+  it('handles random bytes', async () => {
     const noise = fc.uint8Array({ maxLength: 600 }).map((bytes) => Buffer.from(bytes));
     const withHeader = noise.map((bytes) => Buffer.concat([header({ questions: 1, answers: 2 }), bytes]));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(noise, withHeader), (bytes) => {
         if (checkPacket(bytes) === 'ours') parse(bytes);
       }),

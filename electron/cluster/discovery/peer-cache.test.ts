@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PeerCache } from './peer-cache.ts';
 import type { Announcement } from './types.ts';
@@ -97,7 +97,7 @@ describe('PeerCache under a flood', () => {
     );
   });
 
-  it('reports every change, in any order of events', () => {
+  it('reports every change, in any order of events', async () => {
     const step = fc.record({
       node: fc.constantFrom('a', 'b', 'c'),
       host: fc.constantFrom('10.0.0.1', '10.0.0.2'),
@@ -105,7 +105,7 @@ describe('PeerCache under a flood', () => {
       shop: fc.constantFrom('S', 'T'),
       pause: fc.nat(3_000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const { sightings: cache } = setup();
         let now = 0;

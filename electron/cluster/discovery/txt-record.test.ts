@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { instanceName, parseTxtRecord, toTxtRecord } from './txt-record.ts';
 import type { Announcement } from './types.ts';
@@ -23,9 +23,9 @@ describe('toTxtRecord', () => {
     }
   });
 
-  it('returns either null or a record that peers accept, for any strings', () => {
+  it('returns either null or a record that peers accept, for any strings', async () => {
     const text = fc.string({ unit: 'grapheme', maxLength: 300 });
-    fc.assert(
+    await fc.assert(
       fc.property(text, text, text, (shop, name, node) => {
         const texts = toTxtRecord({ ...own, shop, name, node });
         if (texts === null) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   ConfigurationHistory,
@@ -40,9 +40,9 @@ describe('quorum', () => {
     expect(isQuorum({ voters: [], outgoing: [], learners: ['a'] }, () => true)).toBe(false);
   });
 
-  it('intersects every other quorum', () => {
+  it('intersects every other quorum', async () => {
     const subset = fc.uniqueArray(fc.constantFrom(...NODES));
-    fc.assert(
+    await fc.assert(
       fc.property(anyConfiguration, subset, subset, (configuration, one, other) => {
         const these = new Set(one);
         const those = new Set(other);
@@ -57,8 +57,8 @@ describe('quorum', () => {
     );
   });
 
-  it('exists up to the quorum index and no further', () => {
-    fc.assert(
+  it('exists up to the quorum index and no further', async () => {
+    await fc.assert(
       fc.property(anyConfiguration, fc.array(fc.nat(9), { minLength: 8, maxLength: 8 }), (known, matches) => {
         const matchOf = (id: NodeId) => matches[NODES.indexOf(id)] ?? 0;
         const index = quorumIndex(known, matchOf);

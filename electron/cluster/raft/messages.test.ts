@@ -1,5 +1,5 @@
 /** Malformed or hostile messages must not crash or corrupt a node. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { anyMessage, invalidValue, validMessages } from './testing/arbitrary.ts';
@@ -29,22 +29,22 @@ function expectDropped(raft: CoreHarness, message: unknown): void {
 }
 
 describe.each(roles)('a %s', (role) => {
-  it.each(types)('drops a %s with an invalid field, without side effects', (type) => {
+  it.each(types)('drops a %s with an invalid field, without side effects', async (type) => {
     const raft = inRole(role);
     const broken = validMessages[type].chain((message) =>
       fc
         .tuple(fc.constantFrom(...Object.keys(message)), invalidValue)
         .map(([field, value]) => ({ ...message, [field]: value })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(broken, (message) => expectDropped(raft, message)),
       { numRuns: fuzzRuns(150) },
     );
   });
 
-  it.each(types)('drops a %s with a missing field', (type) => {
+  it.each(types)('drops a %s with a missing field', async (type) => {
     const raft = inRole(role);
-    fc.assert(
+    await fc.assert(
       fc.property(validMessages[type], (message) => {
         for (const field of Object.keys(message)) {
           const rest = Object.fromEntries(Object.entries(message).filter(([key]) => key !== field));
@@ -55,15 +55,16 @@ describe.each(roles)('a %s', (role) => {
     );
   });
 
-  it.each(types)('drops a %s with an implausibly high term', (type) => {
+  it.each(types)('drops a %s with an implausibly high term', async (type) => {
     const raft = inRole(role);
-    fc.assert(
+    await fc.assert(
       fc.property(validMessages[type], fc.integer({ min: 1, max: 2 ** 40 }), (message, beyond) =>
         expectDropped(raft, { ...message, term: raft.view.term + MAX_TERM_STEP + beyond }),
       ),
       { numRuns: fuzzRuns(20) },
     );
-    expectDropped(raft, { ...fc.sample(validMessages[type], 1)[0], term: Number.MAX_SAFE_INTEGER });
+    const [message] = await fc.sample(validMessages[type], { numRuns: 1 });
+    expectDropped(raft, { ...message, term: Number.MAX_SAFE_INTEGER });
   });
 
   it('accepts leaders and candidates missing from its configuration (dissertation §4.1)', () => {
@@ -79,19 +80,21 @@ describe.each(roles)('a %s', (role) => {
     expect(raft.view.vote).toBe('y');
   });
 
-  it('drops values that are not messages', () => {
+  it('drops values that are not messages', async () => {
     const raft = inRole(role);
-    fc.assert(fc.property(fc.oneof(fc.anything(), fc.object()), (message) => expectDropped(raft, message)));
+    await fc.assert(
+      fc.property(fc.oneof(fc.anything(), fc.object()), (message) => expectDropped(raft, message)),
+    );
   });
 
-  it('drops malformed entries and snapshots', () => {
+  it('drops malformed entries and snapshots', async () => {
     const raft = inRole(role);
     const entry = { index: 4, term: 2, payload: { kind: 'command', data: 'x' } };
     const configuration = { voters: ['a'], outgoing: [] as string[], learners: [] as string[] };
     const snapshot = { index: 9, term: 2, configuration };
     const append = { type: 'append', term: 2, prevIndex: 3, prevTerm: 2, commit: 0 };
     const chunk = { type: 'snapshotChunk', term: 2, offset: 0, data: Uint8Array.of(1), done: true };
-    fc.assert(
+    await fc.assert(
       fc.property(invalidValue, (value) => {
         for (const field of ['index', 'term', 'payload'])
           expectDropped(raft, { ...append, entries: [{ ...entry, [field]: value }] });
@@ -127,14 +130,14 @@ describe.each(roles)('a %s', (role) => {
     expectDropped(raft, { ...append, prevTerm: 3, entries: [] });
   });
 
-  it('drops messages from non-members and from its own id', () => {
+  it('drops messages from non-members and from its own id', async () => {
     const raft = inRole(role);
     const harmless = fc.oneof(
       ...types
         .filter((type) => !['append', 'heartbeat', 'snapshotChunk', 'vote', 'preVote'].includes(type))
         .map((type) => validMessages[type]),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom('a', 'x'), harmless, (from, message) => {
         const before = raft.view;
         expect(raft.receive(from, message).map(({ type }) => type)).toEqual(['dropped']);
@@ -178,8 +181,8 @@ describe('well-formed but inconsistent messages', () => {
     },
   );
 
-  it('never crash a node, in any order', () => {
-    fc.assert(
+  it('never crash a node, in any order', async () => {
+    await fc.assert(
       fc.property(fc.array(input, { minLength: 10, maxLength: 60 }), fc.boolean(), (inputs, soleVoter) => {
         const raft = new CoreHarness({
           terms: [1, 1, 2],

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Append } from '../storage/types.ts';
 import type { Entry } from '../raft/types.ts';
@@ -17,10 +17,10 @@ const after = (log: readonly Entry[], { firstIndex, entries }: Append) =>
   log.filter(({ index }) => index < firstIndex).concat(entries);
 
 describe('merging writes for one fsync', () => {
-  it('produces the same log as sequential writes', () => {
+  it('produces the same log as sequential writes', async () => {
     const base = Array.from({ length: 10 }, (_, n) => entry(n + 1, 1));
     const writes = fc.array(fc.record({ at: fc.nat(20), count: fc.nat(4) }), { minLength: 1, maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(writes, (steps) => {
         let log = base;
         let merged: Append | null = null;

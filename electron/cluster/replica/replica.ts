@@ -50,7 +50,6 @@ import type { WriteContext } from './requests/pending-writes.ts';
 import type { StateMachine } from './state-machine/state-machine.ts';
 
 export { defaultTiming, type ReplicaOptions, type Timing } from './options.ts';
-export type { PeerStatus, ReplicaStatus } from './status/status.ts';
 
 /** The voters and learners to replace the configuration at index `basedOn`. */
 export type Reconfiguration = Readonly<{

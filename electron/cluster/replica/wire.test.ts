@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from '../transport/frames.ts';
@@ -20,8 +20,8 @@ const almostValid = fc.record(
 );
 
 describe('wire messages', () => {
-  it('parses any input to a message or null', () => {
-    fc.assert(
+  it('parses any input to a message or null', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.anything({ withNullPrototype: true }), almostValid), (value) => {
         const message = parseWire(value);
         if (message !== null) expect(parseWire(message)).toEqual(message);
@@ -30,13 +30,13 @@ describe('wire messages', () => {
     );
   });
 
-  it('round-trips forwarded writes and their rejection', () => {
+  it('round-trips forwarded writes and their rejection', async () => {
     const writes = commandLogs.map((commands) =>
       commands
         .slice(0, FORWARD_WRITES)
         .map((command, n) => ({ seq: n + 1, attempt: 1, low: 1, key: 'key-0001', operator: 'Ada', command })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(writes, (some) => {
         const message = { type: 'forward' as const, session: 'a:1', writes: some };
         const short = some.map((write) => ({ ...write, command: omitDefaults(write.command) }));

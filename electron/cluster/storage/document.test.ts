@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Entry, Payload } from '../raft/types.ts';
@@ -41,8 +41,8 @@ describe('toDocuments', () => {
   const numbered = (payloads: readonly Payload[]) =>
     payloads.map((payload, n): Entry => ({ index: 7 + n, term: 3, payload }));
 
-  it('produces checksummed documents with the entries as a JSON string', () => {
-    fc.assert(
+  it('produces checksummed documents with the entries as a JSON string', async () => {
+    await fc.assert(
       fc.property(fc.array(payload), text, (payloads, vote) => {
         const entries = numbered(payloads);
         const document = withChecksum({
@@ -64,11 +64,11 @@ describe('toDocuments', () => {
     );
   });
 
-  it('keeps every entry once and in order, regardless of size and escaping', () => {
+  it('keeps every entry once and in order, regardless of size and escaping', async () => {
     const long = fc
       .tuple(fc.oneof(plain, special), fc.nat(140_000))
       .map(([unit, times]): Payload => ({ kind: 'command', data: unit.repeat(times) }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.oneof(long, payload)), (payloads) => {
         const entries = numbered(payloads);
         const lines = [...toDocuments({ hardState, firstIndex: 7, entries }, 5, true)].map(toLine);

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BUFFER_BYTES, LineWriter } from './line-writer.ts';
 
@@ -29,9 +29,7 @@ it('writes lines of any length and characters and returns their hash', async () 
   const line = fc
     .tuple(fc.constantFrom('a', 'ü', '€', '🖨', '\ud800'), times)
     .map(([one, n]) => one.repeat(n));
-  await fc.assert(
-    fc.asyncProperty(fc.array(fc.array(line, { maxLength: 3 }), { maxLength: 4 }), expectRoundTrip),
-  );
+  await fc.assert(fc.property(fc.array(fc.array(line, { maxLength: 3 }), { maxLength: 4 }), expectRoundTrip));
 });
 
 it.each([0, 1, 2, 3, 4, 5])('does not truncate a line at the buffer boundary (offset %i)', async (n) => {

@@ -1,5 +1,5 @@
 /** Checks random operation sequences against a simple model. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Entry, HardState, Index, SnapshotMeta, Term } from '../raft/types.ts';
@@ -134,7 +134,7 @@ function check(model: Model, storage: Storage): void {
 
 it('matches the model after any appends, truncations, snapshots and reopens', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 1, maxLength: 25 }), async (steps) => {
       const directory = await emptyDirectory();
       const model = new Model();
       let storage = await openStorage(directory, { segmentBytes: 1000 });

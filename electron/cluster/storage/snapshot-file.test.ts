@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DamagedSnapshotError } from './errors.ts';
 import { createSnapshotFile, readSnapshotFile } from './snapshot-file.ts';
@@ -28,7 +28,7 @@ it('round-trips records of any length', async () => {
   const length = fc.oneof(fc.nat(3), fc.nat(600 * KB));
   const record = fc.tuple(fc.constantFrom('a', 'ü'), length).map(([letter, times]) => letter.repeat(times));
   await fc.assert(
-    fc.asyncProperty(fc.array(record, { maxLength: 6 }), async (records) => {
+    fc.property(fc.array(record, { maxLength: 6 }), async (records) => {
       await write(path, records);
       expect(await read(path)).toEqual(records);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { decodeBody, encodeFrame, FrameEncoder, FrameReader, HEADER_BYTES } from './frames.ts';
@@ -27,16 +27,16 @@ const decode = (...bytes: number[]) => decodeBody(Uint8Array.from(bytes));
 const BAD = { ok: false };
 
 describe('decodeBody', () => {
-  it('round-trips encoded values', () => {
-    fc.assert(
+  it('round-trips encoded values', async () => {
+    await fc.assert(
       fc.property(value, (sent) => {
         expect(decodeBody(bodyOf(sent))).toEqual({ ok: true, value: sent });
       }),
     );
   });
 
-  it('rejects truncated bodies and trailing bytes', () => {
-    fc.assert(
+  it('rejects truncated bodies and trailing bytes', async () => {
+    await fc.assert(
       fc.property(value, fc.nat(), fc.uint8Array({ minLength: 1 }), (sent, cut, more) => {
         const body = bodyOf(sent);
         expect(decodeBody(body.subarray(0, cut % body.length))).toEqual(BAD);
@@ -45,8 +45,8 @@ describe('decodeBody', () => {
     );
   });
 
-  it('never throws on arbitrary bytes', () => {
-    fc.assert(
+  it('never throws on arbitrary bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const decoded = decodeBody(bytes);
         if (decoded.ok) expect(decodeBody(bodyOf(decoded.value)).ok).toBe(true);
@@ -123,8 +123,8 @@ describe('FrameReader', () => {
     return { bodies, fault: null };
   };
 
-  it('reassembles frames from arbitrary chunks', () => {
-    fc.assert(
+  it('reassembles frames from arbitrary chunks', async () => {
+    await fc.assert(
       fc.property(fc.array(value, { minLength: 1, maxLength: 8 }), fc.array(fc.nat()), (values, cuts) => {
         const all = Buffer.concat(values.map(encodeFrame));
         const at = [0, ...cuts.map((cut) => cut % all.length).sort((a, b) => a - b), all.length];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Entry, Message, Payload } from '../raft/types.ts';
 import { decodeBody, encodeFrame, HEADER_BYTES } from './frames.ts';
@@ -131,8 +131,8 @@ const noop = (index: unknown, term: unknown) => ({ index, term, payload: { kind:
 
 describe('parseRaftMessage', () => {
   for (const [type, arbitrary] of cases) {
-    it(`round-trips ${type}`, () => {
-      fc.assert(
+    it(`round-trips ${type}`, async () => {
+      await fc.assert(
         fc.property(arbitrary, (sent) => {
           expect(parseRaftMessage(roundTrip(sent))).toEqual(sent);
         }),
@@ -142,9 +142,9 @@ describe('parseRaftMessage', () => {
 
   it.each([NaN, -1, -0, 1.5, Infinity, 2 ** 53, '7', null, true, [7], 7n, undefined])(
     'rejects %s as a number',
-    (bad) => {
+    async (bad) => {
       for (const [, arbitrary] of cases) {
-        const [valid] = fc.sample(arbitrary, { numRuns: 1, seed: 1 });
+        const [valid] = await fc.sample(arbitrary, { numRuns: 1, seed: 1 });
         expect(parseRaftMessage({ ...valid, term: bad })).toBeNull();
       }
       expect(parseAppend([noop(bad, 2)])).toBeNull();
@@ -238,8 +238,8 @@ describe('parseRaftMessage', () => {
     expect(parseRaftMessage({ type: 'readIndex', term: deep, ref: 2 })).toBeNull();
   });
 
-  it('never throws on a mutated message, and round-trips any that it accepts', () => {
-    fc.assert(
+  it('never throws on a mutated message, and round-trips any that it accepts', async () => {
+    await fc.assert(
       fc.property(message, fc.nat(), fc.anything(), (valid, position, replacement) => {
         const all = paths(valid);
         const mutated = replaceAt(valid, all[position % all.length]!, replacement);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HashRoute } from '#shared/contract/desktop.ts';
 import { findDeepLink, routeForLink } from './join-link.ts';
@@ -31,9 +31,9 @@ describe('routeForLink', () => {
     '--no-sandbox',
   ])('rejects %s', (link) => expect(routeForLink(link)).toBeNull());
 
-  it('returns a safe route or null for any input', () => {
+  it('returns a safe route or null for any input', async () => {
     const rest = fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^PR1[-0-9A-Z/.?#%]{0,40}$/));
-    fc.assert(
+    await fc.assert(
       fc.property(rest, (text) => {
         const route = routeForLink(`printraft://join/${text}`);
         if (route !== null) expect(route).toMatch(/^#\/join\/PR\d[0-9A-Za-z-]+$/);

@@ -69,8 +69,7 @@ export function connectRenderer(
   let pendingRoute: string | null = null;
   let isUsable = false;
   let pendingAction: PageActionId | null = null;
-  let onUsable: () => void;
-  const usable = new Promise<void>((resolve) => (onUsable = resolve));
+  const { promise: usable, resolve: onUsable } = Promise.withResolvers<void>();
 
   const flushAction = () => {
     const id = pendingAction;

@@ -16,8 +16,7 @@ export const outputText = {
   late: (timeoutMs: number) =>
     `The Electron download timed out after ${seconds(timeoutMs)} (npx install-electron retries without a timeout)`,
   unfetched: (reason: string) => `Could not download Electron (${reason})`,
-  nodeTooOld: (version: string) =>
-    `Node.js ${version} cannot run the Electron installer (use 20.19, or 22.12 or later)`,
+  nodeTooOld: (version: string) => `Node.js ${version} cannot run the Electron installer (use 26 or later)`,
 
   unreachableDisplay: 'Cannot connect to the display (it is not running, or access was denied)',
   missingLibrary: (library: string) => `Electron needs ${library}, which is not installed`,

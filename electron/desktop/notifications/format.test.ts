@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Job, Spool } from '#shared/domain/model.ts';
 import { makeRecord } from '#shared/domain/testing/records.ts';
@@ -93,9 +93,9 @@ it.each<[AppNotification, string, string]>([
   });
 });
 
-it('produces two short lines of plain text for any names', () => {
+it('produces two short lines of plain text for any names', async () => {
   const name = fc.string({ unit: 'binary', maxLength: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(name, name, name, (file, printer, colour) => {
       const named = new Map([[black.id, { ...black, colour }]]);
       for (const notification of [

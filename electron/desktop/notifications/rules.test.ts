@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Mode } from '#shared/contract/health.ts';
 import { JOB_STATUSES, type Change, type Print } from '#shared/domain/model.ts';
@@ -232,8 +232,8 @@ describe('quorum properties', () => {
     return all;
   }
 
-  it('alternates between lost and back', () => {
-    fc.assert(
+  it('alternates between lost and back', async () => {
+    await fc.assert(
       fc.property(steps, (run) => {
         const all = simulate(run);
         for (const [n, { kind }] of all.entries()) if (n > 0) expect(kind).not.toBe(all[n - 1]!.kind);
@@ -241,8 +241,8 @@ describe('quorum properties', () => {
     );
   });
 
-  it('notifies at most twelve times in any ten minutes', () => {
-    fc.assert(
+  it('notifies at most twelve times in any ten minutes', async () => {
+    await fc.assert(
       fc.property(steps, (run) => {
         const times = simulate(run).map(({ at }) => at);
         for (const from of times) {
@@ -252,8 +252,8 @@ describe('quorum properties', () => {
     );
   });
 
-  it('eventually reports a persistent state', () => {
-    fc.assert(
+  it('eventually reports a persistent state', async () => {
+    await fc.assert(
       fc.property(steps, (run) => {
         const all = simulate([...run, { mode: 'readOnly', lasts: 100_000 }]);
         const first = run.map(({ mode }) => mode).find((mode) => mode !== 'starting' && mode !== 'noShop');
@@ -278,8 +278,8 @@ describe('record properties', () => {
     maxLength: 30,
   });
 
-  it('reports every event exactly once, individually or in a summary', () => {
-    fc.assert(
+  it('reports every event exactly once, individually or in a summary', async () => {
+    await fc.assert(
       fc.property(batches, (run) => {
         const rules = rulesFor();
         const tables = new Tables();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JOB_STATUSES } from '#shared/domain/model.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
@@ -20,8 +20,8 @@ function recount({ jobs }: Tables) {
 }
 
 describe('watchJobCounts', () => {
-  it('always matches a full recount and notifies exactly when the counts change', () => {
-    fc.assert(
+  it('always matches a full recount and notifies exactly when the counts change', async () => {
+    await fc.assert(
       fc.property(batch, fc.array(step, { maxLength: 12 }), (before, steps) => {
         const workstation = new FakeWorkstation();
         workstation.commit(...before);

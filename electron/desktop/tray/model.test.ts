@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { workstationItems } from '#shared/attention/workstations.ts';
 import { Mode, NO_SHOP } from '#shared/contract/health.ts';
@@ -162,8 +162,8 @@ describe('trayView with arbitrary names and states', () => {
     );
   const counts = fc.record({ printing: fc.nat(), waiting: fc.nat() });
 
-  it('has lines of bounded length without controls, markup or lone ampersands', () => {
-    fc.assert(
+  it('has lines of bounded length without controls, markup or lone ampersands', async () => {
+    await fc.assert(
       fc.property(health, counts, (generated, jobs) => {
         const view = trayView(ENGLISH, generated, jobs, undefined, workstationItems(generated));
         expect(view.tooltip.length).toBeLessThanOrEqual(127);
@@ -179,8 +179,8 @@ describe('trayView with arbitrary names and states', () => {
     );
   });
 
-  it('always puts Show first and Quit last', () => {
-    fc.assert(
+  it('always puts Show first and Quit last', async () => {
+    await fc.assert(
       fc.property(health, counts, (generated, jobs) => {
         const offered = trayView(ENGLISH, generated, jobs).menu.flatMap((item) =>
           'action' in item ? item.action : [],

@@ -1,6 +1,5 @@
 /** Counts a plate's parts by the names of its objects. Every pattern here must run in linear time. */
 import { distinctBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 
 /** The ways to label an object. Each match is unique to one copy, and captures its name. */
 const LABELS = [
@@ -54,7 +53,7 @@ export function countSets(names: readonly string[], objectCount: number): number
   if (!isNamed) return objectCount === 1 ? 1 : undefined;
   const unmarked = names.map((name) => name.replace(COPY_MARK, ''));
   const present = new Set(unmarked);
-  const copies = groupBy(unmarked, (name) => {
+  const copies = Map.groupBy(unmarked, (name) => {
     const original = name.replace(NUMBER, '');
     return present.has(original) ? original : name;
   });

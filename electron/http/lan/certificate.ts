@@ -139,7 +139,7 @@ const privatePem = (pkcs8: Buffer): string =>
   createPrivateKey({ key: pkcs8, format: 'der', type: 'pkcs8' }).export({
     format: 'pem',
     type: 'pkcs8',
-  }) as string;
+  });
 
 /** Derives the key pair from a private key. */
 async function importKeyPair(pem: string): Promise<webcrypto.CryptoKeyPair> {

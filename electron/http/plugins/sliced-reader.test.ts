@@ -42,6 +42,7 @@ it('discards buffered data when the stream is destroyed', async () => {
   const left = new Promise((resolve) => stream.on('close', () => resolve(stream.readableLength)));
   readInSlices(stream);
   stream.write(BYTES);
+  stream.write(BYTES);
   expect(await left).toBe(0);
   expect(bytes).toBeLessThan(BYTES.length / 2);
 });

@@ -23,7 +23,10 @@ export function readInSlices(stream: Readable): void {
     schedule();
   });
   // Drain before `ws` does, since it would process everything at once.
-  stream.prependOnceListener('close', () => void stream.removeAllListeners('data').read());
+  stream.prependOnceListener(
+    'close',
+    () => void stream.removeAllListeners('data').read(stream.readableLength),
+  );
 }
 
 function schedule(): void {

@@ -35,10 +35,10 @@ async function serveFiles(files: FastifyInstance, directory: string): Promise<vo
     root: directory,
     cacheControl: false,
     dotfiles: 'ignore',
-    setHeaders: (response, path) => {
+    setHeaders: (reply, path) => {
       // Vite puts a content hash in file names under assets/.
       const hashed = path.startsWith(join(directory, 'assets'));
-      response.setHeader('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
+      reply.header('cache-control', hashed ? 'public, max-age=31536000, immutable' : 'no-cache');
     },
   });
 }

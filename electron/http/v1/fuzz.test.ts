@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { call, dumpRecords, serveSolo, type TestServer } from '../../test/support/http.ts';
@@ -85,7 +85,7 @@ describe('/api/v1 fuzzing', () => {
   it('writes return 2xx, or 4xx with a message and no state change', async () => {
     let accepted = 0;
     await fc.assert(
-      fc.asyncProperty(write, fc.boolean(), async ({ path, body }, proxied) => {
+      fc.property(write, fc.boolean(), async ({ path, body }, proxied) => {
         const before = dumpRecords(served);
         const method = path.endsWith('/status') ? 'PATCH' : 'POST';
         const response = await call(served, method, (proxied ? '/proxy' : '') + path, JSON.stringify(body));
@@ -129,7 +129,7 @@ describe('/api/v1 fuzzing', () => {
       fc.array(fragment).map((parts) => parts.join('')),
     );
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...LISTS), text, async (path, body) => {
+      fc.property(fc.constantFrom(...LISTS), text, async (path, body) => {
         const before = dumpRecords(served);
         const response = await call(served, 'POST', path, body);
         expect(response.status).toBeGreaterThanOrEqual(400);
@@ -152,7 +152,7 @@ describe('/api/v1 fuzzing', () => {
       fc.webQueryParameters().map((text) => `?status=${text}`),
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom('GET', 'PUT', 'DELETE', 'OPTIONS'),
         path,
         query,

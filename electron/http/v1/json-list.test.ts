@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { serialiseRows, oldestFirst, rows } from './json-list.ts';
 import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
@@ -47,12 +47,12 @@ it.each([1, 20])('yields every 500 items with %i concurrent lists', async (lists
   expect(maxPerTurn).toBeLessThanOrEqual(1000);
 });
 
-it('sorts by creation time and then ID, regardless of table order', () => {
+it('sorts by creation time and then ID, regardless of table order', async () => {
   const entity = fc.record({ id: fc.string({ minLength: 1 }), createdAt: fc.nat(3) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.uniqueArray(entity, { selector: ({ id }) => id }),
-      fc.infiniteStream(fc.nat()),
+      fc.iterator(fc.nat(), { minLength: Infinity }),
       (list, keys) => {
         const table = (entities: typeof list) => new Map(entities.map((one) => [one.id, one]));
         const shuffled = list

@@ -1,6 +1,6 @@
 /** `/api/v2/backups`: downloads, automatic backups and restoring. */
 import { randomUUID } from 'node:crypto';
-import contentDisposition from 'content-disposition';
+import { create as contentDisposition } from 'content-disposition';
 import {
   BACKUP_UPLOAD_PATH,
   BackupDownload,

@@ -1,5 +1,5 @@
 /** `GET /api/v2/events` over HTTP. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { call, rawRequest, SERVER_WATCHERS, serveSolo, type TestServer } from '../../test/support/http.ts';
@@ -138,7 +138,7 @@ describe('event stream', () => {
 
 it('delivers every change once and in order across arbitrary reconnects', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.record({ writes: fc.nat({ max: 6 }), cut: fc.boolean(), early: fc.boolean() }), {
         minLength: 1,
         maxLength: 8,

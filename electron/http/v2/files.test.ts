@@ -37,7 +37,7 @@ describe('POST /files', () => {
     expect(added).toMatchObject({ status: 201, id: sha256(model), entity: { format: 'obj', mesh, part } });
     expect((await get(model, '/thumbnail?plate=1')).headers.get('content-type')).toBe('image/png');
     const geometry = await get(model, '/geometry');
-    expect(geometry.headers.get('content-disposition')).toContain('"Clip.stl"');
+    expect(geometry.headers.get('content-disposition')).toBe('attachment; filename=Clip.stl');
     expect((await geometry.arrayBuffer()).byteLength).toBe(84 + 50 * 12);
     const placed = Buffer.from(
       await (await get(model, '/geometry?scalePercent=200&down=left')).arrayBuffer(),

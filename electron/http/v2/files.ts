@@ -1,7 +1,7 @@
 /** Uploads and downloads of library files. Their records have the same routes as any other collection. */
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
-import contentDisposition from 'content-disposition';
+import { create as contentDisposition } from 'content-disposition';
 import type { FastifyReply } from 'fastify';
 import { z } from 'zod';
 import type { LibraryErrorCode } from '#shared/contract/library.ts';

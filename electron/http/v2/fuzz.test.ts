@@ -1,5 +1,5 @@
 /** Fuzzes the `/api/v2` write routes and cursors. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { Problem } from '#shared/contract/problem.ts';
@@ -134,7 +134,7 @@ describe('/api/v2 fuzzing', () => {
     for (const [path, body] of SHOP) expect((await write(served, 'POST', path, body)).status).toBe(201);
     const succeeded = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(anyWrite, fc.boolean(), async ({ type, id, body }, viaCommands) => {
+      fc.property(anyWrite, fc.boolean(), async ({ type, id, body }, viaCommands) => {
         const before = stateSnapshot();
         const { method, path } = routeFor(type);
         const url = path.replace('/api/v2', '').replace(':id', encodeURIComponent(id));
@@ -170,7 +170,7 @@ describe('/api/v2 fuzzing', () => {
       fc.constantFrom('%', '%00', '%e2%80%ae', 'Ada', 'a-good-key'),
     );
     await fc.assert(
-      fc.asyncProperty(header, header, async (key, operator) => {
+      fc.property(header, header, async (key, operator) => {
         const before = stateSnapshot();
         const headers = new Headers();
         try {
@@ -213,7 +213,7 @@ describe('/api/v2 fuzzing', () => {
         .map((cursor) => Buffer.from(JSON.stringify(cursor)).toString('base64url')),
     );
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom('jobs', 'spools', 'activity'), anyCursor, async (kind, cursor) => {
+      fc.property(fc.constantFrom('jobs', 'spools', 'activity'), anyCursor, async (kind, cursor) => {
         const path = `/api/v2/${kind}?limit=3&cursor=${encodeURIComponent(cursor)}`;
         expect([200, 400]).toContain((await call(served, 'GET', path)).status);
       }),

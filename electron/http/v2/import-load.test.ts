@@ -1,6 +1,6 @@
 /** Large, concurrent and abandoned imports must not block the workstation. */
 import { request } from 'node:http';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { Problem } from '#shared/contract/problem.ts';
@@ -205,7 +205,7 @@ it('never returns 5xx for arbitrary files', async () => {
     { requiredKeys: [] },
   );
   await fc.assert(
-    fc.asyncProperty(detail, headers, text, async (kind, given, body) => {
+    fc.property(detail, headers, text, async (kind, given, body) => {
       const length = { host: `127.0.0.1:${served.port}`, 'content-length': String(body.length) };
       const response = await rawRequest(
         served,

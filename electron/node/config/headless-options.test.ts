@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UsageError } from '../../platform/flags.ts';
 import { type Options, parseOptions, parseStartOptions } from './headless-options.ts';
@@ -74,12 +74,12 @@ describe('invalid arguments', () => {
   });
 });
 
-it('any input either parses or gives a one-line error', () => {
+it('any input either parses or gives a one-line error', async () => {
   const word = fc.oneof(
     fc.string().filter((text) => text !== '-h'),
     fc.constantFrom('--data', '--http', '--create', '--', '-', '--=', '--__proto__', '127.0.0.1:1'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(word, { maxLength: 6 }), (argv) => {
       const message = usageMessage(argv);
       expect(message).toMatch(/^[^\n]+$/);

@@ -154,8 +154,7 @@ function createReplica(
   { transport, roster, setRoster }: ReturnType<typeof createNetwork>,
   timestamp: () => number,
 ) {
-  let endReplay: () => void = () => undefined;
-  const replayed = new Promise<void>((resolve) => (endReplay = resolve));
+  const { promise: replayed, resolve: endReplay } = Promise.withResolvers<void>();
   const replica = new Replica({
     id: options.node,
     boot: randomBytes(8).toString('hex'),

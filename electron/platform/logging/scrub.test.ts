@@ -1,5 +1,5 @@
 import { generateKeyPairSync } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { redactSecrets, anonymise } from './scrub.ts';
@@ -20,8 +20,8 @@ const around = fc.constantFrom('', ' ', '"', ': ', '(', '=', '\n', 'printraft://
 const piecesOf = (text: string) =>
   Array.from({ length: Math.max(0, text.length - 11) }, (_, at) => text.slice(at, at + 12));
 
-it('redacts tokens, keys and invitations in any context', () => {
-  fc.assert(
+it('redacts tokens, keys and invitations in any context', async () => {
+  await fc.assert(
     fc.property(around, secret, around, (before, hidden, after) => {
       const redacted = redactSecrets(`Refused${before}${hidden}${after} at once.`);
       expect(piecesOf(hidden).filter((piece) => redacted.includes(piece))).toEqual([]);
@@ -39,7 +39,7 @@ it('fully redacts a token that happens to contain an invitation prefix', () => {
 
 it('redacts complete and truncated private keys', () => {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+  const pem = privateKey.export({ type: 'pkcs8', format: 'pem' });
   expect(redactSecrets(`It was ${pem}so.`)).toBe('It was [key]\nso.');
   expect(redactSecrets(`It was ${pem.slice(0, 120)}`)).toBe('It was [key]');
   const oneLine = pem.split('\n').slice(1, -2).join('');

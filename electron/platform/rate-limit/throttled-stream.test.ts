@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { setImmediate as turn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { createCredentials, acceptTls, dialTls } from '../../cluster/transport/tls-socket.ts';
@@ -34,20 +34,25 @@ async function pauseBriefly(stream: ThrottledStream): Promise<void> {
 it('delivers all data in order, regardless of pauses and of when it is trusted', async () => {
   const sent = fc.array(fc.integer({ min: 1, max: 20_000 }), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(sent, fc.nat(20), fc.infiniteStream(fc.boolean()), async (sizes, trustedAt, pauses) => {
-      const { stream, other } = await pair();
-      const chunks = sizes.map((size, n) => Buffer.alloc(size, `${n}abc`));
-      const received = [] as Buffer[];
-      stream.markSecured();
-      stream.on('data', (slice: Buffer) => {
-        if (received.push(slice) === trustedAt) stream.trust();
-        if (pauses.next().value === true) void pauseBriefly(stream);
-      });
-      for (const chunk of chunks) other.write(chunk);
-      other.end();
-      await once(stream, 'end');
-      expect(Buffer.concat(received).equals(Buffer.concat(chunks))).toBe(true);
-    }),
+    fc.property(
+      sent,
+      fc.nat(20),
+      fc.iterator(fc.boolean(), { minLength: Infinity }),
+      async (sizes, trustedAt, pauses) => {
+        const { stream, other } = await pair();
+        const chunks = sizes.map((size, n) => Buffer.alloc(size, `${n}abc`));
+        const received = [] as Buffer[];
+        stream.markSecured();
+        stream.on('data', (slice: Buffer) => {
+          if (received.push(slice) === trustedAt) stream.trust();
+          if (pauses.next().value === true) void pauseBriefly(stream);
+        });
+        for (const chunk of chunks) other.write(chunk);
+        other.end();
+        await once(stream, 'end');
+        expect(Buffer.concat(received).equals(Buffer.concat(chunks))).toBe(true);
+      },
+    ),
     { numRuns: fuzzRuns(50) },
   );
 });

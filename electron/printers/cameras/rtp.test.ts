@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { H264Error } from './h264/bit-reader.ts';
 import { decodeKeyframe } from './h264/keyframe.ts';
@@ -45,9 +45,9 @@ it('skips header extensions and padding', () => {
   expect(collect([rtpPacket(0, SETS), packet.fill(0xb0, 0, 1)])).toEqual([KEYFRAME]);
 });
 
-it('decodes a damaged keyframe or refuses it, and does nothing else', () => {
+it('decodes a damaged keyframe or refuses it, and does nothing else', async () => {
   const damage = fc.tuple(fc.nat(2), fc.nat(), fc.nat(255));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(damage, { minLength: 1, maxLength: 4 }), (changes) => {
       const units = KEYFRAME.map((unit) => Buffer.from(unit));
       for (const [index, at, value] of changes) units[index]![1 + (at % (units[index]!.length - 1))] = value;

@@ -89,7 +89,7 @@ export async function checkReaders(path: string, maxMs = 2000): Promise<boolean>
   const { format, plates } = file.metadata;
   assert(await attempt(() => judgeCompleteness(path, format), maxMs));
   for (const plate of plates) {
-    const size = file.thumbnails.get(plate.index)?.bytes.length ?? 0;
+    const size: number = file.thumbnails.get(plate.index)?.bytes.length ?? 0;
     assert(plate.thumbnail === size > 0 && size <= MAX_IMAGE_BYTES, 'Invalid thumbnail');
     await checkPlate(path, format, plate, maxMs);
   }

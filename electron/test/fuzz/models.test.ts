@@ -1,6 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isModel, Mesh } from '#shared/domain/files/schema.ts';
 import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
@@ -43,7 +43,7 @@ it.each<[string, string | Buffer]>([
     const copy = { ...AS_DRAWN, path: `${path}.copy` };
     let accepted = 0;
     await fc.assert(
-      fc.asyncProperty(mutations, async (changes) => {
+      fc.property(mutations, async (changes) => {
         const bytes = mutate(Buffer.from(original), changes);
         await writeFile(path, kind === '3MF' ? threeMfOf(bytes) : bytes);
         const { metadata } = (await attempt(() => readSlicedFile(path), MAX_MS)) ?? {};

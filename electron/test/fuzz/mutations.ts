@@ -1,5 +1,5 @@
 /** Random changes to a file's bytes, numbers and lines. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const NUMBERS = [
   '',

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isFullDepth } from '#shared/testing/depth.ts';
 import { createTempDir } from '../support/fixtures.ts';
@@ -16,7 +16,7 @@ it.each(Object.entries(TARGETS))(
     const path = join(await createTempDir(), 'file');
     let accepted = 0;
     await fc.assert(
-      fc.asyncProperty(fc.noBias(fc.nat(targets.length - 1)), mutations, async (index, changes) => {
+      fc.property(fc.noBias(fc.nat(targets.length - 1)), mutations, async (index, changes) => {
         const { original, pack } = targets[index]!;
         await writeFile(path, pack(mutate(original, changes)));
         if (await checkReaders(path)) accepted++;

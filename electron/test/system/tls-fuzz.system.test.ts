@@ -10,7 +10,7 @@ import { get } from 'node:https';
 import { connect, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls, createSecureContext, type TLSSocket } from 'node:tls';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_STREAMS } from '../../http/v2/events.ts';
 import { encodeFrame } from '../../cluster/transport/frames.ts';
@@ -63,8 +63,7 @@ async function fuzzPort(
   count: number,
 ): Promise<void> {
   const session = fc.tuple(fc.constantFrom(...dials), fc.array(payloads, { maxLength: 3 }), tlsFaults);
-  // oxlint-disable-next-line typescript/no-deprecated -- Its replacement is a plugin for properties, and this is a sample.
-  const sessions = fc.sample(session, { seed: SEED, numRuns: count, unbiased: true }).entries();
+  const sessions = (await fc.sample(fc.noBias(session), { seed: SEED, numRuns: count })).entries();
   const before = await socketsOf(shop.pid(1));
   const reached: ReadonlySet<Milestone>[] = [];
   const sockets: Socket[] = [];

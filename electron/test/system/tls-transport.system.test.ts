@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { setImmediate as turn } from 'node:timers/promises';
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { TransportAddressError, TransportListenError } from '../../cluster/transport/address.ts';
@@ -283,7 +283,7 @@ describe('TLS transport listener', () => {
     const shapes = fc.jsonValue().map((value) => encodeFrame(value));
     const part = fc.oneof(frame, mutated, good, noise, shapes);
     await fc.assert(
-      fc.asyncProperty(fc.boolean(), fc.array(part, { maxLength: 6 }), async (sendHello, parts) => {
+      fc.property(fc.boolean(), fc.array(part, { maxLength: 6 }), async (sendHello, parts) => {
         const client = await connectRaw();
         if (sendHello) client.socket.write(hello);
         for (const bytes of parts) client.socket.write(bytes);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { MAX_MG } from '#shared/domain/quantities.ts';
@@ -82,8 +82,8 @@ describe('grams', () => {
     expect(errorFor(amount, '   ')).toBe('Fill this in.');
   });
 
-  it('round-trips any formatted amount', () => {
-    fc.assert(
+  it('round-trips any formatted amount', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: MAX_MG }), (mg) => {
         expect(amount.parse(formatNumberInput(mg, '.', 1_000))).toBe(mg);
         expect(german.parse(formatNumberInput(mg, ',', 1_000))).toBe(mg);
@@ -91,8 +91,8 @@ describe('grams', () => {
     );
   });
 
-  it('rejects the input or returns whole milligrams within bounds', () => {
-    fc.assert(
+  it('rejects the input or returns whole milligrams within bounds', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.double().map(String), fc.bigInt().map(String)), (typed) => {
         const { data } = amount.safeParse(typed);
         if (data === undefined) return;

@@ -6,7 +6,6 @@ import { colourMatches, materialFamily, normalizeColour } from '#shared/domain/f
 import { familyOf, fullMaterial } from '#shared/domain/filaments/materials.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, sumBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { getSpoolWarning, isLowStock } from '#shared/domain/spools/warning.ts';
 
@@ -42,7 +41,7 @@ const none: readonly Spool[] = [];
 
 const spoolsByFilament = weakMemo((spools: Shop['spools']): ReadonlyMap<string, readonly Spool[]> => {
   const sorted = [...spools.values()].sort((a, b) => Number(a.retired) - Number(b.retired) || byId(a, b));
-  return groupBy(sorted, (spool) => spool.filament);
+  return Map.groupBy(sorted, (spool) => spool.filament);
 });
 
 /** The spools of a filament; retired ones last. */
@@ -174,7 +173,7 @@ export function spoolLines(
       ...retired,
     ];
   }
-  const alike = groupBy(active.filter(isSpare), ({ remainingMg, note }) => `${remainingMg} ${note}`);
+  const alike = Map.groupBy(active.filter(isSpare), ({ remainingMg, note }) => `${remainingMg} ${note}`);
   return [
     ...active.filter((spool) => !isLoaded(spool) && !isSpare(spool)).map(single),
     ...fold('loaded', '', active.filter(isLoaded)),

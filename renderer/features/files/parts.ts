@@ -3,7 +3,6 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Shop } from '#shared/domain/model.ts';
 import { entryOf, findPart } from '#shared/domain/parts/plates.ts';
 import { fileIdsIn, type Part, type PlateRef } from '#shared/domain/parts/schema.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { routeHref, useRoute } from '../../shell/route.ts';
 import { useReplica } from '../../store/replica/replica-store.ts';
@@ -15,7 +14,7 @@ export const useLibrary = () => useReplica(useShallow(({ tables: { parts, files 
 export const partHref = (id: string) => routeHref('files', id);
 
 const partsByFile = weakMemo((parts: Shop['parts']) =>
-  groupBy(
+  Map.groupBy(
     [...parts.values()].flatMap((part) => fileIdsIn(part).map((fileId) => ({ fileId, part }))),
     ({ fileId }) => fileId,
   ),

@@ -9,7 +9,6 @@ import { isSameSetup } from '#shared/domain/parts/suggestions.ts';
 import type { Blocker } from '#shared/domain/preflight/schema.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { Fact } from '../../components/fact.tsx';
 import { InlineNotice } from '../../components/inline-notice.tsx';
 import { Swatch } from '../../components/swatch.tsx';
@@ -92,12 +91,14 @@ export function PlateBlockers({ plate, name, among }: BlockersProps) {
   const blocked = modelsFor(useTable('printers'), plate).filter(
     ({ printer, blockers }) => blockers.length > 0 && (among?.includes(modelOf(printer)) ?? true),
   );
-  return [...groupBy(blocked, ({ blockers }) => blockers.map(explain).join(' '))].map(([reason, models]) => (
-    <p key={reason} className="printer-alert">
-      <TriangleAlert size={14} />
-      {t('files.page.blocked', { name, models: andList(models.map((model) => model.name)), reason })}
-    </p>
-  ));
+  return [...Map.groupBy(blocked, ({ blockers }) => blockers.map(explain).join(' '))].map(
+    ([reason, models]) => (
+      <p key={reason} className="printer-alert">
+        <TriangleAlert size={14} />
+        {t('files.page.blocked', { name, models: andList(models.map((model) => model.name)), reason })}
+      </p>
+    ),
+  );
 }
 
 /** Brings an earlier revision back, or makes a plate the revision of an older one for the same printer. */

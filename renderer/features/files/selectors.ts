@@ -16,7 +16,6 @@ import { compatibilityBlockers } from '#shared/domain/preflight/compatibility.ts
 import { requirementsOf } from '#shared/domain/preflight/requirements.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { distinct, lowestBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
@@ -105,7 +104,7 @@ export function findParts(
 
 /** The shop's printers, by the name of their model. */
 export const modelsOf = weakMemo((printers: Shop['printers']) =>
-  groupBy(
+  Map.groupBy(
     [...printers.values()].filter(({ retired, model }) => !retired && model !== ''),
     ownModelName,
   ),
@@ -142,7 +141,9 @@ export function modelsFor(printers: Shop['printers'], { file, plateIndex, filame
 /** The files of each folder, in alphabetical order. Those in no folder come first, under the empty name. */
 export const foldersOf = weakMemo(
   (files: Shop['files']): ReadonlyMap<string, readonly LibraryFile[]> =>
-    new Map([...groupBy(files.values(), ({ folder }) => folder)].sort(([a], [b]) => collator.compare(a, b))),
+    new Map(
+      [...Map.groupBy(files.values(), ({ folder }) => folder)].sort(([a], [b]) => collator.compare(a, b)),
+    ),
 );
 
 /** The chosen folder, or null if it has lost its last file or there are no folders to choose from. */

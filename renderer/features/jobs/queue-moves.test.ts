@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Job } from '#shared/domain/model.ts';
 import { apply } from '#shared/domain/apply.ts';
@@ -52,7 +52,7 @@ describe('a dragged job', () => {
   });
 });
 
-it('predicts the same order as the state machine', () => {
+it('predicts the same order as the state machine', async () => {
   const jobs = fc.uniqueArray(
     fc.record({
       id: fc.integer({ min: 1, max: 30 }).map((n) => `J-${n}`),
@@ -62,7 +62,7 @@ it('predicts the same order as the state machine', () => {
     }),
     { selector: ({ id }) => id, minLength: 1, maxLength: 10 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(jobs, fc.nat(), fc.nat(), (some, from, to) => {
       const queue = some
         .map((fields) => aJob({ ...fields, printer: null, spool: null, material: 'PLA' }))

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ANY_TIME } from '#shared/domain/jobs/search.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
@@ -77,8 +77,8 @@ describe('findJobs', () => {
     expect(ids(null, 20)).toEqual(['J-1']);
   });
 
-  it('agrees with jobCounts for every filter', () => {
-    fc.assert(
+  it('agrees with jobCounts for every filter', async () => {
+    await fc.assert(
       fc.property(someJobs, (jobs) => {
         for (const filter of JOB_FILTERS) {
           expect(findJobs(jobs, filter, '')).toHaveLength(jobCounts(jobs)[filter]);
@@ -87,8 +87,8 @@ describe('findJobs', () => {
     );
   });
 
-  it('groups each job once by status, running first and queued jobs in order', () => {
-    fc.assert(
+  it('groups each job once by status, running first and queued jobs in order', async () => {
+    await fc.assert(
       fc.property(someJobs, (jobs) => {
         const found = findJobs(jobs, 'All', '');
         const before = [...found];

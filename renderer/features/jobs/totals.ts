@@ -3,11 +3,10 @@ import type { Forecast } from '#shared/dispatch/forecast.ts';
 import { waitingCopies, waitingParts } from '#shared/domain/jobs/schema.ts';
 import type { Job, Shop } from '#shared/domain/model.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 
 const printsByJob = weakMemo((prints: Shop['prints']) =>
-  groupBy(
+  Map.groupBy(
     [...prints.values()].filter(({ outcome }) => outcome === 'done' || outcome === 'running'),
     ({ job }) => job,
   ),

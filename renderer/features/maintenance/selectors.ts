@@ -1,11 +1,10 @@
 import type { Task } from '#shared/domain/maintenance/schema.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { byId, weakMemo } from '../../lib/collections.ts';
 
 const NONE: readonly Task[] = [];
 const byPrinter = weakMemo((tasks: Shop['tasks']) =>
-  groupBy([...tasks.values()].sort(byId), ({ printer }) => printer),
+  Map.groupBy([...tasks.values()].sort(byId), ({ printer }) => printer),
 );
 
 /** A printer's tasks, including retired ones. */

@@ -44,12 +44,14 @@ export function SliceSettingsFields({
   const [typed, setTyped] = useState<string | null>(null);
   const change = (changed: Partial<SliceSettings>) =>
     run({ type: 'part.slice', id: part.id, settings: changed }, scope);
-  const select = <K extends 'supports' | 'infillPercent' | 'down'>(
+  type Choice = 'supports' | 'infillPercent' | 'down';
+  const labelOf = (name: Choice) => t(`slicing.settings.${name}`);
+  const select = <K extends Choice>(
     name: K,
     values: readonly SliceSettings[K][],
     describe: (value: NonNullable<SliceSettings[K]>) => string,
   ) => (
-    <Setting label={t(`slicing.settings.${name}`)}>
+    <Setting label={labelOf(name)}>
       {(id) => (
         <select
           id={id}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { startStopwatch } from '#shared/testing/stopwatch.ts';
 import { formatInvitation, parseInvitation } from '#electron/cluster/membership/joining/invitation.ts';
@@ -61,9 +61,9 @@ describe('extracts an invitation', () => {
       expect(extractInvitation(text)).toBe(INVITATION);
   });
 
-  it('from arbitrary surrounding text', () => {
+  it('from arbitrary surrounding text', async () => {
     const around = fc.string({ unit: 'grapheme' }).filter((text) => !/pr[0-9oil]/i.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(around, around, (before, after) => {
         // An adjacent letter would make it part of a word, and tags and escapes are stripped.
         fc.pre(!/[<>&%]/.test(before + after));
@@ -108,8 +108,8 @@ describe('finds no invitation', () => {
     ['in 10,000 characters of something else', 'x'.repeat(10_000)],
   ])('%s', (_, text) => expect(extractInvitation(text)).toBeNull());
 
-  it('and stays fast, bounded and exception-free on any input', () => {
-    fc.assert(
+  it('and stays fast, bounded and exception-free on any input', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 500 }), (text) => {
         expect((extractInvitation(`PR1-${text}`) ?? '').length).toBeLessThanOrEqual(4_096);
         extractInvitation(text);

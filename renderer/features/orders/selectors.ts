@@ -7,7 +7,6 @@ import { type Order, ORDER_STATES, type OrderState } from '#shared/domain/orders
 import { orderMatches } from '#shared/domain/orders/search.ts';
 import { type OrderSummary, summariseOrder } from '#shared/domain/orders/summary.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import { type SortOrder, sortRows } from '../../lib/sorting.ts';
 
@@ -15,7 +14,7 @@ export const ORDER_FILTERS = ['all', ...ORDER_STATES] as const;
 export type OrderColumn = 'order' | 'state' | 'parts' | 'due' | 'finish' | 'cost' | 'price' | 'margin';
 export type OrderFilter = Readonly<{ state: (typeof ORDER_FILTERS)[number]; search: string }>;
 
-const byState = weakMemo((orders: Shop['orders']) => groupBy([...orders.values()], ({ state }) => state));
+const byState = weakMemo((orders: Shop['orders']) => Map.groupBy([...orders.values()], ({ state }) => state));
 
 export const countOrders = (orders: Shop['orders'], state: OrderState) =>
   byState(orders).get(state)?.length ?? 0;

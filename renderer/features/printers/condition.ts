@@ -4,7 +4,6 @@ import { formatItem, type ItemText } from '#shared/attention/messages.ts';
 import type { Printer, Shop } from '#shared/domain/model.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 import { joinFacts } from '#shared/i18n/bidi.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { byName, weakMemo } from '../../lib/collections.ts';
 import {
   type LivePrinter,
@@ -86,7 +85,7 @@ export function formatCondition(
 }
 
 const itemsByPrinter = weakMemo((items: Items) =>
-  groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : '')),
+  Map.groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : '')),
 );
 
 export type Ranked = Readonly<{ id: string; tone: Tone }>;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wallLayout, wallPages } from './wall-selectors.ts';
 
@@ -20,9 +20,9 @@ describe('wallLayout', () => {
     expect(wallLayout(24, { width: 100, height: 50 })).toEqual({ columns: 1, rows: 1, scale: 1 });
   });
 
-  it('paginates so that every page fits and each printer appears once', () => {
+  it('paginates so that every page fits and each printer appears once', async () => {
     const side = fc.integer({ min: 1, max: 4_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 200 }), side, side, (count, width, height) => {
         const layout = wallLayout(count, { width, height });
         const ids = Array.from({ length: count }, (_, n) => `P-${n}`);

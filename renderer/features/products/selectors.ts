@@ -5,7 +5,6 @@ import type { Product } from '#shared/domain/orders/schema.ts';
 import type { PartChoice, StockEntry } from '#shared/domain/parts/schema.ts';
 import { countOf, madeOf, type Stock, stockKey } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import type { SortOrder } from '../../lib/sorting.ts';
 import { type Catalogue, requiredBy, suitsChoice } from '../orders/colours.ts';
@@ -43,7 +42,7 @@ export function unitsInStock(
 }
 
 const stockJobsByPart = weakMemo((jobs: Shop['jobs']) =>
-  groupBy(
+  Map.groupBy(
     [...jobs.values()].filter((job) => job.stockKey !== null && job.completedAt === null),
     ({ part }) => part ?? '',
   ),
@@ -75,7 +74,7 @@ type Count = StockEntry & Readonly<{ part: string; field: string }>;
 /** What there is to count for these choices: all of their parts' stock, and an empty entry for a choice that has none. */
 export function countsFor(shop: Catalogue, choices: readonly PartChoice[]): Count[] {
   const counts = new Map<string, Count>();
-  for (const [part, wanted] of groupBy(choices, (choice) => choice.part)) {
+  for (const [part, wanted] of Map.groupBy(choices, (choice) => choice.part)) {
     const stock = shop.parts.get(part)?.stock ?? [];
     const entries: StockEntry[] = [];
     for (const choice of wanted) {

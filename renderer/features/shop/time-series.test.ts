@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { axisTop, seriesPath } from './time-series.ts';
 
@@ -19,8 +19,8 @@ describe('axisTop', () => {
     expect([10, 11, 20, 21, 50, 51, 1_000].map(axisTop)).toEqual([10, 20, 20, 50, 50, 100, 1_000]);
   });
 
-  it('is between 1 and 2.5 times the value', () => {
-    fc.assert(
+  it('is between 1 and 2.5 times the value', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1, max: 1e9, noNaN: true }), (value) => {
         expect(axisTop(value)).toBeGreaterThanOrEqual(value);
         expect(axisTop(value)).toBeLessThanOrEqual(2.5 * value);

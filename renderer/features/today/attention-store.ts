@@ -6,7 +6,6 @@ import { lowStock } from '#shared/attention/plan.ts';
 import { countRows } from '#shared/attention/rows.ts';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { allowsFor } from '#shared/contract/requirements.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { TICK_MS } from '../../lib/clock.ts';
 import { weakMemo } from '../../lib/collections.ts';
 import type { SlicedStore } from '../../lib/sliced-store.ts';
@@ -58,7 +57,7 @@ function update(): void {
     .map((item) => shareStructure(known.get(item.id), item));
   if (isSame(items, found)) return;
   items = found;
-  const groups = groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : ''));
+  const groups = Map.groupBy(items, ({ subject }) => (subject.type === 'printer' ? subject.id : ''));
   byPrinter = new Map(
     [...groups].map(([id, group]) => {
       const old = byPrinter.get(id) ?? NONE;

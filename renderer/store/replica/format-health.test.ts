@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Mode } from '#shared/contract/health.ts';
 import type { Health } from '#shared/contract/health.ts';
@@ -98,8 +98,8 @@ describe('health messages', () => {
     .map(({ members, ...rest }) => aHealth({ ...rest, members: members.map(aMember) }));
   const connection = fc.constantFrom('connecting', 'connected', 'lost', 'outdated');
 
-  it('are full sentences without Raft jargon', () => {
-    fc.assert(
+  it('are full sentences without Raft jargon', async () => {
+    await fc.assert(
       fc.property(anyHealth, connection, (health, state) => {
         const { short, message } = formatHealth(ENGLISH, health, state);
         expect(message).toMatch(/^[A-Z][^]*\.$/);
@@ -123,8 +123,8 @@ describe('health messages', () => {
     expect(detail(ENGLISH, { mayFail: 1 })).toBe('The shop keeps running if any one computer goes offline.');
   });
 
-  it('say Read-only exactly when no changes can be made', () => {
-    fc.assert(
+  it('say Read-only exactly when no changes can be made', async () => {
+    await fc.assert(
       fc.property(anyHealth, connection, (health, state) => {
         const { message, urgent } = formatHealth(ENGLISH, health, state);
         const isReadOnly =

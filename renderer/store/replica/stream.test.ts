@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { apply } from '#shared/domain/apply.ts';
@@ -101,8 +101,8 @@ describe('under arbitrary delivery faults', () => {
     { weight: 1, arbitrary: fc.record({ chunk: fc.integer({ min: 1, max: 5 }) }) },
   );
 
-  it('matches the workstation at every index and converges on the latest', () => {
-    fc.assert(
+  it('matches the workstation at every index and converges on the latest', async () => {
+    await fc.assert(
       fc.property(commandLogs, fc.array(event, { maxLength: 120, size: 'max' }), (commands, events) => {
         const source = new Source(commands);
         const page = new Page(() => source.subscribe());

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Groups } from '../state/groups.ts';
 import type { Filament } from '../model.ts';
@@ -8,10 +8,10 @@ import { productKey } from '../state/keys.ts';
 /** Has only the fields that `productKey` reads. */
 const filament = (colour: number) => ({ maker: '', material: 'PLA', colour: `Colour ${colour}` }) as Filament;
 
-it('finds exactly the filaments of a product after any additions, renames and removals', () => {
+it('finds exactly the filaments of a product after any additions, renames and removals', async () => {
   const COLOURS = 40;
   const steps = fc.array(fc.tuple(fc.nat(9).map(String), fc.option(fc.nat(COLOURS - 1))), { maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (changes) => {
       const products = new ProductIndex();
       const colours = new Map<string, number | null>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
@@ -208,11 +208,11 @@ describe.each([V1_CLIENT, viaV1(OPERATOR)])('/api/v1 as $kind', (client) => {
   });
 });
 
-it('in any log, a submitter changes only their own jobs, leaves them pending, and keeps reservations right', () => {
+it('in any log, a submitter changes only their own jobs, leaves them pending, and keeps reservations right', async () => {
   const senders = fc.array(fc.constantFrom(OPERATOR, OPERATOR, SUBMITTER, SUBMITTER, V1_CLIENT), {
     minLength: 200,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(undoHeavyLogs, senders, (log, order) => {
       const fixture = new ShopFixture().do(...PEOPLE, { type: 'settings.edit', approvalRequired: true });
       log.forEach((command, n) => {

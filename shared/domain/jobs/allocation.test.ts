@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
@@ -94,11 +94,11 @@ describe('matching', () => {
   });
 });
 
-it('a stock pool hands out the maximum flow after every demand, whatever trials come between', () => {
+it('a stock pool hands out the maximum flow after every demand, whatever trials come between', async () => {
   const ids = ['a', 'b', 'c', 'd'];
   const subsets = Array.from({ length: 16 }, (_, bits) => ids.filter((_, n) => (bits >> n) & 1));
   const demands = fc.array(fc.record({ accepts: fc.shuffledSubarray(ids), mg: fc.nat(30) }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.nat(30), { minLength: 4, maxLength: 4 }), demands, (amounts, all) => {
       const free = new Map(ids.map((id, n) => [id, amounts[n]!]));
       const pool = new StockPool(free);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readLedger } from '../../contract/journal.ts';
 import { sum } from '../../lib/arrays.ts';
@@ -440,7 +440,7 @@ describe('Spoolman reports of prints that are recorded by hand', () => {
   });
 });
 
-it('gives the same weight however late, often and in whatever order the runs are told', () => {
+it('gives the same weight however late, often and in whatever order the runs are told', async () => {
   const event = fc.record({
     isWeighing: fc.boolean(),
     grams: fc.integer({ min: 1, max: 90 }),
@@ -466,5 +466,5 @@ it('gives the same weight however late, often and in whatever order the runs are
     expect(left(shop, 'S1')).toEqual([1_000 - sum(events.slice(since).map(({ grams }) => grams))]);
     expect(shop.prints.size).toBe(events.filter(({ isWeighing }) => !isWeighing).length);
   });
-  fc.assert(property, { numRuns: fuzzRuns(200) });
+  await fc.assert(property, { numRuns: fuzzRuns(200) });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { InternalCommand, SingleInput } from '../commands.ts';
@@ -117,8 +117,8 @@ it('keeps nothing for a channel that is off, uninterested or removed', () => {
   expect([shop.outbox.size, shop.secrets.size]).toEqual([0, 0]);
 });
 
-it('announces the end of every print once, in any log', () => {
-  fc.assert(
+it('announces the end of every print once, in any log', async () => {
+  await fc.assert(
     fc.property(fc.oneof(commandLogs, connectedLogs), (log) => {
       const shop = new ShopFixture().do(save());
       for (const command of log) if (command.type !== 'activity.undo') shop.try(command);

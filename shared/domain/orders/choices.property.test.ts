@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
@@ -48,7 +48,7 @@ const request = fc.record({
   colour: fc.constantFrom(null, 'Blue'),
 });
 
-it('no change to its plates gives an order or a product another material or colour, or jobs that would not do', () => {
+it('no change to its plates gives an order or a product another material or colour, or jobs that would not do', async () => {
   const plates = fc.array(plateSpec, { minLength: NAMES.length, maxLength: NAMES.length });
   const property = fc.property(
     plates,
@@ -76,5 +76,5 @@ it('no change to its plates gives an order or a product another material or colo
       }
     },
   );
-  fc.assert(property, { numRuns: fuzzRuns(2_000) });
+  await fc.assert(property, { numRuns: fuzzRuns(2_000) });
 });

@@ -1,5 +1,5 @@
 /** Invariants of orders and stock that hold after every command, in any order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
@@ -164,9 +164,9 @@ const mayLeaveMissing = (command: CommandInput) =>
   ['job.cancel', 'job.edit', 'activity.undo'].includes(command.type) ||
   (command.type === 'job.fail' && command.retry === false);
 
-it('every part is in exactly one order or in the stock of its colour, and orders print what they lack and no more', () => {
+it('every part is in exactly one order or in the stock of its colour, and orders print what they lack and no more', async () => {
   const accepted = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(orderLogs, fc.context(), (log, context) => {
       const shop = orderLogShop();
       let excess = new Map<string, number>();

@@ -1,7 +1,6 @@
 /** The stock of finished parts, and the jobs that keep it at its minimum. */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
-import { groupBy } from '../../lib/maps.ts';
 import { isSameValue } from '../canonical.ts';
 import { colourHex, colourMatches, isHex, normalizeColour } from '../filaments/matching.ts';
 import { Hex } from '../filaments/schema.ts';
@@ -112,7 +111,7 @@ const shortfallOf = (draft: Draft, { choice, quantity }: Minimum) =>
 
 function stockJobsOf(draft: Draft, part: Id) {
   const ids = draft.find('jobs', byPart(part)).flatMap((job) => (job.stockKey === null ? [] : job.id));
-  return groupBy(liveJobs(draft, ids), (job) => job.stockKey ?? '');
+  return Map.groupBy(liveJobs(draft, ids), (job) => job.stockKey ?? '');
 }
 
 /**

@@ -1,5 +1,4 @@
 /** Guesses from their names which parts are the same thing. It changes nothing: a person decides. */
-import { groupBy } from '../../lib/maps.ts';
 import { compareNatural } from '../../lib/strings.ts';
 import { weakMemo } from '../../lib/weak-memo.ts';
 import type { LibraryFile } from '../files/schema.ts';
@@ -65,7 +64,7 @@ export function suggestions(shop: Pick<Shop, 'parts' | 'files'>): Suggestion[] {
       const added = others.flatMap((other) => platesOf(shop, other));
       return { part: older, others, revisions: revisionsOf(platesOf(shop, older), added) };
     });
-  return [...groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
+  return [...Map.groupBy(matches, ({ others: [first] }) => first && partKey(first)).values()];
 }
 
 export type Setup = Pick<LibraryPlate, 'file' | 'filaments'>;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { apply } from '../apply.ts';
 import { CommandSchema } from '../commands.ts';
@@ -524,10 +524,10 @@ describe('the check before `starting`', () => {
   });
 });
 
-it('starts anyway exactly if no blocker is hard', () => {
+it('starts anyway exactly if no blocker is hard', async () => {
   const overridden = new Set<BlockerCode>();
   const blocked = new Set<BlockerCode>();
-  fc.assert(
+  await fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new ShopFixture();
       for (const command of log) shop.try(command);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { apply } from '../apply.ts';
@@ -162,10 +162,10 @@ describe('suggestions for a job', () => {
   });
 });
 
-it('a suggested placement can start if and only if it has no obstacles', () => {
+it('a suggested placement can start if and only if it has no obstacles', async () => {
   const runs = fuzzRuns(600, 150);
   let started = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(commandLogs, (log) => {
       const fixture = new ShopFixture();
       for (const command of log) fixture.try(command);

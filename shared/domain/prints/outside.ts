@@ -1,7 +1,6 @@
 /** Prints that PrintRaft did not start: from a slicer, the printer's own web page or its panel. */
 import { z } from 'zod';
 import { distinct, sumBy } from '../../lib/arrays.ts';
-import { groupBy } from '../../lib/maps.ts';
 import { SECOND_MS } from '../../lib/time.ts';
 import { takePlate } from '../ejection/handlers.ts';
 import { newRecord } from '../fields.ts';
@@ -316,7 +315,7 @@ function archiveOldPrints(draft: Draft): void {
   // Once a print is archived, its entry in the history would be taken for another run.
   const isUnlisted = ({ printer, run }: Print) =>
     !run?.historyKey && Boolean(draft.get('printers', printer)?.connection?.history.keys);
-  const unlisted = groupBy(oldestFirst.filter(isUnlisted), ({ printer }) => printer);
+  const unlisted = Map.groupBy(oldestFirst.filter(isUnlisted), ({ printer }) => printer);
   const kept = new Set([...unlisted.values()].flatMap((prints) => prints.slice(-MAX_UNLISTED_PRINTS)));
   for (const print of oldestFirst.slice(0, -RECENT_OUTSIDE_PRINTS))
     if (!kept.has(print)) draft.archive('prints', print.id);

@@ -1,5 +1,5 @@
 /** What holds for a model's jobs and orders after every command, in any order. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CommandInput } from '../commands.ts';
@@ -53,7 +53,7 @@ function check(shop: ModelShop): void {
   for (const id of shop.orders.keys()) expect(shop.order(id).missing).toBe(0);
 }
 
-it('a job has an approved, current plate in its material, and all work gets one', () => {
+it('a job has an approved, current plate in its material, and all work gets one', async () => {
   const step = fc.tuple(fc.option(fc.constantFrom(...STEPS), { freq: 3 }), fc.nat(23));
   const property = fc.property(
     fc.array(step, { maxLength: 40, size: 'max' }),
@@ -77,5 +77,5 @@ it('a job has an approved, current plate in its material, and all work gets one'
       expect(shop.openJobs().filter((job) => job.fileId === null)).toEqual([]);
     },
   );
-  fc.assert(property, { numRuns: fuzzRuns(150) });
+  await fc.assert(property, { numRuns: fuzzRuns(150) });
 });

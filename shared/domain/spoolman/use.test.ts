@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Figure, Source } from '../prints/usage-schema.ts';
 import { usageQuestions } from '../prints/questions.ts';
@@ -502,7 +502,7 @@ const truePrint = fc.record({
   purgeGrams: fc.constantFrom(0, 0, 0.5),
 });
 
-it("books each spool's true use, whatever the order and whatever is lost", () => {
+it("books each spool's true use, whatever the order and whatever is lost", async () => {
   const property = fc.property(
     fc.array(truePrint, { minLength: 1, maxLength: 6 }),
     fc.boolean(),
@@ -558,7 +558,7 @@ it("books each spool's true use, whatever the order and whatever is lost", () =>
       expect(shop.spool('S1').reservedMg).toBe(recount(shop).reservedMg.get('S1') ?? 0);
     },
   );
-  fc.assert(property, { numRuns: fuzzRuns(300) });
+  await fc.assert(property, { numRuns: fuzzRuns(300) });
 });
 
 it.each([100, 98, 70])('charges a report of %i g again after a wrong correction is undone', (grams) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
@@ -59,8 +59,8 @@ describe('stockOf', () => {
     expect(summarise(fixture)).toEqual({ F1: [0, 0, 100] });
   });
 
-  it('reports every waiting gram as allocated or short, and allocates none twice', () => {
-    fc.assert(
+  it('reports every waiting gram as allocated or short, and allocates none twice', async () => {
+    await fc.assert(
       fc.property(commandLogs, (log) => {
         const fixture = new ShopFixture();
         for (const command of log) fixture.try(command);

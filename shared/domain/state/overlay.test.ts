@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { apply } from '../apply.ts';
@@ -27,8 +27,8 @@ const queryIndexes = ({ index, ...shop }: State) => ({
   toAllocate: [...index.jobsToAllocate()].sort(),
 });
 
-it('behaves like the real shop for any commands and leaves the base unchanged', () => {
-  fc.assert(
+it('behaves like the real shop for any commands and leaves the base unchanged', async () => {
+  await fc.assert(
     fc.property(commandLogs, fc.double({ min: 0, max: 1, noNaN: true }), (log, fraction) => {
       const shop = new Tables();
       const base = new Tables();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { apply } from '../apply.ts';
@@ -17,8 +17,8 @@ const serialise = (shop: State) =>
     Array.from({ length: shop.archive.activity.length }, (_, n) => shop.archive.activity.at(n)),
   ]);
 
-it('keeps each snapshot unchanged as the shop changes', () => {
-  fc.assert(
+it('keeps each snapshot unchanged as the shop changes', async () => {
+  await fc.assert(
     fc.property(commandLogs, (log) => {
       const shop = new Tables();
       const snapshots: { snapshot: State; expected: string }[] = [];

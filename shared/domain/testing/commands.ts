@@ -2,7 +2,7 @@
  * Command generators. Ids, products and weights come from small ranges, so that commands conflict and reach
  * every rule.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CommandSchema } from '../commands.ts';
 import type { Command, CommandInput } from '../commands.ts';
 

@@ -1,5 +1,5 @@
 /** Commands and random logs for connected printers. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { normaliseAddress } from '../../drivers/address.ts';
 import { type DriverKind, MANIFESTS } from '../../drivers/manifests.ts';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';

@@ -1,5 +1,5 @@
 /** Random logs in which parts are merged, split, revised and deleted while jobs, orders and a product use them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type CommandInput, CommandSchema, InternalCommand, isInternalCommand } from '../commands.ts';
 import { maybe } from './commands.ts';
 import { clearPlate, CONNECTED_SETUP, reportsOf } from './connected.ts';

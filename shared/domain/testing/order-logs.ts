@@ -1,5 +1,5 @@
 /** Generates the life of a shop from `orderLogShop`. Steps pick their records from the shop as it is. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { CommandInput } from '../commands.ts';
 import type { Job, State } from '../model.ts';
 import { fileId } from './files.ts';

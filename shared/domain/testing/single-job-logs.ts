@@ -1,5 +1,5 @@
 /** Generators for command logs about a single job. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Command, CommandInput, InternalCommand } from '../commands.ts';
 import { withSetup, maybe, mg, nullable, type, used } from './commands.ts';
 import { file, plate } from './files.ts';

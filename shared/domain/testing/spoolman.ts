@@ -1,5 +1,5 @@
 /** Random logs in which Spoolman clients change spools while people print from them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { InternalCommand } from '../commands.ts';
 import type { ExtraField } from '../spoolman/schema.ts';
 import { commandLogs, maybe, mg } from './commands.ts';

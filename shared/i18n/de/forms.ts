@@ -143,8 +143,6 @@ export const forms: Translation<typeof english> = {
     group: 'Gruppe',
     folder: 'Ordner',
     used: 'Filament verbraucht (g)',
-    usedFrom: 'Von {{spool}} verbraucht (g)',
-    usedOn: 'Auf {{printer}} verbraucht (g)',
   },
   choose: {
     printer: 'Drucker auswählen …',

@@ -29,6 +29,8 @@ export const materials: Translation<typeof english> = {
   loadFirst: 'Zuerst einlegen',
   runsOut: '{{spool}} ist nach {{weight}} leer; der Druck geht mit {{next}} weiter.',
   unknownSpool: 'unbekannter Spule',
+  usedFrom: 'Von {{spool}} verbraucht (g)',
+  usedOn: 'Auf {{printer}} verbraucht (g)',
   usedFromOn: 'Verbrauch von {{spool}} auf {{printer}} (g)',
   shortForJobs: '{{missing}} fehlen für wartende Aufträge',
   colours: {

@@ -145,8 +145,6 @@ export const forms = {
     group: 'Group',
     folder: 'Folder',
     used: 'Filament used (g)',
-    usedFrom: 'Used from {{spool}} (g)',
-    usedOn: 'Used on {{printer}} (g)',
   },
   choose: {
     printer: 'Choose a printer…',

@@ -27,6 +27,8 @@ export const materials = {
   loadFirst: 'Load it first',
   runsOut: '{{spool}} runs out after {{weight}}; the print continues on {{next}}.',
   unknownSpool: 'an unknown spool',
+  usedFrom: 'Used from {{spool}} (g)',
+  usedOn: 'Used on {{printer}} (g)',
   usedFromOn: 'Used from {{spool}} on {{printer}} (g)',
   shortForJobs: '{{missing}} short for queued jobs',
   /** Names for hex colours. */

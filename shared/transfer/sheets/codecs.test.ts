@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '../../testing/depth.ts';
 import type { CellFormat } from './cell-format.ts';
@@ -8,8 +8,8 @@ import { formatDecimal, type Quantity } from './decimals.ts';
 
 const UNKNOWN: CellFormat = { decimal: undefined, dateOrder: undefined, unit: '', timeZone: 'UTC' };
 
-it('round-trips integers through fixed-point decimals', () => {
-  fc.assert(
+it('round-trips integers through fixed-point decimals', async () => {
+  await fc.assert(
     fc.property(
       fc.integer(),
       fc.constantFrom<Quantity>('mg', 'um', 'cents', 'whole'),
@@ -61,12 +61,12 @@ it.each(['1e3', '0x10', '١', 'NaN', '--1', '1,23,4', '330 m', '50%', '$5', '5-1
   (cell) => expect(amount('mg').read(cell, UNKNOWN)).toMatchObject({ ok: false }),
 );
 
-it('round-trips list items that contain semicolons or backslashes', () => {
+it('round-trips list items that contain semicolons or backslashes', async () => {
   const item = fc
     .string({ unit: fc.constantFrom(';', '\\', 'a', 'b', ' '), minLength: 1 })
     .map((value) => value.trim())
     .filter((value) => value !== '');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(item), (items) => {
       expect(list(text).read(list(text).write(items), UNKNOWN)).toEqual({ ok: true, value: items });
     }),
@@ -76,8 +76,8 @@ it('round-trips list items that contain semicolons or backslashes', () => {
 });
 
 describe('timestamps', () => {
-  it('round-trip exactly', () => {
-    fc.assert(
+  it('round-trip exactly', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 7_258_118_400_000 }), (at) => {
         expect(parseDate(formatTimestamp(at), 'end', UNKNOWN)).toEqual({ ok: true, value: at });
       }),

@@ -1,5 +1,5 @@
 /** Generators for field values, including awkward ones. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export const nullable = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: null });
 /** Strings that are awkward for CSV, spreadsheets, list cells or UTF-16. */

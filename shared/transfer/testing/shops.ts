@@ -1,5 +1,5 @@
 /** Generates shops that exercise every exported field. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { apply } from '../../domain/apply.ts';
 import { type CommandInput, CommandSchema } from '../../domain/commands.ts';
 import { Tables } from '../../domain/state/tables.ts';

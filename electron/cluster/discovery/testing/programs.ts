@@ -25,7 +25,7 @@ export async function buildPrograms(): Promise<Programs> {
       ssr: true,
       outDir,
       emptyOutDir: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rolldownOptions: {
         input: { node: localPath('node-program.ts'), flood: localPath('flood-program.ts') },

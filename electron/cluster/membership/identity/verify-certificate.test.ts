@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import {
@@ -175,7 +175,7 @@ describe('an invalid certificate', () => {
     const truncated = fc.nat(good.length - 1).map((length) => good.subarray(0, length));
     const noise = fc.uint8Array({ maxLength: 6_000 }).map((bytes) => Buffer.from(bytes));
     const chain = fc.array(fc.oneof(fc.string(), fc.constantFrom(...present(good).chain)), { maxLength: 70 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.oneof(mutated, truncated, noise),
         chain,
@@ -197,7 +197,7 @@ describe('certificate fields', () => {
       return text.length <= 64 && text.isWellFormed();
     });
     await fc.assert(
-      fc.asyncProperty(id, id, fc.nat(), async (clusterId, node, epoch) => {
+      fc.property(id, id, fc.nat(), async (clusterId, node, epoch) => {
         const authority = await createAuthority({ clusterId, generation: 0 });
         const leaf = der(await issueLeaf(authority, { clusterId, epoch, node, publicKey: keys.publicKey }));
         const known = { ...trust(0), clusterId, epoch, authorities: [authority] };

@@ -1,6 +1,6 @@
 /** Tests the join protocol against a man in the middle, replays and malformed input. */
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { type JoinerContext, type JoinerInput, type JoinCredential, stepJoiner } from './joiner.ts';
@@ -81,7 +81,7 @@ describe('a man in the middle', () => {
     expect(Math.abs(matches - 180)).toBeLessThan(3 * 12.7);
   });
 
-  it('cannot change its opening after seeing the other one', () => {
+  it('cannot change its opening after seeing the other one', async () => {
     const joiner = new JoinerSide(shop.joinerContext(digits));
     const host = new HostSide(shop.hostContext());
     const terms = host.step(toInput(joiner.step({ type: 'start' })[0]));
@@ -92,7 +92,7 @@ describe('a man in the middle', () => {
     const waitingJoiner = joiner.state;
     const waitingMember = host.state;
     expect([waitingJoiner.at, waitingMember.at]).toEqual(['opened', 'committed']);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), (bytes) => {
         const opening = Buffer.from(bytes).toString('base64url');
         const input = toInput({ type: 'opening', nonce: opening });
@@ -208,7 +208,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
     return { toHost: toHost!, toCandidate: toJoiner! };
   }
 
-  it('never cause an admission without consent, or a second one', () => {
+  it('never cause an admission without consent, or a second one', async () => {
     const context = shop.hostContext();
     const invitation = shop.invite();
     for (const credential of [digits, invitation]) {
@@ -224,7 +224,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
         { weight: 3, arbitrary: anyFrame(toHost).map((value): HostInput => toInput(value)) },
         localInput,
       );
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(toHost.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
           const host = new HostSide(context);
           for (const frame of toHost.slice(0, prefix)) host.step(toInput(frame));
@@ -256,7 +256,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
     }
   });
 
-  it('never make a joiner save an unconfirmed grant or leak its proof', () => {
+  it('never make a joiner save an unconfirmed grant or leak its proof', async () => {
     const invitation = shop.invite();
     for (const credential of [digits, invitation]) {
       const context = shop.joinerContext(credential);
@@ -273,7 +273,7 @@ describe('reordered, duplicated, foreign and malformed frames', () => {
         { weight: 4, arbitrary: anyFrame(toJoiner).map((value): JoinerInput => toInput(value)) },
         localInput,
       );
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(toJoiner.length), fc.array(input, { maxLength: 12 }), (prefix, inputs) => {
           const joiner = new JoinerSide(context);
           joiner.step({ type: 'start' });

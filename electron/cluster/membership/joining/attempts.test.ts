@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import {
@@ -83,12 +83,12 @@ describe('join attempt backoff', () => {
     expect(retryDelay(recordSuccess(both, 'secret', 'b'), 'secret', 'a', 0)).toBe(FIRST_WAIT_MS);
   });
 
-  it('allows only a few dozen digit attempts a day, for any schedule and sources', () => {
+  it('allows only a few dozen digit attempts a day, for any schedule and sources', async () => {
     const schedule = fc.array(
       fc.record({ pause: fc.integer({ min: 0, max: 600_000 }), source: fc.integer({ min: 0, max: 50 }) }),
       { minLength: 1_000, maxLength: 2_000 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(schedule, (steps) => {
         let attempts = NO_ATTEMPTS;
         let allowed = 0;

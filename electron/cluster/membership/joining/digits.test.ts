@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
 import { type Binding, encodeTranscript } from './transcript.ts';
@@ -55,8 +55,8 @@ describe('deriveDigits', () => {
 });
 
 describe('verifyOpening', () => {
-  it('requires the same nonce, side and binding as the commitment', () => {
-    fc.assert(
+  it('requires the same nonce, side and binding as the commitment', async () => {
+    await fc.assert(
       fc.property(bits, bits, (nonce, other) => {
         fc.pre(nonce !== other);
         const commitment = createCommitment(nonce, 'joiner', binding);
@@ -70,7 +70,7 @@ describe('verifyOpening', () => {
 });
 
 describe('encodeTranscript', () => {
-  it('differs for different purposes or fields', () => {
+  it('differs for different purposes or fields', async () => {
     const text = fc.string({ unit: 'binary' });
     const purpose = fc.oneof(
       fc.record({ purpose: fc.constant('authority' as const) }),
@@ -83,7 +83,7 @@ describe('encodeTranscript', () => {
       fc.record({ purpose: fc.constant('digits' as const), joinerOpening: text, memberOpening: text }),
     );
     const key = (value: unknown) => JSON.stringify(value, Object.keys(Object(value) as object).sort());
-    fc.assert(
+    await fc.assert(
       fc.property(purpose, purpose, (one, other) => {
         fc.pre(key(one) !== key(other));
         expect(Buffer.compare(encodeTranscript(binding, one), encodeTranscript(binding, other))).not.toBe(0);

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { toAnchor, matchesAnchor } from './trust-anchor.ts';
@@ -33,8 +33,8 @@ const normalise = (text: string) =>
   text.replaceAll(/[\s-]/g, '').toUpperCase().replaceAll('O', '0').replaceAll(/[IL]/g, '1');
 
 describe("Crockford's base 32", () => {
-  it('round-trips any bytes with no bits left over', () => {
-    fc.assert(
+  it('round-trips any bytes with no bits left over', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         expect(decodeBase32(encodeBase32(bytes))).toEqual({ bytes, rest: 0 });
       }),
@@ -48,8 +48,8 @@ describe("Crockford's base 32", () => {
 });
 
 describe('invitation text', () => {
-  it('round-trips the contents and derives the ID', () => {
-    fc.assert(
+  it('round-trips the contents and derives the ID', async () => {
+    await fc.assert(
       fc.property(contents, (sample) => {
         const invitation = { ...sample, id: deriveInvitationId(sample.secret) };
         expect(parseInvitation(formatInvitation(sample))).toEqual({ ok: true, invitation });
@@ -68,8 +68,8 @@ describe('invitation text', () => {
     expect(text.length).toBeLessThan(130);
   });
 
-  it('tolerates lower case, look-alike letters, whitespace and other dashes', () => {
-    fc.assert(
+  it('tolerates lower case, look-alike letters, whitespace and other dashes', async () => {
+    await fc.assert(
       fc.property(contents, fc.constantFrom('', ' ', '\n', '\r\n', '–', '\u200b'), (sample, separator) => {
         const text = formatInvitation(sample);
         const mangled = `  ${text
@@ -82,8 +82,8 @@ describe('invitation text', () => {
     );
   });
 
-  it('detects any single changed character', () => {
-    fc.assert(
+  it('detects any single changed character', async () => {
+    await fc.assert(
       fc.property(
         contents,
         fc.nat(),
@@ -99,8 +99,8 @@ describe('invitation text', () => {
     );
   });
 
-  it('detects every substitution at every position of a sample', () => {
-    const text = formatInvitation(fc.sample(contents, { seed: 1, numRuns: 1 })[0]!);
+  it('detects every substitution at every position of a sample', async () => {
+    const text = formatInvitation((await fc.sample(contents, { seed: 1, numRuns: 1 }))[0]!);
     for (let at = 4; at < text.length; at++) {
       for (const letter of '0123456789ABCDEFGHJKMNPQRSTVWXYZU') {
         if (text[at] === '-' || letter === text[at]) continue;
@@ -111,8 +111,8 @@ describe('invitation text', () => {
     }
   });
 
-  it('detects transposed characters', () => {
-    fc.assert(
+  it('detects transposed characters', async () => {
+    await fc.assert(
       fc.property(contents, fc.nat(), (sample, position) => {
         const text = normalise(formatInvitation(sample));
         const at = 3 + (position % (text.length - 4));
@@ -123,8 +123,8 @@ describe('invitation text', () => {
     );
   });
 
-  it('reports truncation at any position', () => {
-    fc.assert(
+  it('reports truncation at any position', async () => {
+    await fc.assert(
       fc.property(contents, (sample) => {
         const text = formatInvitation(sample);
         for (let end = 1; end < text.length; end++)
@@ -134,8 +134,8 @@ describe('invitation text', () => {
     );
   });
 
-  it('reports a missing character after the header as truncation', () => {
-    fc.assert(
+  it('reports a missing character after the header as truncation', async () => {
+    await fc.assert(
       fc.property(contents, fc.nat(), (sample, position) => {
         const text = normalise(formatInvitation(sample));
         const at = 8 + (position % (text.length - 8));
@@ -144,16 +144,16 @@ describe('invitation text', () => {
     );
   });
 
-  it('rejects trailing characters', () => {
-    fc.assert(
+  it('rejects trailing characters', async () => {
+    await fc.assert(
       fc.property(contents, fc.constantFrom('0', 'Z', '00000', '!'), (sample, suffix) => {
         expect(outcome(formatInvitation(sample) + suffix)).toBe('invitationMistyped');
       }),
     );
   });
 
-  it('distinguishes a newer version from a mistyped one', () => {
-    const text = formatInvitation(fc.sample(contents, { seed: 2, numRuns: 1 })[0]!);
+  it('distinguishes a newer version from a mistyped one', async () => {
+    const text = formatInvitation((await fc.sample(contents, { seed: 2, numRuns: 1 }))[0]!);
     expect(outcome('PR2-ABCDE-FGHJK')).toBe('invitationTooNew');
     expect(outcome(text.replace('PR1', 'PR2'))).toBe('invitationMistyped');
     expect(outcome(text.replace('PR1', 'PR0'))).toBe('invitationMistyped');
@@ -171,14 +171,14 @@ describe('invitation text', () => {
       expect(outcome(text)).toBe('notAnInvitation');
   });
 
-  it('never throws, whatever follows the prefix', () => {
-    fc.assert(
+  it('never throws, whatever follows the prefix', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(outcome(`PR1-${text}`)).not.toBe('ok');
       }),
     );
     // Valid base 32 with arbitrary contents.
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 80 }), (body) => {
         expect(['ok', 'invitationTooNew', 'invitationMistyped', 'invitationIncomplete']).toContain(
           outcome(`PR1${encodeBase32(body)}`),
@@ -187,23 +187,23 @@ describe('invitation text', () => {
     );
   });
 
-  it('truncates a long shop name at a character boundary', () => {
-    const sample = fc.sample(contents, { seed: 3, numRuns: 1 })[0]!;
+  it('truncates a long shop name at a character boundary', async () => {
+    const sample = (await fc.sample(contents, { seed: 3, numRuns: 1 }))[0]!;
     const parsed = parseInvitation(formatInvitation({ ...sample, shop: '🖨️'.repeat(5_000) }));
     if (!parsed.ok) throw new Error(parsed.message);
     expect(parsed.invitation.shop).toMatch(/^(🖨\ufe0f?)+$/u);
     expect(Buffer.byteLength(parsed.invitation.shop!)).toBeLessThanOrEqual(32);
   });
 
-  it('omits a shop name with control characters', () => {
-    const sample = fc.sample(contents, { seed: 5, numRuns: 1 })[0]!;
+  it('omits a shop name with control characters', async () => {
+    const sample = (await fc.sample(contents, { seed: 5, numRuns: 1 }))[0]!;
     expect(parseInvitation(formatInvitation({ ...sample, shop: 'My\u202e\nshop' }))).toMatchObject({
       invitation: { shop: null },
     });
   });
 
-  it('keeps only the first four addresses', () => {
-    const sample = fc.sample(contents, { seed: 4, numRuns: 1 })[0]!;
+  it('keeps only the first four addresses', async () => {
+    const sample = (await fc.sample(contents, { seed: 4, numRuns: 1 }))[0]!;
     const addresses = Array.from({ length: 9 }, (_, n) => ({ host: `10.0.0.${n}`, port: 7100 }));
     expect(parseInvitation(formatInvitation({ ...sample, addresses }))).toMatchObject({
       invitation: { addresses: addresses.slice(0, 4) },
@@ -212,8 +212,8 @@ describe('invitation text', () => {
 });
 
 describe('matchesAnchor', () => {
-  it('matches only the fingerprint that the anchor came from', () => {
-    fc.assert(
+  it('matches only the fingerprint that the anchor came from', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.nat(15), (hash, at) => {
         const fingerprint = Buffer.from(hash).toString('base64url');
         const other = Buffer.from(hash);

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatKeyFile, type KeyContents, KeyFileError, parseKeyFile, readKeyFile } from './key-file.ts';
 import { deriveInvitationId } from './secrets.ts';
@@ -46,9 +46,9 @@ describe('key file', () => {
     expect(parseKeyFile(JSON.stringify(JSON.parse(text)), 'shop.key')).toMatchObject(contents);
   });
 
-  it('is damaged if truncated or if any character of a value changes', () => {
+  it('is damaged if truncated or if any character of a value changes', async () => {
     for (let end = 0; end < text.trimEnd().length; end++) expect(faultOf(text.slice(0, end))).toBe('damaged');
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom('shop', 'clusterId', 'authority', 'secret', 'until', 'id', 'check'),
         fc.nat(),

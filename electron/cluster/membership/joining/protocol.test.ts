@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Frame, assembleGrant, MAX_AUTHORITIES_CHARS, newestThatFit, parseFrame } from './protocol.ts';
 import { toInput } from './testing/handshake.ts';
@@ -62,8 +62,8 @@ describe('parseFrame', () => {
     expect(parseFrame({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateJoiner' });
   });
 
-  it('reports arbitrary values as malformed without throwing', () => {
-    fc.assert(
+  it('reports arbitrary values as malformed without throwing', async () => {
+    await fc.assert(
       fc.property(fc.anything({ withBigInt: true, withDate: true, withTypedArray: true }), (value) => {
         expect(parseFrame(value)).toEqual({ ok: false, code: 'malformed' });
       }),
@@ -108,8 +108,8 @@ describe('join rejections', () => {
 });
 
 describe('newestThatFit', () => {
-  it('returns as many of the newest CA certificates as fit', () => {
-    fc.assert(
+  it('returns as many of the newest CA certificates as fit', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 1, max: 4_096 }), { maxLength: 100 }), (lengths) => {
         const all = lengths.map((length, at) => String(at).padEnd(length, 'x'));
         const selected = newestThatFit(all);

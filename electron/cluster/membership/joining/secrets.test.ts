@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { Invitation } from '../roster/types.ts';
@@ -10,8 +10,8 @@ const sample = randomBytes(SECRET_BYTES);
 const transcript = Buffer.from('who, with whom, and when');
 
 describe('invitation secrets', () => {
-  it('produce a proof that is valid for one transcript only', () => {
-    fc.assert(
+  it('produce a proof that is valid for one transcript only', async () => {
+    await fc.assert(
       fc.property(secret, fc.uint8Array({ minLength: 1 }), fc.nat(), (key, message, position) => {
         const proof = createProof(key, message);
         const other = Uint8Array.from(message);

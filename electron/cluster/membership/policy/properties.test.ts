@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { nextChange } from './next-change.ts';
@@ -74,8 +74,8 @@ type ProposedChange = Readonly<{
 }>;
 
 /** Asserts a property of every change proposed for any input. */
-function forEveryChange(check: (change: ProposedChange) => void): void {
-  fc.assert(
+async function forEveryChange(check: (change: ProposedChange) => void): Promise<void> {
+  await fc.assert(
     fc.property(inputArbitrary, (input) => {
       const { change } = nextChange(input);
       if (change === null) return;
@@ -94,8 +94,8 @@ function forEveryChange(check: (change: ProposedChange) => void): void {
 }
 
 describe('nextChange properties', () => {
-  it('names at least one voter, no duplicates and only members', () => {
-    forEveryChange(({ input, voters, learners }) => {
+  it('names at least one voter, no duplicates and only members', async () => {
+    await forEveryChange(({ input, voters, learners }) => {
       const named = [...voters, ...learners];
       expect(voters.length).toBeGreaterThan(0);
       expect(new Set(named).size).toBe(named.length);
@@ -103,8 +103,8 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('always changes the configuration and gives a readable reason', () => {
-    forEveryChange(({ input, voters, learners }) => {
+  it('always changes the configuration and gives a readable reason', async () => {
+    await forEveryChange(({ input, voters, learners }) => {
       const sorted = (ids: readonly string[]) => [...ids].sort().join('');
       const { configuration } = input;
       const before = `${sorted(configuration.voters)} ${sorted(configuration.learners)}`;
@@ -115,36 +115,36 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('never moves to an even number of voters', () => {
-    forEveryChange(({ input, voters }) => {
+  it('never moves to an even number of voters', async () => {
+    await forEveryChange(({ input, voters }) => {
       const before = input.configuration.voters.length;
       if (voters.length % 2 === 0) expect(voters.length).toBe(before);
     });
   });
 
-  it('reduces the number of voters only for a removal, or towards an always-on member when one quits', () => {
-    forEveryChange(({ input, voters, removal, toAlwaysOn }) => {
+  it('reduces the number of voters only for a removal, or towards an always-on member when one quits', async () => {
+    await forEveryChange(({ input, voters, removal, toAlwaysOn }) => {
       if (!removal && !toAlwaysOn)
         expect(voters.length).toBeGreaterThanOrEqual(input.configuration.voters.length);
     });
   });
 
-  it('never exceeds five voters', () => {
-    forEveryChange(({ voters }) => {
+  it('never exceeds five voters', async () => {
+    await forEveryChange(({ voters }) => {
       expect(voters.length).toBeLessThanOrEqual(5);
     });
   });
 
-  it('never demotes a healthy voter, except in a removal or for an always-on member', () => {
-    forEveryChange(({ input, incoming, outgoing, removal, toAlwaysOn }) => {
+  it('never demotes a healthy voter, except in a removal or for an always-on member', async () => {
+    await forEveryChange(({ input, incoming, outgoing, removal, toAlwaysOn }) => {
       if (removal || toAlwaysOn || incoming.some(({ pinned }) => pinned)) return;
       for (const { leaving, quitting, online, since } of outgoing)
         expect(leaving || quitting || (!online && input.now - since >= defaultRules.silent)).toBe(true);
     });
   });
 
-  it('promotes only healthy, caught-up learners that are stable, always on or needed for a quorum', () => {
-    forEveryChange(({ input, incoming, outgoing }) => {
+  it('promotes only healthy, caught-up learners that are stable, always on or needed for a quorum', async () => {
+    await forEveryChange(({ input, incoming, outgoing }) => {
       for (const entry of incoming) {
         expect(entry).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
         expect(entry.readsVersion).toBe(true);
@@ -157,8 +157,8 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('never loses an online quorum', () => {
-    forEveryChange(({ input, voters, outgoing, incoming }) => {
+  it('never loses an online quorum', async () => {
+    await forEveryChange(({ input, voters, outgoing, incoming }) => {
       if (outgoing.length + incoming.length === 0) return;
       const isOnline = (id: string) => input.members.some((entry) => entry.id === id && entry.online);
       const majority = (ids: readonly string[]) => 2 * ids.filter(isOnline).length > ids.length;
@@ -166,21 +166,21 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('never keeps a leaving member as a learner', () => {
-    forEveryChange(({ input, learners }) => {
+  it('never keeps a leaving member as a learner', async () => {
+    await forEveryChange(({ input, learners }) => {
       for (const { id, leaving } of input.members) if (leaving) expect(learners).not.toContain(id);
     });
   });
 
-  it('proposes nothing while a change is in flight or before applying an entry of its own term', () => {
-    forEveryChange(({ input }) => {
+  it('proposes nothing while a change is in flight or before applying an entry of its own term', async () => {
+    await forEveryChange(({ input }) => {
       expect(input.configuration.outgoing).toEqual([]);
       expect(input).toMatchObject({ configurationCommitted: true, appliedOwnTerm: true });
     });
   });
 
-  it('swaps only leaving or quitting voters during the grace period', () => {
-    forEveryChange(({ input, incoming, outgoing, toAlwaysOn }) => {
+  it('swaps only leaving or quitting voters during the grace period', async () => {
+    await forEveryChange(({ input, incoming, outgoing, toAlwaysOn }) => {
       if (toAlwaysOn || incoming.some(({ pinned }) => pinned)) return;
       if (input.now - input.leadingSince >= defaultRules.grace) return;
       expect(incoming.length).toBe(outgoing.length);
@@ -188,8 +188,8 @@ describe('nextChange properties', () => {
     });
   });
 
-  it('transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change', () => {
-    fc.assert(
+  it('transfers leadership only when quitting or after a repair, to a healthy voter, and never with a change', async () => {
+    await fc.assert(
       fc.property(inputArbitrary, (input) => {
         const { change, transferTarget } = nextChange(input);
         if (transferTarget === null) return;
@@ -206,8 +206,8 @@ describe('nextChange properties', () => {
     );
   });
 
-  it('is deterministic and independent of member order', () => {
-    fc.assert(
+  it('is deterministic and independent of member order', async () => {
+    await fc.assert(
       fc.property(inputArbitrary, (input) => {
         const reversed = { ...input, members: [...input.members].reverse() };
         expect(nextChange(input)).toEqual(nextChange(input));
@@ -216,8 +216,8 @@ describe('nextChange properties', () => {
     );
   });
 
-  it('converges within three changes, plus one for each always-on member', () => {
-    fc.assert(
+  it('converges within three changes, plus one for each always-on member', async () => {
+    await fc.assert(
       fc.property(inputArbitrary, (input) => {
         let current: PolicyInput = {
           ...input,

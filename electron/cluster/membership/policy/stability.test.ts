@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   caughtUpSince,
@@ -60,8 +60,8 @@ describe('required uptime', () => {
     expect(countFlaps(state, 22 * H)).toBe(0);
   });
 
-  it('is tracked in bounded memory', () => {
-    fc.assert(
+  it('is tracked in bounded memory', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.nat(10 * S)), { maxLength: 200 }), (events) => {
         let now = 0;
         let state = initialStability(false, now);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EMPTY_PRESENCE, PRESENCE_HOURS, PresenceLog, presenceOf, addSample } from './presence.ts';
 
@@ -60,8 +60,8 @@ describe('presence', () => {
     }),
   );
 
-  it('is canonical, passes its schema and stays at 336 bits per member', () => {
-    fc.assert(
+  it('is canonical, passes its schema and stays at 336 bits per member', async () => {
+    await fc.assert(
       fc.property(Samples, (samples) => {
         const log = samples.reduce(addSample, EMPTY_PRESENCE);
         const text = JSON.stringify(log);
@@ -72,8 +72,8 @@ describe('presence', () => {
     );
   });
 
-  it('is independent of member order', () => {
-    fc.assert(
+  it('is independent of member order', async () => {
+    await fc.assert(
       fc.property(Samples, (samples) => {
         const reversed = samples.map((sample) => ({
           ...sample,

@@ -1,5 +1,5 @@
 /** Message generators for property tests. Values come from a small range so that messages interact. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Configuration, Entry, Message, Payload } from '../types.ts';
 
 const small = fc.nat(6);

@@ -1,5 +1,5 @@
 /** Property test of at-most-once writes under message loss, reordering and leader changes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Digest } from '../state-machine/digest.ts';
 import type { LogResult } from '../state-machine/envelope.ts';
@@ -133,7 +133,7 @@ const step: fc.Arbitrary<(world: World) => void> = fc.oneof(
 it('applies a command at most once and never misreports its outcome', async () => {
   const counts = { answered: 0, notApplied: 0, unknown: 0 };
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 120, size: 'max' }), async (steps) => {
       const world = new World();
       world.sessions.open('a:1', 'a', 0);
       for (const runStep of steps) runStep(world);

@@ -1,6 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { commandLogs } from '#shared/domain/testing/commands.ts';
@@ -40,7 +40,7 @@ function applyEntry(machine: StateMachine, snapshots: Snapshotter, entry: Entry)
 describe('a snapshot', () => {
   it('plus the log tail gives the same state, digest and results as the full log', async () => {
     await fc.assert(
-      fc.asyncProperty(commandLogs, fc.nat(), async (commands, cut) => {
+      fc.property(commandLogs, fc.nat(), async (commands, cut) => {
         const log = logOf(bodiesOf(commands));
         const whole = new StateMachine();
         const answers = log.map((entry) => whole.apply(entry));
@@ -63,7 +63,7 @@ describe('a snapshot', () => {
 
   it('is not committed if it fails verification, and the previous one is kept', async () => {
     await fc.assert(
-      fc.asyncProperty(commandLogs, fc.nat(), async (commands, which) => {
+      fc.property(commandLogs, fc.nat(), async (commands, which) => {
         const machine = new StateMachine();
         for (const entry of logOf(bodiesOf(commands))) machine.apply(entry);
         const { meta, records } = machine.freeze();

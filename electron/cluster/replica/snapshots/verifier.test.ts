@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { canonical } from '#shared/domain/canonical.ts';
@@ -23,8 +23,8 @@ function verify(lines: readonly string[], known: KnownSegments = new Map()): voi
 }
 
 describe('snapshot verification', () => {
-  it('accepts the snapshot of any state', () => {
-    fc.assert(
+  it('accepts the snapshot of any state', async () => {
+    await fc.assert(
       fc.property(commandLogs, (commands) => {
         expect(() => verify(recordsOf(bodiesOf(commands)))).not.toThrow();
       }),

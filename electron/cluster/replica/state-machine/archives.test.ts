@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Activity, Job } from '#shared/domain/model.ts';
@@ -45,8 +45,8 @@ function restored(from: SegmentedArchive<'jobs'>) {
 }
 
 describe('SegmentedArchive', () => {
-  it('returns records by position, and the newest one by id', () => {
-    fc.assert(
+  it('returns records by position, and the newest one by id', async () => {
+    await fc.assert(
       fc.property(records, (all) => {
         const { stored } = archive();
         all.forEach((one) => stored.add(one));
@@ -63,8 +63,8 @@ describe('SegmentedArchive', () => {
     );
   });
 
-  it('reaches the same state when records are prepared in advance, even if some are never added', () => {
-    fc.assert(
+  it('reaches the same state when records are prepared in advance, even if some are never added', async () => {
+    await fc.assert(
       fc.property(records, fc.integer({ min: 1, max: 400 }), fc.nat(3), (all, batchSize, lost) => {
         const plain = archive();
         const ahead = archive();
@@ -82,8 +82,8 @@ describe('SegmentedArchive', () => {
     );
   });
 
-  it('returns all records as text, one range at a time', () => {
-    fc.assert(
+  it('returns all records as text, one range at a time', async () => {
+    await fc.assert(
       fc.property(records, fc.nat(700), (all, from) => {
         const { stored } = archive();
         all.forEach((one) => stored.add(one));
@@ -102,8 +102,8 @@ describe('SegmentedArchive', () => {
     );
   });
 
-  it('restores from a snapshot and stays identical after further appends', () => {
-    fc.assert(
+  it('restores from a snapshot and stays identical after further appends', async () => {
+    await fc.assert(
       fc.property(records, records, (before, after) => {
         const one = archive();
         before.forEach((job) => one.stored.add(job));

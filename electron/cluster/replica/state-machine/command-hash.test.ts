@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
@@ -12,16 +12,16 @@ const batches = commandLogs.map((log) => ({
 }));
 
 describe('batch hash', () => {
-  it('equals the hash of the canonical text', () => {
-    fc.assert(
+  it('equals the hash of the canonical text', async () => {
+    await fc.assert(
       fc.property(batches, (batch) => {
         expect(commandHash(omitDefaults(batch))).toBe(hash('sha256', canonical(omitDefaults(batch))));
       }),
     );
   });
 
-  it('is the same when computed one command at a time', () => {
-    fc.assert(
+  it('is the same when computed one command at a time', async () => {
+    await fc.assert(
       fc.property(batches, (batch) => {
         const steps = batchHashSteps(batch);
         batch.commands.forEach(() => expect(steps.next().done).toBe(false));

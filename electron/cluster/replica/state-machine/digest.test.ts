@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Digest, type DigestItem, createDigestItem } from './digest.ts';
 
@@ -14,8 +14,8 @@ const step = fc.oneof(
 );
 
 describe('Digest', () => {
-  it('is the sum modulo 2^256 of the SHA-256 of its items', () => {
-    fc.assert(
+  it('is the sum modulo 2^256 of the SHA-256 of its items', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), fc.nat(9), (steps, waiting) => {
         const digest = new Digest(waiting);
         const present: { text: string; item: DigestItem }[] = [];

@@ -1,5 +1,5 @@
 /** Both decoders must agree, or replicas would diverge. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
@@ -30,9 +30,9 @@ describe('decodeEnvelopeInSteps', () => {
     expect([...decodeEnvelopeInSteps(batch([weigh, weigh, weigh]))]).toHaveLength(3);
   });
 
-  it('matches decodeEnvelope', () => {
+  it('matches decodeEnvelope', async () => {
     const read = new Set<boolean>();
-    fc.assert(
+    await fc.assert(
       fc.property(commandLogs, (log) => {
         for (const commands of [log, log.slice(0, 3).map(omitDefaults)])
           read.add(expectDecodersAgree(batch(commands)));
@@ -42,7 +42,7 @@ describe('decodeEnvelopeInSteps', () => {
     expect(read.size).toBe(2);
   });
 
-  it('matches decodeEnvelope for arbitrary field values', () => {
+  it('matches decodeEnvelope for arbitrary field values', async () => {
     const name = fc.constantFrom(
       'at',
       'age',
@@ -55,7 +55,7 @@ describe('decodeEnvelopeInSteps', () => {
       'id',
       'more',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(name, fc.jsonValue({ maxDepth: 1 }), (field, value) => {
         const override = { [field]: value };
         expectDecodersAgree(batch([weigh], override));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hashOf, HashSum } from './digest.ts';
 import { keyItem, IdempotencyKeys, MAX_KEYS } from './idempotency-keys.ts';
@@ -21,9 +21,9 @@ it('expires keys after a day and evicts the oldest at capacity', () => {
   ]);
 });
 
-it('keeps the digest in step with the stored keys', () => {
+it('keeps the digest in step with the stored keys', async () => {
   const use = fc.record({ key: fc.constantFrom('a', 'b', 'c', 'd'), after: fc.nat(EXPIRY_AGE + 9) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(use, { maxLength: 30 }), (uses) => {
       const digest = new HashSum();
       const keys = new IdempotencyKeys(digest);
@@ -56,9 +56,9 @@ it('recognises a key until it is evicted', () => {
   expect(use(2.5 * MAX_KEYS, 'once more')).toEqual(answered('again'));
 });
 
-it('round-trips keys and results with arbitrary text', () => {
+it('round-trips keys and results with arbitrary text', async () => {
   const text = fc.string({ unit: fc.constantFrom('a', '"', '\\', 'ü', '😀', '\n', '\ud800'), maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(text), fc.constantFrom('', 'a', '"', 'ü\\', '😀'), (all, prefix) => {
       const keys = new IdempotencyKeys(new HashSum());
       for (const key of all) keys.applyOnce(key, 'command', 0.1, () => answer(key));

@@ -1,13 +1,13 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { RowDigest } from './row-digest.ts';
 
-it('matches the current rows for any cache size', () => {
+it('matches the current rows for any cache size', async () => {
   const change = fc.record({ id: fc.constantFrom(...'abcdefghij'.split('')), next: fc.option(fc.nat()) });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(change, { maxLength: 80, size: 'max' }),
       fc.nat(4),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Digest, hashOf, HashSum } from './digest.ts';
 import { EXPIRY_AGE, MAX_SESSIONS, type Outcome, sessionItems, Sessions, WINDOW } from './sessions.ts';
@@ -59,7 +59,7 @@ describe('Sessions', () => {
     expect(sessions.has('5:1')).toBe(true);
   });
 
-  it('keeps the digest in step with its records', () => {
+  it('keeps the digest in step with its records', async () => {
     const step = fc.record({
       open: fc.boolean(),
       node: fc.constantFrom('a', 'b'),
@@ -68,7 +68,7 @@ describe('Sessions', () => {
       low: fc.integer({ min: 1, max: 12 }),
       age: fc.integer({ min: 0, max: 2 * EXPIRY_AGE }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const digest = new Digest();
         const sessions = new Sessions(digest);

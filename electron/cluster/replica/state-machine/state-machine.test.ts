@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { canonical } from '#shared/domain/canonical.ts';
@@ -207,8 +207,8 @@ const runEntry = (command: object) =>
   });
 
 describe('StateMachine', () => {
-  it('produces the same state, digest and results from a snapshot plus tail as from the full log', () => {
-    fc.assert(
+  it('produces the same state, digest and results from a snapshot plus tail as from the full log', async () => {
+    await fc.assert(
       fc.property(bodies, fc.nat(), (steps, cut) => {
         const log = logOf(steps);
         const whole = new StateMachine();
@@ -228,7 +228,7 @@ describe('StateMachine', () => {
     );
   });
 
-  it('prepares a large batch without side effects and reaches the same state', () => {
+  it('prepares a large batch without side effects and reaches the same state', async () => {
     const create = CommandSchema.parse({ type: 'printer.create', id: 'p1', maker: 'Prusa', model: 'MK4' });
     const notes = Array.from({ length: 4 }, (_, n) => ({
       type: 'printer.edit',
@@ -241,7 +241,7 @@ describe('StateMachine', () => {
       return { ...step, command: { type: 'batch', commands } };
     };
     const first: Proposal = { type: 'run', session: 'a:1', seq: 20, low: 1, command: create };
-    fc.assert(
+    await fc.assert(
       fc.property(bodies, ([openA, openB, ...steps]) => {
         const log = logOf([openA, openB, first, ...steps.map(large)] as Proposal[]);
         const plain = new StateMachine();
@@ -258,8 +258,8 @@ describe('StateMachine', () => {
     );
   });
 
-  it('maintains a digest equal to one recomputed from its records', () => {
-    fc.assert(
+  it('maintains a digest equal to one recomputed from its records', async () => {
+    await fc.assert(
       fc.property(bodies, (steps) => {
         const machine = new StateMachine();
         applyAll(machine, logOf(steps));

@@ -1,5 +1,5 @@
 /** Pagination guarantees under concurrent changes, tested without HTTP. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { Job } from '#shared/domain/model.ts';
@@ -80,7 +80,7 @@ function createFixture(): JobFixture {
 describe('pagination', () => {
   it('returns the latest version of each record once and in order if nothing changes', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, limit, async (before, size) => {
+      fc.property(steps, limit, async (before, size) => {
         const fixture = createFixture();
         for (const item of before) item(fixture);
         const { jobs, archive } = fixture.tables;
@@ -101,7 +101,7 @@ describe('pagination', () => {
   it('never skips a record that exists throughout, despite concurrent changes', async () => {
     const meanwhile = fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 14 });
     await fc.assert(
-      fc.asyncProperty(steps, meanwhile, limit, async (before, between, size) => {
+      fc.property(steps, meanwhile, limit, async (before, between, size) => {
         const fixture = createFixture();
         for (const item of before) item(fixture);
         const existing = fixture.ids();

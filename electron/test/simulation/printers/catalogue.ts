@@ -5,7 +5,6 @@ import { zipSync } from 'fflate';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { file, fileId, fileRecord, plate } from '#shared/domain/testing/files.ts';
 import { spool } from '#shared/domain/testing/shop-fixture.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { LibraryError, type PrintableFiles } from '../../../api/library-interface.ts';
 import { withInsertions } from '../../../files/slicer/add-text.ts';
 import { placeEjection } from '../../../files/slicer/end-code.ts';
@@ -173,7 +172,7 @@ export const ORDERS = DESIGNS.flatMap((design) =>
 /** Merges the plates of each part, so that its jobs can run on every model. */
 export const createParts = (): CommandInput[] =>
   Array.from(
-    groupBy(ORDERS, ({ part }) => part),
+    Map.groupBy(ORDERS, ({ part }) => part),
     ([id, orders]) => ({
       type: 'part.create',
       id,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkLinearizability } from './check.ts';
 import { type Operation, Recorder } from './history.ts';
@@ -103,9 +103,9 @@ const operation = fc
     return write(seen ?? 'c', called, roll === 0 ? Infinity : called + duration);
   });
 
-it('agrees with a brute-force search', () => {
+it('agrees with a brute-force search', async () => {
   const seen = { linearizable: 0, violation: 0, undecided: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 6 }), (history) => {
       const { kind } = checkLinearizability(REGISTERS, history);
       seen[kind] += 1;

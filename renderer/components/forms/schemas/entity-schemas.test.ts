@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import type { z } from 'zod';
@@ -84,9 +84,9 @@ const valuesOf = ({ fields }: Form) =>
   fc.record(Object.fromEntries(fields.map((field) => [field, textFor(field)] as const)));
 
 describe.each(Object.entries(formsOf('.')))('%s form', (type, entry) => {
-  it('only produces commands that the contract accepts unchanged', () => {
+  it('only produces commands that the contract accepts unchanged', async () => {
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(valuesOf(entry), (values) => {
         const parsed = entry.schema.safeParse(values);
         if (!parsed.success) return;
@@ -106,8 +106,8 @@ describe.each(Object.entries(formsOf('.')))('%s form', (type, entry) => {
     expect(accepted).toBeGreaterThan(5);
   });
 
-  it('reports every issue on one of its fields, as a full sentence', () => {
-    fc.assert(
+  it('reports every issue on one of its fields, as a full sentence', async () => {
+    await fc.assert(
       fc.property(valuesOf(entry), (values) => {
         for (const issue of entry.schema.safeParse(values).error?.issues ?? []) {
           if (values.of === 'neither') return;
@@ -190,8 +190,8 @@ describe('parity with the contract', () => {
   const text = fc.string({ maxLength: 60, unit: 'grapheme' });
   const mg = fc.integer({ min: 1, max: 100_000_000 });
 
-  it('the printer form accepts exactly what the contract accepts', () => {
-    fc.assert(
+  it('the printer form accepts exactly what the contract accepts', async () => {
+    await fc.assert(
       fc.property(fc.record({ id: text, maker: text, model: text, note: text }), (fields) => {
         const command = CommandSchema.safeParse({ type: 'printer.create', ...fields });
         expect(schemas.printerCreate.safeParse({ ...printerDefaults('.', null), ...fields }).success).toBe(
@@ -204,8 +204,8 @@ describe('parity with the contract', () => {
     }
   });
 
-  it('the job form can express any weight to the milligram', () => {
-    fc.assert(
+  it('the job form can express any weight to the milligram', async () => {
+    await fc.assert(
       fc.property(mg, (weightMg) => {
         const typed = {
           ...jobDefaults('.', null),

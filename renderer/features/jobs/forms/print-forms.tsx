@@ -111,9 +111,9 @@ export function UsageFields({ print: { materials, printer }, defaults, field, hi
   const translator = useTranslator();
   const { t } = translator;
   const labelOf = (material: PrintMaterial) => {
-    if (materials.length === 1) return field ? t('forms.fields.usedOn', { printer }) : t('forms.fields.used');
+    if (materials.length === 1) return field ? t('materials.usedOn', { printer }) : t('forms.fields.used');
     const spool = formatSpools([material, ...material.next]) || t('materials.unknownSpool');
-    return field ? t('materials.usedFromOn', { spool, printer }) : t('forms.fields.usedFrom', { spool });
+    return field ? t('materials.usedFromOn', { spool, printer }) : t('materials.usedFrom', { spool });
   };
   return materials.map((material) => {
     const name = toolField(material.tool, field ?? 'usedMg');

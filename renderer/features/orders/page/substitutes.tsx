@@ -4,7 +4,6 @@ import type { Print } from '#shared/domain/model.ts';
 import { neededParts, type Order, type OrderItem } from '#shared/domain/orders/schema.ts';
 import { stockKey } from '#shared/domain/parts/stock.ts';
 import { sumBy } from '#shared/lib/arrays.ts';
-import { groupBy } from '#shared/lib/maps.ts';
 import { Allowed } from '../../../components/allowed.tsx';
 import { useRunCommand } from '../../../store/commands/command-context.ts';
 import { useTranslator } from '../../../store/preferences/language-store.ts';
@@ -25,7 +24,7 @@ export function Substitutes({ order, item }: Readonly<{ order: Order; item: Orde
     (print) => print.substitute && item.jobs.includes(print.job ?? '') && partsOn(print) > 0,
   );
   if (neededParts(order, item) <= 0) return null;
-  return [...groupBy(prints, ({ outcome, madeOf }) => outcome + stockKey(madeOf ?? required))].map(
+  return [...Map.groupBy(prints, ({ outcome, madeOf }) => outcome + stockKey(madeOf ?? required))].map(
     ([key, group]) => {
       const [first] = group;
       if (!first?.madeOf) return null;

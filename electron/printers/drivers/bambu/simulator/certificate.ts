@@ -16,7 +16,7 @@ export async function createCertificate(serial: string): Promise<Certificate> {
     signingAlgorithm: ALGORITHM,
   });
   return {
-    key: KeyObject.from(keys.privateKey).export({ format: 'pem', type: 'pkcs8' }).toString(),
+    key: KeyObject.from(keys.privateKey).export({ format: 'pem', type: 'pkcs8' }),
     cert: certificate.toString('pem'),
   };
 }
