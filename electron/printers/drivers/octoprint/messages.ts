@@ -157,6 +157,10 @@ export const SerialPort = z
   .object({ current: z.object({ port: z.string(), baudrate: z.int() }) })
   .transform((body) => body.current);
 
+export const ConnectionState = z
+  .object({ current: z.object({ state: z.string() }) })
+  .transform((body) => body.current.state);
+
 export const Login = z.object({ name: z.string(), session: z.string() });
 
 const Current = z.object({

@@ -30,6 +30,15 @@ async function connected(variant: Partial<OctoPrintOptions> = {}) {
 
 const START = { name: 'a.gcode', plateIndex: 1, trays: [] };
 
+it('follows a print although the job goes on saying "Starting"', async () => {
+  const { printer, driver } = await connected({ version: '2.0.0rc3', push: false, staysStarting: true });
+  printer.start('a.gcode');
+  printer.advance(15_000);
+  expect(await driver.status()).toMatchObject({ state: 'printing', file: 'a.gcode', outcome: null });
+  printer.finish();
+  expect(await driver.status()).toMatchObject({ file: 'a.gcode', outcome: 'done' });
+});
+
 describe('the terminal', () => {
   it("gives a print's last complaint with its outcome", async () => {
     const { printer, reports, reported } = await connected();

@@ -20,6 +20,7 @@ import { cancelObjects, coolCommands, limitsOf, readLayout } from './controls.ts
 import {
   CancelledObjects,
   CancellingError,
+  ConnectionState,
   CurrentProfile,
   FileDetails,
   FreeBytes,
@@ -155,7 +156,11 @@ async function open(options: ConnectOptions): Promise<Driver> {
     // A print's outcome must come with its last complaints, which may still be on their way.
     if (job.state === 'Operational' && server.hasTerminal && IN_PRINT.test(server.pushedState))
       await within(TERMINAL_LAG_MS, new Promise<void>((resolve) => (onPushedRest = resolve)), null);
-    await tracker.read(job, printer);
+    // Version 2.0 can go on saying "Starting" for a whole print. Only the connection's state is never a stale copy.
+    const connection = job.state.startsWith('Starting')
+      ? await optional('/api/connection', ConnectionState)
+      : null;
+    await tracker.read(job, printer, connection?.startsWith('Printing'));
     return report();
   }
   let pushedAt = -Infinity;

@@ -131,9 +131,9 @@ export class Tracker {
     return [{ ...faultOf(this.#reason), past: true }];
   }
 
-  /** Applies a poll. `printer` is null while OctoPrint is not connected to it. */
-  async read(job: Job, printer: Printer | null): Promise<void> {
-    const state = stateOf(job, printer);
+  /** Applies a poll. `printer` is null while OctoPrint is not connected to it. `isPrinting` overrules the job's text. */
+  async read(job: Job, printer: Printer | null, isPrinting = false): Promise<void> {
+    const state = isPrinting ? 'printing' : stateOf(job, printer);
     const isConnected = (reported: ReportedState) => !['error', 'off', 'offline'].includes(reported);
     if (isConnected(state) && !isConnected(this.#state)) this.#reason = null;
     if (job.job?.file) this.cardFile = job.job.isOnCard ? job.job.file : null;

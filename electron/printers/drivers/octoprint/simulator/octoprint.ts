@@ -21,6 +21,8 @@ export type OctoPrintOptions = ServerOptions &
     version?: OctoPrintVersion;
     /** False imitates a proxy that does not pass WebSockets on. */
     push?: boolean;
+    /** Imitates a race in 2.0.3, after which the job says "Starting" in place of "Printing". */
+    staysStarting?: boolean;
     /** Changes each upload before it is stored, as a plugin or a bad disk would. */
     preprocess?: (content: Buffer) => Buffer;
   }>;
@@ -96,7 +98,12 @@ export async function serveOctoPrint(
       const { freeBytes: free, settings } = printer;
       return ok({ files: files.map((file) => host.describeFile(file)), free, total: settings.capacityBytes });
     },
-    'GET /api/job': () => ok({ ...host.job, state: host.state.text, error: host.state.error || undefined }),
+    'GET /api/job'() {
+      const { text, error } = host.state;
+      const state = options.staysStarting && text === 'Printing' ? 'Starting' : text;
+      return ok({ ...host.job, state, error: error || undefined });
+    },
+    'GET /api/connection': () => ok({ current: { state: host.state.text } }),
     'POST /api/plugin/cancelobject'(call) {
       const { command, cancelled = -1 } = commandOf(call);
       if (command !== 'cancel') return ok({ list: host.objects });
