@@ -149,6 +149,13 @@ describe('a Pi', () => {
     expect(read('STOPPED')).toMatchObject({ outcome: 'cancelled', progress: 0.4 });
   });
 
+  it('keeps the progress if it comes to need attention between the two reads', () => {
+    const { read } = follow('pi');
+    read('PRINTING', { progress: 40 });
+    read('PRINTING', { state: 'ATTENTION' });
+    expect(read('ATTENTION', { state: 'ATTENTION' })).toMatchObject({ ...INTERRUPTED, progress: 0.4 });
+  });
+
   it('asks in the first lines of a print, which has then begun', () => {
     const { read, tracker } = follow('pi');
     expect(read('PRINTING', {}).state).toBe('printing');

@@ -125,8 +125,9 @@ export class Tracker {
   #follow(previous: FollowedJob | null, job: Job, state: string, hasGap: boolean): FollowedJob {
     const isSame = previous?.id === job.id && (job.file === null || job.file === (previous.file ?? job.file));
     const earlier = isSame ? previous : null;
-    // The Pi reports no progress and no times while it needs attention.
-    const values = this.#isPi && state === 'ATTENTION' ? (earlier ?? { ...job, progress: null }) : job;
+    // The Pi reports no progress and no times while it needs attention, which may begin between the two reads.
+    const hidesValues = this.#isPi && (state === 'ATTENTION' || job.state === 'ATTENTION');
+    const values = hidesValues ? (earlier ?? { ...job, progress: null }) : job;
     // A job on the Pi may have begun, unless it has needed attention ever since it appeared.
     const isWatched = !hasGap && (earlier !== null || STATES.get(this.#last.state) === 'idle');
     const mayHaveBegun = this.#isPi && (state !== 'ATTENTION' || !isWatched);
