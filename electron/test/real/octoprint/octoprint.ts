@@ -20,7 +20,7 @@ const CONFIG = {
   server: {
     firstRun: false,
     onlineCheck: { enabled: false },
-    pluginBlacklist: { enabled: false },
+    pluginBlocklist: { enabled: false },
     pythonEolCheck: { enabled: false },
   },
   gcodeAnalysis: { runAt: 'never' },
@@ -40,6 +40,7 @@ const CONFIG = {
 };
 
 const Job = z.object({ state: z.string() });
+const Connection = z.object({ current: z.object({ state: z.string() }) });
 
 export async function startOctoPrint(programs: ReturnType<typeof managePrograms>) {
   const python = await installPython(new URL('requirements.txt', import.meta.url));
@@ -68,7 +69,13 @@ export async function startOctoPrint(programs: ReturnType<typeof managePrograms>
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`);
     return text && JSON.parse(text);
   }
-  const state = async () => Job.parse(await api('GET', '/job')).state;
+  /** The job can go on saying "Starting" for a whole print. */
+  async function state() {
+    const text = Job.parse(await api('GET', '/job')).state;
+    if (text !== 'Starting') return text;
+    const { current } = Connection.parse(await api('GET', '/connection'));
+    return current.state === 'Printing' ? current.state : text;
+  }
   const reach = (pattern: RegExp) =>
     until(`OctoPrint is ${pattern}`, async () => pattern.test(await state()));
   /** Types into OctoPrint's terminal. */
