@@ -55,11 +55,19 @@ export async function* readHttpCamera(
 /** The response's own iterator would join the pieces, and so hide that each tiny one has taken time. */
 async function* readBody(response: IncomingMessage): AsyncGenerator<Buffer> {
   const pace = createPacer(MIN_PIECE_BYTES);
+  // Node.js joins the HTTP chunks of one socket read, so only the time spent parsing shows how many there were.
+  let readAt = 0;
+  let parsingMs = 0;
+  response.socket
+    .prependListener('data', () => (readAt = performance.now()))
+    .on('data', () => (parsingMs += performance.now() - readAt));
   const pieces = on(response, 'data', { close: ['end'], highWaterMark: 16 }) as AsyncIterable<[Buffer]>;
   for await (const [piece] of pieces) {
     const startedAt = performance.now();
     yield piece;
-    await pace(piece.length, performance.now() - startedAt);
+    const busyMs = parsingMs + performance.now() - startedAt;
+    parsingMs = 0;
+    await pace(piece.length, busyMs);
   }
 }
 
