@@ -57,7 +57,7 @@ const unit = {
   sequence: { groupOrder: 0 },
   // Left to the root, where `--maxWorkers` can override it.
   maxWorkers: undefined,
-  // Node 20 limits the young generation to 16 MB, which these tests fill very often.
+  // These tests fill a small young generation very often.
   execArgv: ['--max-semi-space-size=64'],
   setupFiles: ['build/tools/test/seed-setup.ts'],
   ...(isFullDepth && { testTimeout: 1_800_000 }),
