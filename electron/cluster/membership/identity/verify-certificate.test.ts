@@ -163,6 +163,13 @@ describe('an invalid certificate', () => {
     expect(reason(present(await createLeaf(0)), trust(0))).toBe('unknownAuthority');
   });
 
+  it('is rejected if its alternative name cannot be decoded', async () => {
+    const leaf = Buffer.from(await createLeaf(4));
+    // Overwrites the tag of the sequence that holds the URI.
+    leaf[leaf.indexOf('printraft:') - 4] = 0;
+    expect(reason(present(leaf), trust(5))).toBe('malformed');
+  });
+
   it('never throws or changes identity, whatever its bytes', async () => {
     const good = await createLeaf(4);
     const mutated = fc

@@ -122,7 +122,10 @@ function isSignedBy(certificate: X509Certificate, signer: X509Certificate): bool
 function parse(der: Uint8Array): X509Certificate | null {
   if (der.length === 0 || der.length > MAX_CERTIFICATE_BYTES) return null;
   try {
-    return new X509Certificate(der);
+    const certificate = new X509Certificate(der);
+    // Node.js decodes these only when they are read, and throws if they are malformed.
+    void [certificate.subjectAltName, certificate.issuer, certificate.ca];
+    return certificate;
   } catch {
     return null;
   }
