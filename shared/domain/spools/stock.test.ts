@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sumBy } from '../../lib/arrays.ts';
 import { fuzzRuns } from '../../testing/depth.ts';
 import { shortagesOf, stockOf } from './stock.ts';
+import { keepsSpools } from '../jobs/allocation.ts';
 import { waitingCopies } from '../jobs/schema.ts';
 import { freeOn } from './schema.ts';
 import { commandLogs } from '../testing/commands.ts';
@@ -72,7 +73,9 @@ describe('stockOf', () => {
               mg: one.spool === null ? waitingCopies(open) * one.weightMg : 0,
             })),
           );
-        expect(sumBy(stock, 'demandedMg') + sumBy(shortagesOf(fixture), 'shortMg')).toBe(sumBy(wanted, 'mg'));
+        // Retiring the last filament leaves a shop without spool records, in which nothing is short.
+        const wantedMg = keepsSpools(fixture) ? sumBy(wanted, 'mg') : 0;
+        expect(sumBy(stock, 'demandedMg') + sumBy(shortagesOf(fixture), 'shortMg')).toBe(wantedMg);
         for (const {
           filament: { id },
           demandedMg,
