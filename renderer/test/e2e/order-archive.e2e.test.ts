@@ -30,10 +30,13 @@ async function openOrders() {
 it('lists older orders a page at a time', async () => {
   const page = await openOrders();
   await page.getByRole('searchbox', { name: 'Search orders' }).fill('early');
+  const rowCount = () => page.getByRole('table', { name: 'Orders' }).getAttribute('aria-rowcount');
+  // Until the search is applied, the button belongs to the unfiltered list.
+  await expect.poll(rowCount).toBe('51');
   const more = page.getByRole('button', { name: 'Show older' });
   await more.press('Enter');
   await more.waitFor({ state: 'detached' });
-  expect(await page.getByRole('table', { name: 'Orders' }).getAttribute('aria-rowcount')).toBe('61');
+  expect(await rowCount()).toBe('61');
 });
 
 it('finds an archived order, shows it and follows an edit', async () => {
