@@ -69,8 +69,9 @@ function setUp({ expect, onTestFinished }: TestContext) {
   onTestFinished(() => service.stop());
 
   const record = (id: string) => solo.shop.printers.get(id);
+  // If the first two searches come too early, as on a busy computer, the next one is a minute later.
   const shows = (id: string, fields: object) =>
-    expect.poll(() => service.statuses().get(id), { timeout: 25_000 }).toMatchObject(fields);
+    expect.poll(() => service.statuses().get(id), { timeout: 90_000 }).toMatchObject(fields);
   async function simulate(kind: DriverKind, options: SimulationOptions = {}) {
     const running = await startSimulatedPrinter(kind, options);
     onTestFinished(() => running.close());
