@@ -69,7 +69,7 @@ export function connectRenderer(
   let pendingRoute: string | null = null;
   let isUsable = false;
   let pendingAction: PageActionId | null = null;
-  const { promise: usable, resolve: onUsable } = Promise.withResolvers<void>();
+  const { promise: usable, resolve: onUsable }: PromiseWithResolvers<void> = Promise.withResolvers();
 
   const flushAction = () => {
     const id = pendingAction;

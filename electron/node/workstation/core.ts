@@ -154,7 +154,7 @@ function createReplica(
   { transport, roster, setRoster }: ReturnType<typeof createNetwork>,
   timestamp: () => number,
 ) {
-  const { promise: replayed, resolve: endReplay } = Promise.withResolvers<void>();
+  const { promise: replayed, resolve: endReplay }: PromiseWithResolvers<void> = Promise.withResolvers();
   const replica = new Replica({
     id: options.node,
     boot: randomBytes(8).toString('hex'),

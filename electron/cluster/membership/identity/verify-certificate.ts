@@ -124,7 +124,7 @@ function parse(der: Uint8Array): X509Certificate | null {
   try {
     const certificate = new X509Certificate(der);
     // Node.js decodes these only when they are read, and throws if they are malformed.
-    void [certificate.subjectAltName, certificate.issuer, certificate.ca];
+    for (const field of ['subjectAltName', 'issuer', 'ca'] as const) Reflect.get(certificate, field);
     return certificate;
   } catch {
     return null;
