@@ -39,6 +39,7 @@ export class LoopFixture {
   #connectedAt = -Infinity;
   readonly #kind: DriverKind;
   readonly #interceptors = new Map<Call, Interceptor>();
+  readonly #frozen = new Set<string>();
   readonly #disks = new Map<string, readonly OutboxEntry[]>();
   readonly #nodes = new Map<
     string,
@@ -168,6 +169,15 @@ export class LoopFixture {
     this.#nodes.delete(node);
   }
 
+  /** The workstation keeps its connection, but gets no reports until `thaw`. */
+  freeze(node: string): void {
+    this.#frozen.add(node);
+  }
+
+  thaw(node: string): void {
+    this.#frozen.delete(node);
+  }
+
   failOver(): void {
     this.kill('a');
     this.assign('b');
@@ -189,7 +199,8 @@ export class LoopFixture {
       return driver.start(request);
     };
     const setTray = () => this.#call('setTray', () => undefined);
-    for (const node of this.#nodes.values()) {
+    for (const [id, node] of this.#nodes) {
+      if (this.#frozen.has(id)) continue;
       if (this.isReachable) {
         node.loop.report(report());
         if (!node.isConnected)

@@ -12,6 +12,8 @@ import { follow, hasGoneBack, NEW_TRACK, shareOf, type Sample } from './track.ts
 /** A gap this long between samples means that the process was asleep, so the run was not watched throughout. */
 const ASLEEP_MS = 120_000;
 const REVISIT_MS = 5_000;
+/** The time that a workstation may take to read the reports that arrived while it was frozen. */
+const BACKLOG_MS = 5_000;
 
 /** `now` is monotonic ms, and `at` is epoch ms. */
 export type Moment = Readonly<{ now: number; at: number }>;
@@ -43,6 +45,11 @@ export class Meter {
   #isEndSeen = false;
   /** The previous sample, taken at monotonic ms `now`. Null after a gap, and once the run is over. */
   #last: Readonly<{ report: PrinterReport; now: number; share: number }> | null = null;
+  /**
+   * Set from adopting another owner's checkpoint until the next sample or gap. `report` is the last one that was read by
+   * monotonic ms `until`.
+   */
+  #backlog: { until?: number; report?: PrinterReport } | null = null;
 
   constructor(run: Run) {
     this.run = run;
@@ -64,6 +71,7 @@ export class Meter {
     if (stored === undefined || this.isOver || stored.checkpoints <= this.track.checkpoints) return;
     this.track = { ...stored, end: null };
     this.#last = null;
+    this.#backlog = {};
   }
 
   /**
@@ -84,8 +92,21 @@ export class Meter {
     return this.#last?.report === report && now - this.#last.now < REVISIT_MS;
   }
 
+  /**
+   * Whether a report is older than the adopted checkpoint, as after this workstation has been frozen or asleep. Such a
+   * report would look like a restart of the file.
+   */
+  isOutdated(report: PrinterReport, now: number): boolean {
+    const backlog = this.#backlog;
+    if (backlog === null || report.outcome !== null) return false;
+    backlog.until ??= now + BACKLOG_MS;
+    if (now <= backlog.until) backlog.report = report;
+    return report === backlog.report && hasGoneBack(this.track, { report, ending: null });
+  }
+
   markGap(): void {
     this.#last = null;
+    this.#backlog = null;
   }
 
   /**
@@ -108,6 +129,7 @@ export class Meter {
     this.track = follow(this.track, { ...sample, at, previous });
     const share = shareOf(this.track.mark) === before ? (last?.share ?? 0) : before;
     this.#last = ending === null ? { report, now, share } : null;
+    this.#backlog = null;
     if (ending === null) this.#startedAt ??= at - Math.round(this.track.seconds * 1_000);
     this.#noticedAt = ending && at;
     this.#isEndSeen = ending !== null && previous !== null;

@@ -72,6 +72,8 @@ export class UsageRecorder {
   #attemptMeter: Meter | null = null;
   /** When the printer last answered, in epoch ms. */
   #contactAt: number;
+  /** Whether the previous observation had a report from the printer. */
+  #wasConnected = false;
   /** The files of the runs seen since print `after`, the last one whose end is in the log. */
   #since: { after: string; files: (string | null)[] } = { after: '', files: [] };
   /** A key of the printer's records at the last `work`, by which changes are noticed. */
@@ -96,11 +98,16 @@ export class UsageRecorder {
   observe(seen: Observation): void {
     const { report, latestRun: run } = seen;
     this.#history.observe(seen.printer, report);
+    const wasConnected = this.#wasConnected;
+    this.#wasConnected = report.state !== 'offline';
     if (report.state === 'offline') return this.#meter?.markGap();
     if (run !== null) {
       const isAboutRun = isInProgress(report) || report.outcome !== null;
       if (this.#meter?.run.number !== run.number) this.#begin(run, seen);
       let meter = this.#attach(run, seen);
+      // A new connection has no backlog.
+      if (!wasConnected) meter.markGap();
+      if (meter.isOutdated(report, this.#ports.now())) return;
       if (
         isAboutRun &&
         !(meter.isOver && meter.run.outcome) &&

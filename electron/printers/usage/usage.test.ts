@@ -98,6 +98,56 @@ describe.each(['job', 'outside'] as const)('a print (%s)', (origin) => {
     expect(farm.prints[0]?.duration?.seconds).toBeCloseTo(163, -1);
   });
 
+  describe('whose owner wakes after its successor has made checkpoints', () => {
+    /** Freezes `a` after `seconds`, and lets `b` meter the print until 60 s. Returns the reports that `a` has yet to read. */
+    async function freezeOwner(farm: UsageFixture, seconds: number) {
+      const owner = farm.boot('a');
+      await (await begin(farm, origin)).wait(seconds);
+      farm.freeze('a');
+      farm.assign('b');
+      farm.boot('b');
+      const backlog: PrinterReport[] = [];
+      for (let second = seconds; second < 60; second++) {
+        await farm.wait(1);
+        backlog.push(farm.report());
+      }
+      return { owner, backlog };
+    }
+
+    async function takeBack(farm: UsageFixture, seconds: number) {
+      farm.thaw('a');
+      farm.kill('b');
+      farm.assign('a');
+      await farm.wait(seconds);
+    }
+
+    it.each(kinds)('does not take its last report for a restart on %s, however late', async (kind) => {
+      const farm = new UsageFixture(kind);
+      const { owner } = await freezeOwner(farm, 10);
+      for (let second = 0; second < 20; second++) await farm.wait(1).then(() => owner.wake());
+      await takeBack(farm, 30);
+      expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
+    });
+
+    it.each([0, 10])('does not take the reports since second %d for a restart', async (seconds) => {
+      const farm = new UsageFixture('bambu');
+      const { owner, backlog } = await freezeOwner(farm, seconds);
+      for (const report of backlog) owner.report(report);
+      await takeBack(farm, 50);
+      expect([farm.prints.length, farm.grams, farm.questions]).toEqual([1, WHOLE, []]);
+    });
+
+    it('still counts both passes if the file was really restarted', async () => {
+      const farm = new UsageFixture('octoprint');
+      await freezeOwner(farm, 10);
+      farm.kill('b');
+      farm.machine.pause();
+      farm.machine.restartPrint();
+      await takeBack(farm, 110);
+      expect(farm.grams[0]).toBeCloseTo(160, -1.2);
+    });
+  });
+
   it.each([
     ['is seen', []],
     ['is not seen', ['amount']],
