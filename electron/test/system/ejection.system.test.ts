@@ -4,6 +4,8 @@ import { startSimulatedPrinter } from '../../printers/simulator/simulated-printe
 import { fetchAsOwner } from '../support/owner.ts';
 import { openPrinterShop, SPOOL_MG, Written } from '../support/printer-shop.ts';
 
+/** A photo takes a report, a snapshot and another report in the second half of a print, each over a second apart. */
+const PRINT_MS = 15_000;
 const HEAD = '; printer_model = Box\n; filament used [g] = 3\n; filament_type = PLA\nG28\nM83\nM205 X8\n';
 const layer = (n: number) =>
   `;LAYER_CHANGE\nG1 Z${n / 5}\n${'G1 X100 Y100 E1\nG1 X110 Y100 E1\n'.repeat(10)}`;
@@ -20,7 +22,7 @@ it('keeps the parts and a photo whatever the ejection does, and goes on only aft
   };
   const simulated: Awaited<ReturnType<typeof startSimulatedPrinter>> = await startSimulatedPrinter(
     'moonraker',
-    { printMs: 5_000, camera },
+    { printMs: PRINT_MS, camera },
   );
   onTestFinished(() => simulated.close());
   const id = await connect('moonraker', simulated.url, simulated.secret);
