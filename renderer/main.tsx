@@ -1,4 +1,5 @@
 /** Renderer entry point. Connects the stores to the workstation over the desktop bridge or a WebSocket. */
+import './lib/configure-zod.ts';
 import { createRoot } from 'react-dom/client';
 import { getBridge, openBridge } from './net/bridge.ts';
 import { createTransport } from './net/connection.ts';
