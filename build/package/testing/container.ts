@@ -7,6 +7,17 @@ import { createOverlayRoot } from './overlay-root.ts';
 export const canBootContainer =
   process.getuid?.() === 0 && ['/usr/bin/systemd-nspawn', '/usr/bin/dpkg'].every((path) => existsSync(path));
 
+/** Installs the binary `$1` as version `$2` of the `nodejs` package, since the host's package may be older or missing. */
+const INSTALL_NODE = `
+cd "$(mktemp -d)"
+install -D "$1" nodejs/usr/bin/node
+install -d nodejs/DEBIAN
+printf 'Package: nodejs\\nVersion: %s\\nArchitecture: all\\nMaintainer: none\\nDescription: Node.js\\n' "$2" >nodejs/DEBIAN/control
+dpkg-deb -Znone --build nodejs
+dpkg --force-all --install nodejs.deb
+rm -r nodejs nodejs.deb
+`;
+
 export type Container = Readonly<{
   /** Runs a shell script as root, with a clean environment as under sudo. Resolves with stdout; rejects on failure. */
   sh: (script: string) => Promise<string>;
@@ -19,6 +30,7 @@ export async function bootContainer(shared: string): Promise<Container> {
   const overlay = await createOverlayRoot({ shareHost: false });
   // Leave out the host's services and disks, and Docker's ban on starting services.
   await overlay.run(['rm', '-rf', '/etc/systemd/system', '/etc/fstab', '/usr/sbin/policy-rc.d']);
+  await overlay.run(['sh', '-ec', INSTALL_NODE, 'sh', process.execPath, process.versions.node]);
   const [file = '', ...args] = overlay.enter([
     'systemd-nspawn',
     `--directory=${overlay.path}`,
