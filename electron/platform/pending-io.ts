@@ -4,7 +4,7 @@ import type { Logger } from './logging/logger.ts';
 /** Maximum time that shutdown waits for the disk. */
 export const DISK_WAIT_MS = 5_000;
 
-/** Whether a file system request is in flight. */
+/** Whether a file system request is in flight. Node.js does not list a `readFile` or `writeFile` of a path. */
 export const hasPendingIo = (): boolean =>
   process.getActiveResourcesInfo().some((kind) => kind.startsWith('FSReq'));
 

@@ -13,8 +13,13 @@ if (ms > 0 || pipe !== undefined) await slowDown();
 
 async function slowDown() {
   let turn = Promise.resolve();
-  // The pipe usually does not exist.
-  const wait = () => (pipe === undefined ? pause(ms) : fs.promises.readFile(pipe).catch(() => undefined));
+  // Node.js lists a blocked `open` among its active resources, like an fsync. The pipe usually does not exist.
+  const block = () =>
+    fs.promises.open(pipe).then(
+      (handle) => handle.close(),
+      () => undefined,
+    );
+  const wait = () => (pipe === undefined ? pause(ms) : block());
   const delayed = () => (turn = turn.then(wait));
 
   for (const name of ['fsync', 'fdatasync']) {

@@ -15,7 +15,7 @@ export async function stallableDisk() {
       env: { PRINTRAFT_SYNC_PIPE: pipe },
     },
     hang: () => void execFileSync('mkfifo', [pipe]),
-    /** Unblocks waiting readers with EOF and removes the pipe. */
+    /** Unblocks the waiting threads and removes the pipe. */
     recover() {
       const fd = openSync(pipe, 'r+');
       unlinkSync(pipe);
