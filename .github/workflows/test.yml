@@ -10,23 +10,34 @@ permissions:
   contents: read
 
 jobs:
-  check:
+  ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    # The tests create network namespaces, mounts and containers.
+    container:
+      image: node:26-bookworm
+      options: --privileged --init
+    timeout-minutes: 90
+    defaults:
+      run:
+        shell: bash -el {0}
     steps:
       - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          node-version: 26
-          cache: npm
-      - run: npm ci
-      - run: npm run check
+          environment-name: ci
+          create-args: -c conda-forge python=3.15
+      - name: Download Electron
+        run: npm ci && npx install-electron && mv node_modules/electron/dist /opt/electron
+      - run: .ci/run
+        env:
+          ELECTRON_DIST: /opt/electron
 
+  # `.ci/run` needs Debian, so the other systems run the part of it that needs only Node.js.
   test:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, windows-2025, macos-15]
+        os: [windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -35,5 +46,4 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: npm ci
       - run: npm test

@@ -9,7 +9,7 @@ import type { RunOptions } from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Page } from 'playwright-core';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { isFuzzing } from '#shared/testing/depth.ts';
 import { z } from 'zod';
 import { findBrowser, launchOptions } from '../test/browser.ts';
 import { findOverlaps } from './overlaps.ts';
@@ -77,7 +77,7 @@ const overflow = (page: Page) =>
   );
 
 /** CI checks the main screens. Menus, dialogs and unusual states are checked at full depth. */
-const scenes = isFullDepth ? SCENES : SCREENS;
+const scenes = isFuzzing ? SCENES : SCREENS;
 const stages = STAGES.filter((stage) => scenes.some((scene) => scene.stage === stage));
 
 describe.each(stages)('stage %s', (stage) => {

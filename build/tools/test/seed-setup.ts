@@ -1,5 +1,5 @@
-/** Makes property tests repeatable. Only `npm run test:full` explores fresh seeds. */
+/** Makes property tests repeatable. */
 import * as fc from 'fast-check';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { SEED } from '#shared/testing/depth.ts';
 
-if (!isFullDepth) fc.configureGlobal({ seed: 1 });
+fc.configureGlobal({ seed: SEED });

@@ -1,17 +1,14 @@
-import { relative, sep } from 'node:path';
 import { createVitest } from 'vitest/node';
-import type { SuiteFiles } from './rotation.ts';
 
 export const VITEST_CONFIG = 'build/config/vitest.ts';
 
-/** Returns each suite's test files, sorted, as paths from the project's root with forward slashes. */
-export async function listSuiteFiles(): Promise<SuiteFiles> {
+/** Returns each suite's test files, as absolute paths. The isolated unit tests count as part of `unit`. */
+export async function listSuiteFiles(): Promise<ReadonlyMap<string, readonly string[]>> {
   const vitest = await createVitest({ config: VITEST_CONFIG, watch: false });
   const suites = new Map<string, string[]>();
   for (const project of vitest.projects) {
     const { testFiles } = await project.globTestFiles();
-    const paths = testFiles.map((file) => relative(vitest.config.root, file).replaceAll(sep, '/'));
-    suites.set(project.name, paths.sort());
+    suites.getOrInsert(project.name.replace('-isolated', ''), []).push(...testFiles);
   }
   await vitest.close();
   return suites;

@@ -1,24 +1,48 @@
 import { describe, expect, it } from 'vitest';
-import { formatFailures, formatFlaky, sumResults } from './sum-results.ts';
+import { formatFailures, formatFlaky, formatSlowest, sumResults } from './sum-results.ts';
 
 const results = (numPassedTests: number, numFailedTests: number, success = numFailedTests === 0) => ({
   numPassedTests,
   numFailedTests,
+  numPendingTests: 0,
   success,
   testResults: [],
 });
 
 it('sums the suites', () => {
-  expect(sumResults([results(3, 1), results(4, 2)])).toEqual({ passed: 7, failed: 3 });
-  expect(sumResults([results(3, 0), results(4, 0)])).toEqual({ passed: 7, failed: 0 });
+  expect(sumResults([results(3, 1), results(4, 2)])).toEqual({ passed: 7, failed: 3, skipped: 0 });
+  expect(sumResults([results(3, 0), results(4, 0)])).toEqual({ passed: 7, failed: 0, skipped: 0 });
 });
 
 it('counts a suite that left no results as a failure', () => {
-  expect(sumResults([results(3, 0), null])).toEqual({ passed: 3, failed: 1 });
+  expect(sumResults([results(3, 0), null])).toEqual({ passed: 3, failed: 1, skipped: 0 });
 });
 
 it('counts a suite that failed without a failed test as a failure', () => {
-  expect(sumResults([results(3, 0, false)])).toEqual({ passed: 3, failed: 1 });
+  expect(sumResults([results(3, 0, false)])).toEqual({ passed: 3, failed: 1, skipped: 0 });
+});
+
+it('counts skipped tests apart', () => {
+  expect(sumResults([{ ...results(3, 0), numPendingTests: 2 }])).toEqual({
+    passed: 3,
+    failed: 0,
+    skipped: 2,
+  });
+});
+
+it('lists the slowest files of all suites', () => {
+  const suite = (...files: [string, number][]) => ({
+    ...results(1, 0),
+    testResults: files.map(([name, ms]) => ({
+      name,
+      status: 'passed',
+      startTime: 500,
+      endTime: 500 + ms,
+      assertionResults: [],
+    })),
+  });
+  const all = [suite(['a.test.ts', 9_000], ['b.test.ts', 1_000]), null, suite(['c.test.ts', 120_000])];
+  expect(formatSlowest(all, 2)).toEqual(['   120 s  c.test.ts', '     9 s  a.test.ts']);
 });
 
 it('throws on a malformed report', () => {
@@ -35,6 +59,8 @@ describe('formatFailures', () => {
     name,
     status,
     message,
+    startTime: 0,
+    endTime: 0,
     assertionResults,
   });
 
@@ -55,7 +81,7 @@ describe('formatFailures', () => {
     const all = [{ ...results(2, 0), testResults: [file('/a.test.ts', 'passed', tests)] }];
     expect(formatFailures(all)).toEqual([]);
     expect(formatFlaky(all)).toEqual(['FLAKY /a.test.ts takes\n  Error: 2']);
-    expect(sumResults(all)).toEqual({ passed: 1, failed: 1 });
+    expect(sumResults(all)).toEqual({ passed: 1, failed: 1, skipped: 0 });
   });
 
   it('truncates long messages', () => {

@@ -1,17 +1,19 @@
-/** The summary at the end of `.ci/run`: failed tests and totals across all suites. */
-import { readFile } from 'node:fs/promises';
-import { fileURLToPath } from 'node:url';
+/** Sums up and formats Vitest's JSON reports. */
+import { relative } from 'node:path';
 import { z } from 'zod';
 
 const Results = z.object({
   success: z.boolean(),
   numPassedTests: z.int(),
   numFailedTests: z.int(),
+  numPendingTests: z.int(),
   testResults: z.array(
     z.object({
       name: z.string(),
       status: z.string(),
       message: z.string().optional(),
+      startTime: z.number(),
+      endTime: z.number(),
       assertionResults: z.array(
         z.object({
           fullName: z.string(),
@@ -23,6 +25,9 @@ const Results = z.object({
   ),
 });
 
+const filesOf = (all: readonly unknown[]) =>
+  all.flatMap((report) => (report === null ? [] : Results.parse(report).testResults));
+
 /** The full message appears earlier in the output. */
 const MAX_FAILURE_LINES = 12;
 
@@ -30,16 +35,18 @@ const MAX_FAILURE_LINES = 12;
  * Sums Vitest JSON reports; null is a suite that produced none. An unsuccessful suite counts as at least one
  * failure, even if no test ran. A test that passed only on a retry counts as failed.
  */
-export function sumResults(all: readonly unknown[]): Readonly<{ passed: number; failed: number }> {
+export function sumResults(all: readonly unknown[]): Record<'passed' | 'failed' | 'skipped', number> {
   let passed = 0;
   let failed = 0;
+  let skipped = 0;
   for (const report of all) {
     const results = report === null ? null : Results.parse(report);
     passed += results?.numPassedTests ?? 0;
+    skipped += results?.numPendingTests ?? 0;
     failed += results?.success === true ? 0 : Math.max(1, results?.numFailedTests ?? 0);
   }
   const flaky = formatFlaky(all).length;
-  return { passed: passed - flaky, failed: failed + flaky };
+  return { passed: passed - flaky, failed: failed + flaky, skipped };
 }
 
 /**
@@ -61,8 +68,7 @@ export function formatFailures(all: readonly unknown[]): readonly string[] {
 
 /** Formats each test that failed and then passed on a retry. */
 export function formatFlaky(all: readonly unknown[]): readonly string[] {
-  const files = all.flatMap((report) => (report === null ? [] : Results.parse(report).testResults));
-  return files.flatMap(({ name, assertionResults }) =>
+  return filesOf(all).flatMap(({ name, assertionResults }) =>
     assertionResults.flatMap(({ fullName, status, failureMessages }) =>
       status === 'passed' && failureMessages?.length
         ? formatFailure(name, fullName, failureMessages.join('\n'), 'FLAKY')
@@ -79,18 +85,11 @@ function formatFailure(file: string, test: string, message: string, label = 'FAI
   ].join('\n');
 }
 
-/** Prints the failures and totals of Vitest's JSON reports, and sets the exit code if anything failed. */
-export async function printSummary(reports: readonly string[]): Promise<void> {
-  const all = await Promise.all(
-    reports.map(async (file): Promise<unknown> => {
-      const text = await readFile(file, 'utf8').catch(() => null);
-      return text === null ? null : JSON.parse(text);
-    }),
-  );
-  const { passed, failed } = sumResults(all);
-  for (const failure of [...formatFlaky(all), ...formatFailures(all)]) process.stdout.write(`${failure}\n`);
-  process.stdout.write(`${passed} passed, ${failed} failed\n`);
-  if (failed > 0) process.exitCode = 1;
+/** Formats the `count` files that took longest, slowest first. */
+export function formatSlowest(all: readonly unknown[], count: number): readonly string[] {
+  return filesOf(all)
+    .map(({ name, startTime, endTime }) => ({ name, seconds: Math.round((endTime - startTime) / 1_000) }))
+    .sort((one, other) => other.seconds - one.seconds)
+    .slice(0, count)
+    .map(({ name, seconds }) => `${String(seconds).padStart(6)} s  ${relative('.', name)}`);
 }
-
-if (process.argv[1] === fileURLToPath(import.meta.url)) await printSummary(process.argv.slice(2));

@@ -3,6 +3,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
+import { SEED } from '#shared/testing/depth.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
 import { simulatePowerLoss } from '../support/power-loss.ts';
 import { rounds, timeoutForRounds } from './rounds.ts';
 import { startLoadedShop } from './loaded-shop.ts';
@@ -37,6 +39,7 @@ it.runIf(isPosix)(
         PRINTRAFT_SYNC_JOURNAL: journalOf(number),
       }),
     });
+    const random = new Random(SEED);
     let cuts = 0;
     for (let round = 0; round < ROUNDS; round++) {
       await injectFault(async () => {
@@ -45,7 +48,7 @@ it.runIf(isPosix)(
           const { shortened, undone } = simulatePowerLoss(
             journalOf(number),
             shop.directory(number),
-            Math.random,
+            random.next,
           );
           cuts += shortened + undone;
         }

@@ -1,9 +1,9 @@
 /**
  * Runs five real workstations on a private LAN under client load and injects one fault after another. The
- * client history must be linearizable. `PRINTRAFT_FAULT_SECONDS` sets the duration and `PRINTRAFT_FAULT_SEED`
- * seeds the faults.
+ * client history must be linearizable. `PRINTRAFT_FAULT_SECONDS` sets the duration.
  */
 import { expect, it } from 'vitest';
+import { SEED } from '#shared/testing/depth.ts';
 import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
 import { checkLinearizability } from '../support/linearizability/check.ts';
@@ -15,7 +15,6 @@ import { injectRandomFault, type Fault } from './nemesis.ts';
 import { parseOperation } from './agent-protocol.ts';
 
 const SECONDS = Number(process.env['PRINTRAFT_FAULT_SECONDS'] ?? 45);
-const SEED = Number(process.env['PRINTRAFT_FAULT_SEED'] ?? 1);
 const CLIENTS = 2;
 
 const printersOn = ({ workstation }: Computer) => workstation.request('GET', '/api/v1/printers');

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isModel, Mesh } from '#shared/domain/files/schema.ts';
 import { AS_DRAWN } from '#shared/domain/parts/schema.ts';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { isFuzzing } from '#shared/testing/depth.ts';
 import { readModel } from '../../files/models/read.ts';
 import {
   binaryStlOf,
@@ -21,7 +21,7 @@ import { createTempDir } from '../support/fixtures.ts';
 import { attempt } from './check-readers.ts';
 import { mutate, mutations } from './mutations.ts';
 
-const numRuns = isFullDepth ? 1000 : 20;
+const numRuns = isFuzzing ? 1000 : 20;
 const MAX_MS = 2000;
 const BOX = box(30, 20, 10);
 const OBJECTS = `<object id="2" name="secret">${meshXml(BOX)}</object><object id="1"><components>

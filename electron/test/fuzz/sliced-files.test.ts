@@ -2,13 +2,13 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { isFuzzing } from '#shared/testing/depth.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { checkReaders } from './check-readers.ts';
 import { TARGETS } from './targets.ts';
 import { mutate, mutations } from './mutations.ts';
 
-const numRuns = isFullDepth ? 1500 : 50;
+const numRuns = isFuzzing ? 1500 : 50;
 
 it.each(Object.entries(TARGETS))(
   'reads or refuses damaged %s, in bounded time and memory',

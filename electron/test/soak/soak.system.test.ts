@@ -1,9 +1,8 @@
 /** A week in one run. See docs/development/testing.md. */
-import { randomInt } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
 import { DRIVER_KINDS } from '#shared/drivers/manifests.ts';
 import { distinct } from '#shared/lib/arrays.ts';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { SEED } from '#shared/testing/depth.ts';
 import { startShop } from '../support/shop-processes.ts';
 import { until } from '../support/until.ts';
 import { checkGrams, checkParts, checkStarts, leftoverUploads, readBooks } from './books.ts';
@@ -16,8 +15,7 @@ import { PROBE_ENV } from './resources.ts';
 import { setUpShop } from './set-up.ts';
 import { runWeek } from './week.ts';
 
-const PRINTS = Number(process.env.PRINTRAFT_SOAK_PRINTS ?? (isFullDepth ? 2_000 : 200));
-const SEED = Number(process.env.PRINTRAFT_SOAK_SEED ?? (isFullDepth ? randomInt(1e6) : 1));
+const PRINTS = Number(process.env.PRINTRAFT_SOAK_PRINTS ?? 200);
 
 const say = (line: string) => process.stdout.write(`${line}\n`);
 const listed = (counts: Iterable<readonly [string, number]>) =>

@@ -1,3 +1,5 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { isFree } from '../../node/config/listen-addresses.ts';
 
 /**
@@ -9,12 +11,22 @@ const FIRST = 11_000;
 const BLOCK = 1_000;
 const BLOCKS = 21;
 
-/** Parallel test processes use different blocks. */
-const blockStart = FIRST + (process.pid % BLOCKS) * BLOCK;
-let next = Math.floor(Math.random() * BLOCK);
+/** Takes a block that no other test process has, by listening on its first port until this process ends. */
+async function claimBlock(): Promise<number> {
+  for (let tries = 0; tries < BLOCKS; tries += 1) {
+    const port = FIRST + ((process.pid + tries) % BLOCKS) * BLOCK;
+    const server = createServer().listen({ host: '127.0.0.1', port, exclusive: true }).unref();
+    if (await once(server, 'listening').catch(() => null)) return port;
+  }
+  throw new Error(`Other processes have all ${BLOCKS} blocks of test ports.`);
+}
+
+let block: Promise<number> | undefined;
+let next = 0;
 
 /** Returns `count` ports currently free on 127.0.0.1. Reuses a port only after cycling through the block. */
 export async function freePorts(count: number): Promise<number[]> {
+  const blockStart = await (block ??= claimBlock());
   const ports: number[] = [];
   for (let tries = 0; ports.length < count; tries += 1) {
     if (tries > BLOCK)

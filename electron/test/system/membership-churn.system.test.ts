@@ -1,6 +1,8 @@
 /** Workstations on separate hosts restart, sleep and change address. */
 import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
+import { SEED } from '#shared/testing/depth.ts';
+import { Random } from '../../cluster/raft/testing/random.ts';
 import { canCreateNetworks } from '../../cluster/discovery/testing/namespaces.ts';
 import { type Computer, openShop, waitForLeader } from '../faults/lan-shop.ts';
 import { parseOperation } from '../faults/agent-protocol.ts';
@@ -107,7 +109,8 @@ describe.runIf(canCreateNetworks)('five workstations', () => {
     const computers = await openShop();
     const [first, second, ...off] = computers;
     if (first === undefined || second === undefined) throw new Error('Expected five workstations.');
-    await Promise.all(off.map((node) => node.kill('program', Math.random)));
+    const random = new Random(SEED);
+    await Promise.all(off.map((node) => node.kill('program', random.next)));
     const waiting = async () => (await first.workstation.membership())?.waitingFor;
     await until('the waiting state', async () => (await waiting())?.names.length === 3);
     expect(await waiting()).toEqual({ count: 1, names: ['W3', 'W4', 'W5'] });

@@ -1,7 +1,6 @@
 /**
  * Fuzzes both LAN-facing ports of a real process, because bugs between the byte-limited stream and Node's TLS
- * crash the process or leak sockets instead of throwing. `PRINTRAFT_FUZZ_SEED` selects other inputs; keys and
- * timing always vary.
+ * crash the process or leak sockets instead of throwing. The seed selects the inputs; keys and timing always vary.
  */
 import { once } from 'node:events';
 import { readdir, readlink } from 'node:fs/promises';
@@ -12,6 +11,7 @@ import type { Duplex } from 'node:stream';
 import { connect as connectTls, createSecureContext, type TLSSocket } from 'node:tls';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { SEED } from '#shared/testing/depth.ts';
 import { MAX_STREAMS } from '../../http/v2/events.ts';
 import { encodeFrame } from '../../cluster/transport/frames.ts';
 import { helloFrame } from '../../cluster/transport/hello.ts';
@@ -30,7 +30,6 @@ import { startEntry } from '../support/fixtures.ts';
 import { type Milestone, tlsFaults, hostileRequests, fuzzConnection } from '../support/tls-fuzzer.ts';
 import { type ShopProcesses, startShop } from '../support/shop-processes.ts';
 
-const SEED = Number(process.env.PRINTRAFT_FUZZ_SEED ?? 1);
 const CONCURRENCY = 8;
 /** Non-member addresses, spread out to stay below the pre-TLS rate limit. */
 const addressOf = (session: number) => `127.0.1.${1 + (session % 200)}`;

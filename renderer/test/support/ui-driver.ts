@@ -3,7 +3,6 @@
  * browser and in the desktop app.
  */
 import type { BrowserContextOptions, Page, ViewportSize } from 'playwright-core';
-import { isFullDepth } from '#shared/testing/depth.ts';
 
 export type OpenOptions = Pick<BrowserContextOptions, 'colorScheme' | 'locale'>;
 
@@ -38,5 +37,5 @@ declare module 'vitest' {
   }
 }
 
-/** Timeout of one UI step. Generous, because the machine may be busy, above all with other suites in `test:full`. */
-export const UI_TIMEOUT_MS = isFullDepth ? 45_000 : 15_000;
+/** Timeout of one UI step. It only detects hangs, and CI runs other suites at the same time. */
+export const UI_TIMEOUT_MS = 45_000;

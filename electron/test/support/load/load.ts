@@ -1,4 +1,6 @@
 /** Runs writers and readers against a shop's workstations until stopped. */
+import { SEED } from '#shared/testing/depth.ts';
+import { Random } from '../../../cluster/raft/testing/random.ts';
 import { Client } from './client.ts';
 import { History, type WriteRequest } from './history.ts';
 import { runReader } from './reader.ts';
@@ -40,7 +42,7 @@ const DRAIN_TIMEOUT_MS = 20_000;
 
 /** Creates the records that the workload refers to, then starts all clients. */
 export async function startLoad(options: LoadOptions): Promise<Load> {
-  const { urls, writers, readers, nextWrite = mixed, random = Math.random } = options;
+  const { urls, writers, readers, nextWrite = mixed, random = new Random(SEED).next } = options;
   const clients = urls.map((url) => new Client(url));
   const history = new History();
   const listeners = new Set<AckListener>();

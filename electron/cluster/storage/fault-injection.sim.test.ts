@@ -6,7 +6,7 @@ import {
   type RecordedWorkload,
 } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { isFuzzing } from '#shared/testing/depth.ts';
 import { Random } from '../raft/testing/random.ts';
 import { afterCrash, KEEP_ALL, type Files } from './testing/crash/disk.ts';
 import { expectationAt, possibleStates, toOpenedState } from './testing/crash/model.ts';
@@ -21,11 +21,11 @@ import { isPosix } from '#shared/testing/platform.ts';
 const SEED = 3;
 const STEPS = 14;
 /** File operations between injected faults. */
-const FAULT_STRIDE = isFullDepth ? 1 : 3;
+const FAULT_STRIDE = isFuzzing ? 1 : 3;
 /** Enough file operations to rewrite a segment and repeat an append. */
 const REPEAT_OPERATIONS = 10;
 /** Bytes between flips. */
-const FLIP_STRIDE = isFullDepth ? 7 : 61;
+const FLIP_STRIDE = isFuzzing ? 7 : 61;
 
 /** `written` has the JSON of every entry ever appended, since damage can revive an overwritten one. */
 type Expected = Readonly<{ opened: Omit<Opened, 'warnings'>; written: ReadonlySet<string> }>;
@@ -65,7 +65,7 @@ describe.runIf(isPosix)('a failing file operation', () => {
         const from = run.repeatedAt;
         const to = Math.min(from + REPEAT_OPERATIONS, run.trace.ops.length);
         const trace = { ...run.trace, ops: run.trace.ops.slice(0, to) };
-        if (isFullDepth || !repeated.has(run.attempt))
+        if (isFuzzing || !repeated.has(run.attempt))
           states += (await checkAllCrashPoints({ ...run, trace }, nth, from)).states;
         states += (await checkAllCrashPoints(run, nth, run.trace.ops.length)).states;
         repeated.add(run.attempt);
@@ -100,7 +100,7 @@ describe.runIf(isPosix)('a flipped bit', () => {
         outcomes[await openCorrupted({ ...whole, files }, truth, `${path} at ${at}`)] += 1;
       }
     console.info(`flipped bits: ${JSON.stringify(outcomes)}`);
-    expect(outcomes.damaged).toBeGreaterThan(isFullDepth ? 100 : 10);
+    expect(outcomes.damaged).toBeGreaterThan(isFuzzing ? 100 : 10);
     expect(outcomes.voteLost).toBeGreaterThan(0);
     expect(outcomes.unharmed).toBe(0);
   });

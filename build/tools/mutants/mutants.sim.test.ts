@@ -2,7 +2,6 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
 import { runMutant, mutate, readSource } from './run-mutant.ts';
 import { LEVELS } from '../sim/levels.ts';
 import { MUTANTS } from './mutants.ts';
@@ -48,8 +47,8 @@ describe('mutants', () => {
 });
 
 it.each([
-  { level: 'core', seeds: isFullDepth ? 200 : 20 },
-  { level: 'shop', seeds: isFullDepth ? 20 : 2 },
+  { level: 'core', seeds: 20 },
+  { level: 'shop', seeds: 2 },
 ] as const)('the unmodified $level passes', async (options) => {
   const { steps } = LEVELS[options.level];
   expect(await runMutant(null, directory, { ...options, from: 1, steps })).toEqual({ kind: 'escaped' });

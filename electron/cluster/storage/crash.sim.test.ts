@@ -4,20 +4,15 @@
  */
 import { checkAllCrashPoints, recordWorkload } from './testing/crash/enumerate.ts';
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { SEED } from '#shared/testing/depth.ts';
 import { DataLossError } from './testing/crash/check.ts';
 import type { Sync } from './testing/crash/disk.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 
-/** To run more: `PRINTRAFT_CRASH_SEEDS=100 npm test -- electron/cluster/storage/crash`. */
-const SEEDS = Array.from(
-  { length: Number(process.env['PRINTRAFT_CRASH_SEEDS'] ?? (isFullDepth ? 6 : 1)) },
-  (_, n) => n + 1,
-);
 const STEPS = 24;
 
 describe.runIf(isPosix)('after a power failure at any moment', () => {
-  it.each(SEEDS)('acknowledged writes survive and nothing is invented (seed %i)', async (seed) => {
+  it.each([SEED])('acknowledged writes survive and nothing is invented (seed %i)', async (seed) => {
     const recorded = await recordWorkload(seed, STEPS);
     expect(recorded.failure).toBeNull();
     const { states, nestedStates } = await checkAllCrashPoints(recorded, seed);

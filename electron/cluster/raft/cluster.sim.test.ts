@@ -1,21 +1,17 @@
-/**
- * Runs clusters under injected faults on simulated time. `PRINTRAFT_SIM_SEEDS=5000` runs more seeds;
- * `PRINTRAFT_SIM_FROM=17 PRINTRAFT_SIM_SEEDS=1` replays one.
- */
+/** Runs clusters under injected faults on simulated time. */
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
+import { fuzzRuns, SEED } from '#shared/testing/depth.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import { runSeed } from './testing/swarm.ts';
 
-const FIRST = Number(process.env['PRINTRAFT_SIM_FROM'] ?? 1);
-const SEEDS = Number(process.env['PRINTRAFT_SIM_SEEDS'] ?? (isFullDepth ? 1_000 : 100));
-const STEPS = Number(process.env['PRINTRAFT_SIM_STEPS'] ?? 2_000);
-const GROUPS = Math.min(SEEDS, 8);
+const SEEDS = fuzzRuns(1_000);
+const STEPS = 2_000;
+const GROUPS = 8;
 
 /** Replays a failing seed to build an error with the end of its trace and a command to reproduce it. */
 function describeFailure(seed: number): Error {
   const lines: string[] = [];
-  const replay = `PRINTRAFT_SIM_FROM=${seed} PRINTRAFT_SIM_SEEDS=1 PRINTRAFT_SIM_STEPS=${STEPS} npm test -- electron/cluster/raft/simulation`;
+  const replay = `npm run sim -- --level core --seed ${seed}`;
   try {
     runSeed(seed, { steps: STEPS, trace: (line) => lines.push(line) });
   } catch (cause) {
@@ -32,7 +28,7 @@ describe('a cluster under network faults, crashes, disk damage, membership chang
   it.each(Array.from({ length: GROUPS }, (_, group) => group))(
     'stays safe and recovers once the faults stop (part %i)',
     (group) => {
-      for (let seed = FIRST + group; seed < FIRST + SEEDS; seed += GROUPS) {
+      for (let seed = SEED + group; seed < SEED + SEEDS; seed += GROUPS) {
         try {
           const { leaders, committed, reads, changes } = runSeed(seed, { steps: STEPS });
           totals.leaders += leaders;
@@ -46,8 +42,7 @@ describe('a cluster under network faults, crashes, disk damage, membership chang
     },
   );
 
-  // Averages are meaningless for a few seeds, such as in a replay.
-  it.runIf(SEEDS >= 100)('makes enough progress for the checks to be meaningful', () => {
+  it('makes enough progress for the checks to be meaningful', () => {
     expect(totals.leaders).toBeGreaterThan(2 * SEEDS);
     expect(totals.committed).toBeGreaterThan(20 * SEEDS);
     expect(totals.reads).toBeGreaterThan(5 * SEEDS);
@@ -57,7 +52,7 @@ describe('a cluster under network faults, crashes, disk damage, membership chang
   it('is deterministic for a given seed', () => {
     const trace = () => {
       const lines: string[] = [];
-      runSeed(FIRST, { steps: 500, trace: (line) => lines.push(line) });
+      runSeed(SEED, { steps: 500, trace: (line) => lines.push(line) });
       return lines;
     };
     expect(trace()).toEqual(trace());

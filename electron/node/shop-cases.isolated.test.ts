@@ -150,7 +150,10 @@ async function runCase(name: string): Promise<void> {
 }
 
 it.each(names.filter((name) => !isOpen(name)))('%s', runCase);
-it.fails.each(names.filter(isOpen))('%s still fails; once it passes, add it to FIXED', runCase);
+it.for(names.filter(isOpen))('%s is a known failure', async (name, { skip }) => {
+  await expect(runCase(name), 'This case passes now. Add it to FIXED.').rejects.toThrow();
+  skip();
+});
 
 it('a new shop takes the time zone of its computer and keeps it until it is edited', async () => {
   const directory = await createTempDir();

@@ -3,7 +3,6 @@
  * simulated time, so results do not depend on the machine.
  */
 import { describe, expect, it } from 'vitest';
-import { isFullDepth } from '#shared/testing/depth.ts';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import { defaultRules } from '../../cluster/membership/policy/types.ts';
 import { Random } from '../../cluster/raft/testing/random.ts';
@@ -63,7 +62,7 @@ async function simulateMinute(syncsMs: readonly number[]) {
   return { elections: term() - firstTerm, failures, waitsMs };
 }
 
-describe.each(isFullDepth ? [50, 700, 2_000] : [700])('with %i ms syncs', (slow) => {
+describe.each([50, 700, 2_000])('with %i ms syncs', (slow) => {
   it.each([
     ['the leader', [slow, 0, 0]],
     ['a follower', [0, slow, 0]],
