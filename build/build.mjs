@@ -35,7 +35,7 @@ const isUpToDate = OUTPUTS.every((path) => existsSync(path)) && readFileSync(STA
 if (!isUpToDate || process.argv.includes('--force')) {
   rmSync(STAMP, { force: true });
   // All build output goes to stderr: stdout belongs to the command that runs next.
-  const { status } = spawnSync(process.execPath, ['--import', 'tsx', 'build/bundle.ts'], {
+  const { status } = spawnSync(process.execPath, ['build/bundle.ts'], {
     stdio: ['ignore', 2, 2],
   });
   if (status === 0) writeFileSync(STAMP, fingerprint);

@@ -95,7 +95,7 @@ jobs:
         run: |
           $app = "$env:ProgramFiles\PrintRaft"
           Start-Process (Get-Item dist\packages\*-win-x64.exe).FullName /S -Wait
-          node --import tsx build/package/smoke.ts "$app\PrintRaft.exe"
+          node build/package/smoke.ts "$app\PrintRaft.exe"
           if ($LASTEXITCODE -ne 0) { exit 1 }
           $data = New-Item -Force "$env:LOCALAPPDATA\PrintRaft\shop.json"
           Start-Process "$app\Uninstall PrintRaft.exe" /S -Wait

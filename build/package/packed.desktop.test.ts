@@ -94,8 +94,7 @@ describe('packaged app', () => {
   });
 
   it('passes the smoke test, which another program fails', async () => {
-    const smoke = (program: string) =>
-      runQuietly(process.execPath, ['--import', 'tsx', SMOKE, program], 180_000);
+    const smoke = (program: string) => runQuietly(process.execPath, [SMOKE, program], 180_000);
     expect(await smoke(executable)).toContain('showed a new printer and quit');
     await expect(smoke('/bin/true')).rejects.toThrow('did not send ready');
   });

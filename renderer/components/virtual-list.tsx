@@ -96,6 +96,7 @@ function useMountedRows<T>(
   const keys = useMemo(() => items.map(getKey), [items, getKey]);
   const active = activeKey === null ? -1 : keys.indexOf(activeKey);
   const { top, gap } = useListLayout(enabled ? list : null);
+  // oxlint-disable-next-line react/incompatible-library -- Nothing memoises what the virtualizer returns.
   const virtualizer = useWindowVirtualizer<HTMLElement>({
     enabled,
     count: keys.length,

@@ -9,7 +9,7 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import { newKey } from './commands/command-client.ts';
 
 /** `shell/dialogs.tsx` adds `dialogs` to this interface, because the store imports no feature. */
-// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- It is augmented.
+// oxlint-disable-next-line typescript/no-empty-object-type -- It is augmented.
 export interface DialogRegistry {}
 
 type DialogsOf<D extends Record<string, { params: z.ZodRawShape }>> = {

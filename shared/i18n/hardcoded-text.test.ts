@@ -1,7 +1,7 @@
 /** Checks that user-facing text comes from the catalogue and is not hard-coded. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import ts from 'typescript';
+import { type ESTree, parseSync, Visitor } from 'vite';
 import { expect, it } from 'vitest';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -48,17 +48,26 @@ function sentencesIn(path: string): readonly string[] {
   const text = readFileSync(join(ROOT, path), 'utf8');
   // Parsing is slow, so skip files that cannot match.
   if (!SENTENCE.test(text)) return [];
+  const exempt: ESTree.Span[] = [];
   const found: string[] = [];
-  const visit = (node: ts.Node) => {
-    if (ts.isNewExpression(node) && ERROR_CLASSES.test(node.expression.getText())) return;
-    if (ts.isCallExpression(node) && LOGGED.test(node.expression.getText())) return;
-    if ((ts.isJsxAttribute(node) || ts.isVariableDeclaration(node)) && CSS_VALUES.test(node.name.getText()))
-      return;
-    const candidate = textOf(node);
-    if (candidate !== null && isSentence(candidate)) found.push(`${path}: ${candidate}`);
-    ts.forEachChild(node, visit);
+  const exemptIf = (pattern: RegExp, name: ESTree.Span, node: ESTree.Span) => {
+    if (pattern.test(text.slice(name.start, name.end))) exempt.push(node);
   };
-  visit(ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true));
+  const check = (node: ESTree.Node) => {
+    const candidate = textOf(node);
+    if (candidate === null || !isSentence(candidate)) return;
+    if (!exempt.some(({ start, end }) => start <= node.start && node.end <= end))
+      found.push(`${path}: ${candidate}`);
+  };
+  new Visitor({
+    NewExpression: (node) => exemptIf(ERROR_CLASSES, node.callee, node),
+    CallExpression: (node) => exemptIf(LOGGED, node.callee, node),
+    JSXAttribute: (node) => exemptIf(CSS_VALUES, node.name, node),
+    VariableDeclarator: (node) => exemptIf(CSS_VALUES, node.id, node),
+    Literal: check,
+    JSXText: check,
+    TemplateLiteral: check,
+  }).visit(parseSync(path, text).program);
   return found;
 }
 
@@ -68,11 +77,10 @@ const isSentence = (text: string) =>
   !NOT_PROSE.has(text) &&
   !text.includes('{ color-scheme');
 
-function textOf(node: ts.Node): string | null {
-  if (ts.isStringLiteral(node) || ts.isNoSubstitutionTemplateLiteral(node) || ts.isJsxText(node))
-    return node.text;
-  if (!ts.isTemplateExpression(node)) return null;
-  return [node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join('…');
+function textOf(node: ESTree.Node): string | null {
+  if (node.type === 'TemplateLiteral') return node.quasis.map(({ value }) => value.cooked).join('…');
+  if (node.type !== 'Literal' && node.type !== 'JSXText') return null;
+  return typeof node.value === 'string' ? node.value : null;
 }
 
 it.each(DIRECTORIES)('has no hard-coded sentences in %s', (directory) => {
@@ -117,19 +125,19 @@ it('has no hard-coded user-facing errors or refusals in the main process', () =>
   expect(errorClasses.size).toBeGreaterThan(10);
   const found = paths.flatMap((path, n) => {
     const violations: string[] = [];
-    const visit = (node: ts.Node) => {
-      const candidate =
-        ts.isNewExpression(node) && errorClasses.has(node.expression.getText())
-          ? node.arguments?.[0]
-          : ts.isPropertyAssignment(node) && MESSAGE_PROPERTIES.has(node.name.getText())
-            ? node.initializer
-            : undefined;
+    const check = (candidate: ESTree.Node | undefined) => {
       const text = candidate === undefined ? null : textOf(candidate);
       if (text !== null && SENTENCE.test(text) && !INVARIANTS.includes(text))
         violations.push(`${path}: ${text}`);
-      ts.forEachChild(node, visit);
     };
-    visit(ts.createSourceFile(path, sources[n] ?? '', ts.ScriptTarget.Latest, true));
+    new Visitor({
+      NewExpression({ callee, arguments: [message] }) {
+        if (callee.type === 'Identifier' && errorClasses.has(callee.name)) check(message);
+      },
+      Property({ key, value }) {
+        if (key.type === 'Identifier' && MESSAGE_PROPERTIES.has(key.name)) check(value);
+      },
+    }).visit(parseSync(path, sources[n] ?? '').program);
     return violations;
   });
   expect(found).toEqual([]);

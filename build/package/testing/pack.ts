@@ -24,7 +24,7 @@ export async function pack(args: readonly string[]): Promise<Packed> {
   // Skip compression, which takes dpkg-deb minutes.
   const env = { DPKG_DEB_COMPRESSOR_TYPE: 'none' };
   try {
-    const command = ['--import', 'tsx', DIST, ...args, '--output', output];
+    const command = [DIST, ...args, '--output', output];
     const stdout = await runQuietly(process.execPath, command, PACK_MS, env);
     const unpacked = process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`;
     return { output, app: join(output, unpacked), stdout, remove };

@@ -72,8 +72,6 @@ export async function startStage(stage: Stage): Promise<RunningShop> {
 /** Opens the UI and runs the scene's actions. */
 export async function play(page: Page, shop: RunningShop, scene: Scene, translate: Translate): Promise<void> {
   page.setDefaultTimeout(TIMEOUT_MS);
-  // tsx inserts `__name` calls into functions that are serialised into the page.
-  await page.addInitScript('globalThis.__name = (target) => target');
   const clockOffsetMs = shop.clockOffsetMs();
   await page.clock.setFixedTime(Date.now() + (clockOffsetMs === 0 ? LATER_MS : clockOffsetMs));
   await signInAsOwner(page.context(), shop.urls[0] ?? '');

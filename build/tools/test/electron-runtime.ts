@@ -33,7 +33,7 @@ export async function runWithElectron(url: string, main: () => Promise<void>): P
     process.exit(0);
   }
   const env = { ...process.env, [ELECTRON]: await findElectron(), NO_AT_BRIDGE: '1' };
-  const command = [process.execPath, '--import', 'tsx', fileURLToPath(url), ...process.argv.slice(2)];
+  const command = [process.execPath, fileURLToPath(url), ...process.argv.slice(2)];
   const [file = '', ...args] = process.platform === 'linux' ? isolated(command, isRoot) : command;
   process.exit(spawnSync(file, args, { stdio: 'inherit', env }).status ?? 1);
 }

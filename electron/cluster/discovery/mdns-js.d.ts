@@ -30,7 +30,7 @@ declare module 'mdns-js/lib/advertisement.js' {
 }
 
 declare module 'mdns-js/lib/browser.js' {
-  import { EventEmitter } from 'node:events';
+  import type { EventEmitter } from 'node:events';
   import type { ServiceType } from 'mdns-js/lib/service_type.js';
 
   /** The merged data of all services in one packet. */

@@ -14,7 +14,7 @@ it.runIf(isPosix)(
   async () => {
     const directory = await emptyDirectory();
     // Limit files to 64 blocks of 512 bytes, less than a segment. SIGXFSZ would kill the process.
-    const limited = `trap '' XFSZ; ulimit -f 64; exec "$0" --import tsx "$1" "$2"`;
+    const limited = `trap '' XFSZ; ulimit -f 64; exec "$0" "$1" "$2"`;
     const child = spawn('sh', ['-c', limited, process.execPath, FILLER, directory], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });

@@ -17,7 +17,7 @@ const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url
 /** Spawns processes that race for the lock and report the result. */
 function spawnContenders(directory: string, count: number) {
   return Array.from({ length: count }, () => {
-    const child = spawn(process.execPath, ['--import', 'tsx', HOLDER, directory], {
+    const child = spawn(process.execPath, [HOLDER, directory], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();

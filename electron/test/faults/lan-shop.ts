@@ -20,7 +20,6 @@ const DISK_MIB = 64;
 const UNSYNCED = fileURLToPath(new URL('../support/unsynced.mjs', import.meta.url));
 const AGENT = fileURLToPath(new URL('agent.ts', import.meta.url));
 const CLOCK = fileURLToPath(new URL('../support/clock-offset.cjs', import.meta.url));
-const TSX = import.meta.resolve('tsx');
 /** Generous, because five workstations share a machine that may be busy. */
 const TIMEOUT_MS = 60_000;
 const http = { host: '127.0.0.1', port: 5100 };
@@ -148,7 +147,7 @@ export class Computer {
 
   clients(first: number, count: number): RunningProcess {
     const address = `${http.host}:${http.port}`;
-    return this.#host.run(process.execPath, ['--import', TSX, AGENT, address, `${first}`, `${count}`]);
+    return this.#host.run(process.execPath, [AGENT, address, `${first}`, `${count}`]);
   }
 
   #ip(...args: readonly string[]): void {

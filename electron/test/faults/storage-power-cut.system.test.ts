@@ -42,7 +42,7 @@ class Acknowledged {
 /** Runs the append loop until `count` writes are acknowledged, kills it and returns its reports. */
 async function killAfter(directory: string, count: number, journal: string | null): Promise<Report[]> {
   const recorder = journal === null ? [] : ['--import', RECORDER];
-  const child = spawn(process.execPath, [...recorder, '--import', 'tsx', LOOP, directory, String(count)], {
+  const child = spawn(process.execPath, [...recorder, LOOP, directory, String(count)], {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, ...(journal === null ? {} : { PRINTRAFT_SYNC_JOURNAL: journal }) },
   });

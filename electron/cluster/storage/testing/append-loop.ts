@@ -2,7 +2,7 @@
  * Writes to a data directory until killed: appends of all sizes, overwrites, term changes, snapshots and
  * segment drops. Reports each write to stdout before and after, synchronously, so that the reports survive
  * the kill.
- * Usage: node --import tsx append-loop.ts DIRECTORY SEED
+ * Usage: node append-loop.ts DIRECTORY SEED
  */
 import { writeSync } from 'node:fs';
 import type { Entry, Index, Term } from '../../raft/types.ts';
