@@ -1,6 +1,18 @@
 /**
  * Judges each print that PrintRaft starts, by what the machine physically holds and runs. A wrong start is a violation if
- * the printer had given evidence of it. See docs/development/testing.md.
+ * the printer had given evidence of it by the owner's last status read, or by the end of the upload if that is later.
+ * Otherwise it is counted as `unknowable`. The evidence is:
+ *
+ * - Material or colour, in automatic starts: the tray describes the spool truly, is empty, or has gone blank since it last
+ *   printed. Or a person recorded the spool.
+ * - Nozzle, in automatic starts: the printer's setting is the fitted size.
+ * - File or machine: always there. Addresses change only in a restart.
+ * - Occupied plate: PrintRaft started the print, this owner saw it run, or its result is still shown and is new. Or, since
+ *   a person last confirmed or pressed Start, the printer showed this owner a restart or went unobserved for 70 s.
+ * - Unreleased fault: this owner saw it, it is in Moonraker's history, or another workstation saw it and then had a
+ *   majority for 6 s.
+ *
+ * People tell the truth, and nobody else changes a printer while its operator waits for PrintRaft's answer.
  */
 import { ensure } from '../../../cluster/raft/testing/violation.ts';
 import type { Run } from '../../../printers/simulator/printer.ts';

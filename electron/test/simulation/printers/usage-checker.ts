@@ -241,7 +241,17 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   return { errors, violations, notes, weighed: excuse === WEIGHED ? known : [] };
 }
 
-/** Names why a print's figures may stand. Undefined if they may not. */
+/**
+ * Names why a print's figures may stand. Undefined if they may not. A difference is excused only as far as nobody could
+ * have known better:
+ *
+ * - A run, skipped object, flow change, restart or backup was not evident. An unseen reprint may share a print with the
+ *   run before it, and an unseen restart may split its run in two.
+ * - The counter went wrong, and the place where the print stopped is not evident.
+ * - The right amount went to an earlier spool of the slot, because neither a person nor the tray told of the new one.
+ * - A stop, a skip or a backup is out by less than one percent of the file, or two for a stop after a skip.
+ * - A weighed figure is out by no more than the spool's other prints are.
+ */
 function excuseFor(
   machine: Machine,
   run: Run,
