@@ -107,6 +107,7 @@ function view(configuration: Configuration): CoreView {
     configurationIndex: 7,
     configurationCommitted: true,
     committedInTerm: true,
+    provisional: false,
     transferringTo: null,
     damaged: false,
     progress: new Map(members.map((id) => [id, progress()])),

@@ -34,7 +34,17 @@ import {
   replicateTo,
 } from './replication.ts';
 import { becomeFollower } from './roles.ts';
-import { configuration, createServer, drop, hardState, emit, send, type Server, view } from './server.ts';
+import {
+  configuration,
+  createServer,
+  drop,
+  hardState,
+  emit,
+  provisional,
+  send,
+  type Server,
+  view,
+} from './server.ts';
 import {
   compact,
   onChunkStored,
@@ -66,6 +76,7 @@ export function createCore(options: CoreOptions): Core {
 
 function step(server: Server, input: Input): readonly Effect[] {
   const { term, role, leader, commit } = server;
+  const wasProvisional = provisional(server) !== undefined;
   // On the first step, applies the entries known to be committed before the restart.
   applyCommitted(server);
   handle(server, input);
@@ -76,7 +87,7 @@ function step(server: Server, input: Input): readonly Effect[] {
     emit(server, { type: 'leadership', role: server.role, term: server.term, leader: server.leader });
   finishStep(server);
   invariant(server.term >= term, 'term decreased');
-  invariant(server.commit >= commit, 'commit index decreased');
+  invariant(server.commit >= commit || wasProvisional, 'commit index decreased');
   invariant(server.applied <= server.commit, 'applied index exceeds commit index');
   invariant(server.commit <= server.log.lastIndex, 'commit index exceeds last index');
   invariant(server.durability.stable <= server.log.lastIndex, 'stable index exceeds last index');

@@ -4,7 +4,7 @@ import { isDamaged, mustRecoverAlone } from './damaged-log.ts';
 import { becomeLeader } from './leadership.ts';
 import { MAX_TERM } from './messages.ts';
 import { becomeFollower, enterTerm, resetTimer, setLeader } from './roles.ts';
-import { configuration, mayVote, send, sendOnceDurable, type Server } from './server.ts';
+import { configuration, isBeingReplaced, mayVote, send, sendOnceDurable, type Server } from './server.ts';
 import type { MessageOf, NodeId } from './types.ts';
 
 /**
@@ -130,6 +130,7 @@ const hasOpenCandidacy = ({ role, votes, id }: Server): boolean =>
 const isWritingVote = ({ durability }: Server): boolean => durability.holds('voteReply');
 
 export function onPreVote(server: Server, from: NodeId, request: MessageOf<'preVote'>): void {
+  server.wasAskedToVote = true;
   const granted =
     request.term > server.term && !isWritingVote(server) && !mustRejectVote(server, from, request);
   if (granted) maybeYield(server, from);
@@ -193,7 +194,7 @@ export function onVoteReply(server: Server, from: NodeId, reply: MessageOf<'vote
  */
 function mayCampaign(server: Server): boolean {
   const isLogTrusted = !isDamaged(server) || mustRecoverAlone(server);
-  return isLogTrusted && server.term < MAX_TERM && mayVote(server);
+  return isLogTrusted && server.term < MAX_TERM && mayVote(server) && !isBeingReplaced(server);
 }
 
 function mustRejectVote(server: Server, from: NodeId, request: VoteRequest): boolean {

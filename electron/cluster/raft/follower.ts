@@ -7,6 +7,8 @@ import {
   drop,
   mayVote,
   emit,
+  isBeingReplaced,
+  provisional,
   send,
   sendOnceDurable,
   type Server,
@@ -42,8 +44,12 @@ export function follow(server: Server, from: NodeId): boolean {
 
 export function onAppend(server: Server, from: NodeId, message: MessageOf<'append'>): void {
   const { prevIndex, prevTerm, entries, commit } = message;
-  if (!follow(server, from)) return;
-  const { log } = server;
+  if (!follow(server, from) || isBeingReplaced(server)) return;
+  const { log, term } = server;
+  const own = provisional(server);
+  // A hint of 0 makes the leader send its snapshot.
+  if (own !== undefined && prevIndex <= own.index && message.conversion !== own.id)
+    return send(server, from, { type: 'appendReject', term, prevIndex, hintIndex: 0, hintTerm: 0 });
   const present = log.termAt(prevIndex);
   if (present !== prevTerm) {
     // Committed entries match on all nodes, and compacted ones cannot be compared.
@@ -64,7 +70,7 @@ export function onAppend(server: Server, from: NodeId, message: MessageOf<'appen
   advanceCommit(server, Math.min(commit, match));
   // A commit notice needs no reply: the entries are acknowledged separately.
   if (message.notice === true && entries.length === 0) return;
-  sendOnceDurable(server, from, { type: 'appendReply', term: server.term, match });
+  sendOnceDurable(server, from, { type: 'appendReply', term, match });
 }
 
 export function onHeartbeat(server: Server, from: NodeId, { commit, round }: MessageOf<'heartbeat'>): void {

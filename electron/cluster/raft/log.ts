@@ -3,7 +3,7 @@
  * with compaction (Raft §7). Entries up to `snapshot.index` may be retained for lagging followers.
  */
 import { InvariantError, invariant } from './invariant.ts';
-import type { Entry, Index, SnapshotMeta, Term } from './types.ts';
+import type { Entry, Index, Provisional, SnapshotMeta, Term } from './types.ts';
 
 /** Approximate size of an entry without its data, in memory and on the wire. */
 const ENTRY_OVERHEAD_BYTES = 64;
@@ -24,7 +24,7 @@ export function entryBytes({ payload }: Entry): number {
 }
 
 export class Log {
-  #base: Readonly<{ index: Index; term: Term }>;
+  #base: Pick<SnapshotMeta, 'index' | 'term' | 'provisional'>;
   #entries: Entry[] = [];
   #snapshot: SnapshotMeta | null;
 
@@ -35,7 +35,7 @@ export class Log {
    */
   constructor(snapshot: SnapshotMeta | null, entries: readonly Entry[]) {
     this.#snapshot = snapshot;
-    this.#base = { index: snapshot?.index ?? 0, term: snapshot?.term ?? 0 };
+    this.#base = snapshot ?? { index: 0, term: 0 };
     const tail = entries.filter((entry) => entry.index > this.#base.index);
     if ((tail[0]?.term ?? Infinity) >= this.#base.term) this.append(tail);
   }
@@ -47,6 +47,10 @@ export class Log {
   /** The index just before the first entry in memory. Only its term is known. */
   get baseIndex(): Index {
     return this.#base.index;
+  }
+  /** Set while the base is a converted snapshot, which its index and term do not identify. */
+  get conversion(): Provisional | undefined {
+    return this.#base.provisional;
   }
   get firstIndex(): Index {
     return this.#base.index + 1;
@@ -128,7 +132,7 @@ export class Log {
     const term = this.termAt(index);
     invariant(term !== null, `no term at ${index}`);
     this.#entries.splice(0, index - this.#base.index);
-    this.#base = { index, term };
+    if (index > this.#base.index) this.#base = { index, term };
   }
 
   /** The lowest index such that the entries after it, up to `to`, are in memory and within both limits. */
@@ -145,7 +149,7 @@ export class Log {
   /** Replaces the whole log with the snapshot. */
   reset(snapshot: SnapshotMeta): void {
     this.#snapshot = snapshot;
-    this.#base = { index: snapshot.index, term: snapshot.term };
+    this.#base = snapshot;
     this.#entries = [];
   }
 

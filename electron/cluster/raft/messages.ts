@@ -20,6 +20,7 @@ const isObject = (value: unknown): value is Fields => typeof value === 'object' 
 const isString: Check = (value) => typeof value === 'string';
 const isBoolean: Check = (value) => typeof value === 'boolean';
 const isOptionalTrue: Check = (value) => value === undefined || value === true;
+const isOptionalString: Check = (value) => value === undefined || isString(value);
 const isBytes: Check = (value) => value instanceof Uint8Array;
 /** A safe integer ≥ 0 that is not −0. */
 const isCount = (value: unknown): value is number =>
@@ -76,6 +77,7 @@ const fields: {
     entries: Array.isArray,
     commit: isCount,
     notice: isOptionalTrue,
+    conversion: isOptionalString,
   },
   appendReply: { match: isCount },
   appendReject: { prevIndex: isCount, hintIndex: isCount, hintTerm: isCount },

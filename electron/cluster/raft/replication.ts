@@ -240,7 +240,9 @@ function sendAppend(
   const entries = content === 'entries' ? server.log.batchFrom(peer.next, server.options.maxAppendBytes) : [];
   const { term, commit } = server;
   const notice = content === 'notice' ? ({ notice: true } as const) : {};
-  const message = { type: 'append', term, prevIndex, prevTerm, entries, commit, ...notice } as const;
+  const base = prevIndex === server.log.baseIndex ? server.log.conversion : undefined;
+  const optional = { ...notice, ...(base && { conversion: base.id }) };
+  const message = { type: 'append', term, prevIndex, prevTerm, entries, commit, ...optional } as const;
   cache.set(`${content} ${prevIndex}`, message);
   return sendAndTrack(server, to, peer, message);
 }

@@ -17,6 +17,7 @@ import type {
   Message,
   NodeId,
   Progress,
+  Provisional,
   Role,
   SnapshotMeta,
   Term,
@@ -87,6 +88,8 @@ export type Server = {
   behind: boolean;
   /** The term in which the log was found damaged; null if it is intact. */
   damagedInTerm: Term | null;
+  /** Whether a candidate has counted this server among its voters since the start. */
+  wasAskedToVote: boolean;
   effects: Effect[];
 };
 
@@ -98,12 +101,15 @@ export function createServer(options: CoreOptions): Server {
   if (log.lastIndex > log.baseIndex) configurations.appended(log.between(log.baseIndex + 1, log.lastIndex));
   // A snapshot may have become durable before the term that it was received in.
   const term = Math.max(hardState.term, log.lastTerm);
+  const durability = new Durability(log.lastIndex);
+  // Starts the stored log at a provisional snapshot before another can take its place.
+  if (log.conversion !== undefined) durability.hardStateChanged();
   return {
     id: options.id,
     options,
     log,
     configurations,
-    durability: new Durability(log.lastIndex),
+    durability,
     term,
     vote: term === hardState.term ? hardState.vote : null,
     role: 'follower',
@@ -123,6 +129,7 @@ export function createServer(options: CoreOptions): Server {
     receiving: null,
     behind: false,
     damagedInTerm: damaged ? hardState.term : null,
+    wasAskedToVote: false,
     effects: [],
   };
 }
@@ -150,8 +157,23 @@ export function isConfigurationCommitted({ configurations, commit }: Server): bo
   return configurations.newest.index <= commit;
 }
 
-/** Whether this server is a voter in any configuration that is active or could become active. */
-export function mayVote({ configurations, commit, id }: Server): boolean {
+/** This server's converted snapshot, until an entry after it is known to be committed. */
+export function provisional({ log, commit }: Server): Provisional | undefined {
+  return commit === log.baseIndex ? log.conversion : undefined;
+}
+
+/** Whether a leader's snapshot may be replacing a provisional one on disk. Nothing may build on that meanwhile. */
+export function isBeingReplaced(server: Server): boolean {
+  return server.receiving?.storing === true && provisional(server) !== undefined;
+}
+
+/**
+ * Whether this server is a voter in any configuration that is active or could become active. A provisional snapshot
+ * has only the latest, which may be uncommitted, so a request for its vote stands in for the earlier ones.
+ */
+export function mayVote(server: Server): boolean {
+  const { configurations, commit, id, wasAskedToVote } = server;
+  if (wasAskedToVote && provisional(server) !== undefined) return true;
   return configurations.inPlay(commit).some((config) => isVoter(config, id));
 }
 
@@ -166,7 +188,8 @@ export function hardState(server: Server): HardState {
   // A damaged log may have lost the entry that added other voters.
   const hadOtherVoters = damagedIn !== null && options.restored.hardState.othersVote === true;
   const othersVote = hadOtherVoters || !isSoleVoter(configuration(server), id);
-  return { term, vote, commit, ...(othersVote ? { othersVote } : {}) };
+  const base = provisional(server);
+  return { term, vote, commit, ...(othersVote ? { othersVote } : {}), ...(base && { provisional: base }) };
 }
 
 export function emit(server: Server, effect: Effect): void {
@@ -221,7 +244,7 @@ export function view(server: Server): CoreView {
     term: server.term,
     vote: server.vote,
     leader: server.leader,
-    commit: server.commit,
+    commit: provisional(server)?.commit ?? server.commit,
     applied: server.applied,
     firstIndex: log.firstIndex,
     lastIndex: log.lastIndex,
@@ -233,6 +256,7 @@ export function view(server: Server): CoreView {
     committedInTerm: server.leading !== null && hasCommittedInTerm(server),
     transferringTo: server.leading?.handover?.to ?? null,
     damaged: server.damagedInTerm !== null,
+    provisional: provisional(server) !== undefined,
     progress,
   };
 }

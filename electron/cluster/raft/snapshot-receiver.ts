@@ -3,15 +3,17 @@ import { compactionIndex } from './log-retention.ts';
 import { advanceCommit } from './commit.ts';
 import { reportCommitConflict, follow } from './follower.ts';
 import { invariant } from './invariant.ts';
-import { emit, sendOnceDurable, type Server } from './server.ts';
+import { displaces, isSameSnapshot } from './provisional.ts';
+import { emit, isBeingReplaced, provisional, sendOnceDurable, type Server } from './server.ts';
 import { restartSnapshotTransfers } from './snapshot-sender.ts';
 import type { MessageOf, NodeId, SnapshotMeta } from './types.ts';
 
 export function onSnapshotChunk(server: Server, from: NodeId, chunk: MessageOf<'snapshotChunk'>): void {
-  if (!follow(server, from)) return;
+  if (!follow(server, from) || isBeingReplaced(server)) return;
   const { snapshot, offset, data, done } = chunk;
   const localTerm = server.log.termAt(snapshot.index);
-  if (localTerm === snapshot.term || snapshot.index <= server.commit) {
+  const isCovered = localTerm === snapshot.term || snapshot.index <= server.commit;
+  if (isCovered && !displaces(snapshot, provisional(server))) {
     if (localTerm !== null && localTerm !== snapshot.term) return reportCommitConflict(server, from);
     // The log already holds everything the snapshot covers.
     advanceCommit(server, snapshot.index);
@@ -49,7 +51,7 @@ export function onSnapshotStored(server: Server, snapshot: SnapshotMeta): void {
   // The log has caught up meanwhile, so keep the later entries (Raft fig. 13, step 6). This server may even
   // be leader by now, since any electable log holds what a snapshot covers.
   if (log.termAt(snapshot.index) === snapshot.term) advanceCommit(server, snapshot.index);
-  if (snapshot.index <= server.commit) compact(server, snapshot);
+  if (snapshot.index <= server.commit && !displaces(snapshot, provisional(server))) compact(server, snapshot);
   else {
     invariant(server.leading === null, 'a leader was given a snapshot that its log does not hold');
     log.reset(snapshot);
@@ -91,10 +93,6 @@ function resumeOrStartReceiving(server: Server, from: NodeId, snapshot: Snapshot
   }
   server.receiving = { from, term, snapshot, offset: 0, storing: false };
   return server.receiving;
-}
-
-function isSameSnapshot(a: SnapshotMeta, b: SnapshotMeta): boolean {
-  return a.index === b.index && a.term === b.term;
 }
 
 function replyToSender(server: Server, snapshot: SnapshotMeta, offset: number): void {

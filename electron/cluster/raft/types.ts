@@ -37,6 +37,15 @@ export type Payload =
 
 export type Entry = Readonly<{ index: Index; term: Term; payload: Payload }>;
 
+/** Identifies a snapshot that was converted from a log in an older data format. See `provisional.ts`. */
+export type Provisional = Readonly<{
+  id: string;
+  /** The snapshot's index. */
+  index: Index;
+  /** How much of the converted log was known to be committed. */
+  commit: Index;
+}>;
+
 /** State that must survive a crash (Raft fig. 2, "Persistent state"). `commit` is only a hint. */
 export type HardState = Readonly<{
   term: Term;
@@ -47,6 +56,8 @@ export type HardState = Readonly<{
    * lost the configuration entry would otherwise elect itself.
    */
   othersVote?: true;
+  /** The provisional snapshot that the log continues, so that a crash cannot attach the log to its replacement. */
+  provisional?: Provisional;
 }>;
 
 /** One leader's part of a log: its term, its `leaderId` and the index of its first entry. */
@@ -60,6 +71,7 @@ export type SnapshotMeta = Readonly<{
   term: Term;
   configuration: Configuration;
   lineage?: Lineage;
+  provisional?: Provisional;
 }>;
 
 /** State loaded from storage at startup. `entries` are contiguous and follow `snapshot`, or start at 1. */
@@ -87,6 +99,7 @@ export type Message =
   | Readonly<{ type: 'voteReply'; term: Term; granted: boolean }>
   /**
    * Raft §5.3, AppendEntries. A `notice` carries only the commit index and gets no reply if the logs match.
+   * `conversion` is the id of the leader's provisional snapshot, if that ends at `prevIndex`.
    */
   | Readonly<{
       type: 'append';
@@ -96,6 +109,7 @@ export type Message =
       entries: readonly Entry[];
       commit: Index;
       notice?: true;
+      conversion?: string;
     }>
   | Readonly<{ type: 'appendReply'; term: Term; match: Index }>
   /**
@@ -300,6 +314,7 @@ export type CoreView = Readonly<{
   term: Term;
   vote: NodeId | null;
   leader: NodeId | null;
+  /** The highest index known to be committed. A provisional state may reach further. */
   commit: Index;
   applied: Index;
   /** First index still in memory. */
@@ -318,6 +333,8 @@ export type CoreView = Readonly<{
   /** Target of the leadership transfer in progress. */
   transferringTo: NodeId | null;
   damaged: boolean;
+  /** The state was converted from an older data format, and may still be replaced by a leader's. */
+  provisional: boolean;
   /** Each peer's replication progress. Filled on the leader only. */
   progress: ReadonlyMap<NodeId, Progress>;
 }>;

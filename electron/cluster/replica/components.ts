@@ -138,7 +138,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     restored,
     boots: options.knownBoots ?? new Map(),
     view: () => driver.view(),
-    registeredBoot: () => findMember(state.machine.roster, id)?.boot ?? null,
+    registeredBoot: () => (state.isProvisional ? null : (findMember(state.machine.roster, id)?.boot ?? null)),
     send: (to, message) => transport.send(to, message),
     now,
     stepDown: () => driver.input({ type: 'stepDown' }),
@@ -155,10 +155,10 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
     commit,
     own: () => {
       const { lastIndex: last, damaged } = driver.view();
-      return { applied: state.machine.index, last, damaged, forked: divergence.forked, stalled: isStalled() };
+      return { applied: state.applied, last, damaged, forked: divergence.forked, stalled: isStalled() };
     },
   });
-  const lag = new LagTracker({ applied: () => state.machine.index, commit, now });
+  const lag = new LagTracker({ applied: () => state.applied, commit, now });
   const outbox = new Outbox({
     id,
     boot,
@@ -173,7 +173,7 @@ export function createComponents(options: ReplicaOptions, hooks: ReplicaHooks): 
       const { leader, lastIndex } = driver.view();
       // The leader may have entries that it has not sent yet.
       const leaderStatus = leader === null ? undefined : exchange.peers.get(leader);
-      return { applied: state.machine.index, last: Math.max(lastIndex, leaderStatus?.last ?? 0) };
+      return { applied: state.applied, last: Math.max(lastIndex, leaderStatus?.last ?? 0) };
     },
     requestReadIndex: (ref) => driver.input({ type: 'read', ref }),
     openRetryMs: timing.election,
@@ -247,7 +247,7 @@ function handleEffect(components: ReplicaComponents, effect: Effect): void {
     case 'notProposed':
       return proposals.notProposed(effect.ref);
     case 'readable':
-      return outbox.reads.onReadIndex(effect.ref, effect.index, state.machine.index);
+      return outbox.reads.onReadIndex(effect.ref, effect.index, state.applied);
     case 'notReadable':
       return outbox.reads.onReadIndexFailed(effect.ref, components.now());
     case 'leadership':

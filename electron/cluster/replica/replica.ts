@@ -174,6 +174,10 @@ export class Replica {
   get appliedIndex(): Index {
     return this.#components.state.machine.index;
   }
+  /** Whether the state was converted from an older data format and a leader has yet to confirm or replace it. */
+  get isProvisional(): boolean {
+    return this.#components.state.isProvisional;
+  }
   get appliedTerm(): Term {
     return this.#components.state.machine.term;
   }
@@ -267,7 +271,7 @@ export class Replica {
     const connected = transport.connected();
     return {
       core,
-      applied: machine.index,
+      applied: this.#components.state.applied,
       lag: this.#components.lag.entries,
       behindMs: this.#components.lag.farBehindMs,
       // Lazy, because it is expensive and rarely read.

@@ -19,6 +19,7 @@ const configuration = z.object({
   outgoing: z.array(node),
   learners: z.array(node),
 });
+const provisional = z.exactOptional(z.object({ id: z.string().min(1), index, commit: index }));
 const entry: z.ZodType<Entry> = z.object({
   index: index.min(1),
   term: index,
@@ -38,6 +39,7 @@ const fields = z.object({
   commit: index,
   /** The latest configuration has other voters. */
   others: z.literal(true).optional(),
+  provisional,
   es: z.string(),
   v: z.literal(LOG_FORMAT),
   /** The log restarts here; a snapshot has replaced all earlier entries. */
@@ -70,6 +72,7 @@ export const snapshotMeta: z.ZodType<SnapshotMeta> = z.object({
   term: index,
   configuration,
   lineage: z.exactOptional(z.array(z.object({ term: index, id: z.string(), index }))),
+  provisional,
 });
 
 /** Zero-pads a write number for `_id` and file names, so that it sorts correctly as text. */
@@ -90,7 +93,7 @@ type DocumentOptions = Readonly<{ reset?: boolean; previous?: number }>;
  */
 export function toDocument(
   number: number,
-  { term, vote, commit, othersVote }: HardState,
+  { term, vote, commit, othersVote, provisional }: HardState,
   firstIndex: Index,
   entries: readonly string[],
   { reset, previous }: DocumentOptions = {},
@@ -103,6 +106,7 @@ export function toDocument(
     vote,
     commit,
     ...(othersVote === true ? { others: true } : {}),
+    ...(provisional && { provisional }),
     es: `[${entries.join(',')}]`,
     v: LOG_FORMAT,
     ...(reset === true ? { reset } : {}),
@@ -177,8 +181,14 @@ export function readDocument(stored: Fields, covered: Index): Write | 'damaged' 
   };
 }
 
-function hardStateOf({ term, vote, commit, others }: Document): HardState {
-  return { term, vote, commit, ...(others === true ? { othersVote: true as const } : {}) };
+function hardStateOf({ term, vote, commit, others, provisional }: Document): HardState {
+  return {
+    term,
+    vote,
+    commit,
+    ...(others === true ? { othersVote: true as const } : {}),
+    ...(provisional && { provisional }),
+  };
 }
 
 const entryList = z.array(entry);

@@ -1,9 +1,15 @@
 /** Rebuilds the log from its documents and reconciles it with a snapshot. */
-import type { Entry, Index, SnapshotMeta } from '../raft/types.ts';
+import { displaces, isSameSnapshot } from '../raft/provisional.ts';
+import type { Entry, Index, Provisional, SnapshotMeta } from '../raft/types.ts';
 import type { Write, StoredEntry } from './document.ts';
 
 /** The entries after `base`; a log whose oldest segments were dropped starts at a base above 0. */
-export type ReplayedLog = { base: Index | null; readonly entries: StoredEntry[] };
+export type ReplayedLog = {
+  base: Index | null;
+  readonly entries: StoredEntry[];
+  /** The provisional snapshot that the entries continue. */
+  provisional?: Provisional | undefined;
+};
 
 /**
  * Applies a write, which replaces all entries from its first index. Returns false if it would leave a gap.
@@ -17,6 +23,7 @@ export function replay(log: ReplayedLog, write: Write): boolean {
   if (prevIndex > log.base + log.entries.length) return false;
   log.entries.length = prevIndex - log.base;
   for (const entry of write.entries) log.entries.push(entry);
+  log.provisional = write.hardState.provisional;
   return true;
 }
 
@@ -42,6 +49,8 @@ export function afterSnapshot(
   log: ReplayedLog,
   snapshot: SnapshotMeta | null,
 ): Readonly<{ entries: readonly Entry[]; missing: boolean; superseded: boolean }> {
+  if (snapshot !== null && displaces(snapshot, log.provisional))
+    return { entries: [], missing: false, superseded: true };
   const index = snapshot?.index ?? 0;
   const base = log.base ?? index;
   if (base > index) return { entries: [], missing: true, superseded: false };
@@ -50,4 +59,18 @@ export function afterSnapshot(
   const superseded = covered > 0 && (last === 'covered' || last?.term !== snapshot?.term);
   const entries = log.entries.slice(covered).filter((entry) => entry !== 'covered');
   return { entries: superseded ? [] : entries, missing: false, superseded };
+}
+
+/**
+ * Whether to discard a finished snapshot because a newer one has been installed meanwhile. Any received snapshot
+ * replaces a provisional one, and a rewritten provisional one replaces only itself.
+ */
+export function isOvertaken(
+  finished: SnapshotMeta,
+  origin: 'written' | 'received',
+  newest: SnapshotMeta | null,
+): boolean {
+  if (newest === null) return false;
+  if (origin === 'written' && finished.provisional !== undefined) return !isSameSnapshot(finished, newest);
+  return newest.provisional === undefined && newest.index > finished.index;
 }

@@ -43,7 +43,7 @@ export async function createSnapshotFile(
   const handle = await openFile(path, 'w', SECRET_MODE);
   const file = new LineWriter((bytes) => handle.writeFile(bytes));
   let count = 0;
-  const { index, term, configuration, lineage } = meta;
+  const { index, term, configuration, lineage, provisional } = meta;
   await file.add([
     JSON.stringify(
       withChecksum({
@@ -53,6 +53,7 @@ export async function createSnapshotFile(
         term,
         configuration,
         ...(lineage && { lineage }),
+        ...(provisional && { provisional }),
       }),
     ),
   ]);

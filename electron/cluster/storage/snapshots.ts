@@ -2,6 +2,7 @@
 import { type ErrorDetail, errorDetail } from '#shared/contract/system-errors.ts';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
+import { isSameSnapshot } from '../raft/provisional.ts';
 import type { SnapshotMeta } from '../raft/types.ts';
 import { DamagedSnapshotError, SnapshotTooLargeError } from './errors.ts';
 import { errorCode, isDiskFull } from '../../platform/fs-errors.ts';
@@ -14,6 +15,7 @@ import {
   SECRET_MODE,
 } from '../../platform/files.ts';
 import { storagePaths } from './paths.ts';
+import { isOvertaken } from './replay.ts';
 import { type FreeBytes, releaseReserve } from './reserve.ts';
 import {
   createSnapshotFile,
@@ -37,7 +39,12 @@ const NAME = /^(\d{1,16})-(\d{1,16})\.snap$/;
  */
 const SYNC_BYTES = 1024 * 1024;
 
-const fileNameOf = (meta: SnapshotMeta): string => `${meta.index}-${meta.term}.snap`;
+/**
+ * Provisional snapshots share one name that sorts below all others. One may be replaced by a snapshot with a lower
+ * index, and must not come back if a crash or a lock keeps it from being deleted.
+ */
+const fileNameOf = ({ index, term, provisional }: SnapshotMeta): string =>
+  provisional === undefined ? `${index}-${term}.snap` : '0-0.snap';
 
 /**
  * Finds the newest valid snapshot without modifying anything.
@@ -130,7 +137,7 @@ export class Snapshots {
     const path = join(this.#directory, `writing-${this.#writing}.tmp`);
     const onCommit = async () => {
       this.#writers.delete(writer);
-      await this.#publish(path, { meta });
+      await this.#publish(path, { meta }, 'written');
     };
     const onAbort = async () => {
       this.#writers.delete(writer);
@@ -161,7 +168,7 @@ export class Snapshots {
 
   async chunk(meta: SnapshotMeta, offset: number): Promise<Chunk | null> {
     const stored = this.#newest;
-    if (stored?.meta.index !== meta.index || stored.meta.term !== meta.term) return null;
+    if (stored === null || !isSameSnapshot(stored.meta, meta)) return null;
     const path = this.#path(meta);
     try {
       if (offset === 0) {
@@ -257,7 +264,7 @@ export class Snapshots {
       throw error;
     }
     if (!isSame(verified.meta, meta)) return 'rejected';
-    await this.#publish(this.#incomingPath(), verified);
+    await this.#publish(this.#incomingPath(), verified, 'received');
     this.#onInstalled(meta);
     return 'installed';
   }
@@ -265,17 +272,16 @@ export class Snapshots {
   /**
    * Moves a finished file into place. Serialised, since a local and a received snapshot can finish together.
    */
-  #publish(path: string, stored: StoredSnapshot): Promise<void> {
-    const published = this.#publishQueue.then(() => this.#replace(path, stored));
+  #publish(path: string, stored: StoredSnapshot, origin: 'written' | 'received'): Promise<void> {
+    const published = this.#publishQueue.then(() => this.#replace(path, stored, origin));
     this.#publishQueue = published.catch(() => undefined);
     return published;
   }
 
   /** Discards the file if a newer snapshot has been installed meanwhile. */
-  async #replace(path: string, stored: StoredSnapshot): Promise<void> {
+  async #replace(path: string, stored: StoredSnapshot, origin: 'written' | 'received'): Promise<void> {
     const { meta } = stored;
-    const before = this.newest;
-    if (before !== null && before.index > meta.index) {
+    if (isOvertaken(meta, origin, this.newest)) {
       await discardFile(path);
       return;
     }
@@ -304,4 +310,4 @@ const configurationText = ({ configuration: { voters, outgoing, learners } }: Sn
   JSON.stringify([voters, outgoing, learners]);
 
 const isSame = (a: SnapshotMeta, b: SnapshotMeta): boolean =>
-  a.index === b.index && a.term === b.term && configurationText(a) === configurationText(b);
+  isSameSnapshot(a, b) && configurationText(a) === configurationText(b);

@@ -154,7 +154,7 @@ describe('a snapshot', () => {
       dropped: (reason) => expect.fail(reason),
       failed: (cause) => expect.fail(String(cause)),
     });
-    const machine = (await snapshots.load(always))!;
+    const machine = (await snapshots.load(before.freeze().meta, always))!;
     applyEntry(machine, snapshots, log.at(-1)!);
     snapshots.snapshotIfDue(machine);
     await expect.poll(() => storage.dropped).toBe(log.length);

@@ -1,5 +1,5 @@
 /** Decides when to take a snapshot (Raft §7). */
-import type { Index, SnapshotMeta } from '../../raft/types.ts';
+import type { Index, Provisional, SnapshotMeta } from '../../raft/types.ts';
 import { SnapshotTooLargeError } from '../../storage/errors.ts';
 import type { Storage } from '../../storage/types.ts';
 import type { FrozenState, StateMachine } from '../state-machine/state-machine.ts';
@@ -43,6 +43,8 @@ export class Snapshotter {
   readonly #shouldDefer: ShouldDefer;
   readonly #knownSegments: KnownSegments = new Map();
   #index: Index;
+  /** Set if the snapshot that was last loaded is provisional. */
+  #provisional: Provisional | undefined;
   /** The commands applied since the last attempt started, so that a full disk does not cause an immediate retry. */
   #commands = 0;
   #bytes = 0;
@@ -71,11 +73,17 @@ export class Snapshotter {
     return this.#index;
   }
 
-  /** Loads the newest snapshot in storage, local or received. See `loadSnapshot`. */
-  async load(shouldContinue: () => boolean): Promise<StateMachine | null> {
+  /** Set while `machine` holds a provisional snapshot and no entry after it. */
+  provisionalOf(machine: StateMachine): Provisional | undefined {
+    return machine.index === this.#provisional?.index ? this.#provisional : undefined;
+  }
+
+  /** Loads the newest snapshot in storage, which may be newer than `requested`. See `loadSnapshot`. */
+  async load(requested: SnapshotMeta, shouldContinue: () => boolean): Promise<StateMachine | null> {
     const machine = await loadSnapshot(this.#storage, shouldContinue, this.#knownSegments);
     if (machine === null) return null;
-    this.#index = Math.max(this.#index, machine.index);
+    this.#index = machine.index;
+    this.#provisional = requested.provisional;
     this.#commands = 0;
     this.#bytes = 0;
     return machine;
@@ -105,7 +113,9 @@ export class Snapshotter {
     if (this.#stopped || this.#busy !== null) return false;
     this.#commands = 0;
     this.#bytes = 0;
-    this.#busy = this.#take(machine.freeze());
+    const { meta, records } = machine.freeze();
+    const provisional = this.provisionalOf(machine);
+    this.#busy = this.#take({ meta: { ...meta, ...(provisional && { provisional }) }, records });
     return true;
   }
 

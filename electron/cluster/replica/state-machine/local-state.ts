@@ -61,6 +61,14 @@ export class LocalState {
   get machine(): StateMachine {
     return this.#machine;
   }
+  /** Whether the state is a converted one, which may hold changes that never take effect. */
+  get isProvisional(): boolean {
+    return this.#snapshots.provisionalOf(this.#machine) !== undefined;
+  }
+  /** The highest index that is both applied and committed. Only a provisional state reaches further. */
+  get applied(): Index {
+    return this.#snapshots.provisionalOf(this.#machine)?.commit ?? this.#machine.index;
+  }
   /** Whether the apply backlog exceeds its limit. */
   get isBehind(): boolean {
     return this.#reportedBehind;
@@ -134,9 +142,9 @@ export class LocalState {
   }
 
   /** Loads the newest snapshot in storage, which may be newer than the one requested. */
-  async #restore({ index }: SnapshotMeta, shouldContinue: () => boolean): Promise<void> {
-    if (index <= this.#machine.index) return;
-    const machine = await this.#snapshots.load(shouldContinue);
+  async #restore(snapshot: SnapshotMeta, shouldContinue: () => boolean): Promise<void> {
+    if (snapshot.index <= this.#machine.index && !this.isProvisional) return;
+    const machine = await this.#snapshots.load(snapshot, shouldContinue);
     if (machine === null) return;
     this.#machine = machine;
     this.#batch = null;
@@ -155,7 +163,7 @@ export class LocalState {
       this.#on.roster(this.#reportedRoster);
     }
     this.#reportBacklog();
-    this.#on.applied(index);
+    this.#on.applied(this.applied);
     this.#snapshots.snapshotIfDue(this.#machine);
   }
 }
