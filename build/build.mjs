@@ -1,12 +1,13 @@
 /**
- * `npm run build [-- --force]`: runs bundle.ts unless dist/ is up to date. This is plain JavaScript with no
- * dependencies, because every `npm start` and `npm run printraft` waits for it.
+ * `npm run build [-- --force]`: installs the packages and runs bundle.ts, unless they and dist/ are up to date. This is
+ * plain JavaScript with no dependencies, because every `npm start` and `npm run printraft` waits for it.
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import './install.mjs';
 
 process.chdir(fileURLToPath(new URL('..', import.meta.url)));
 

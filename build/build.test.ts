@@ -1,9 +1,8 @@
-/** Runs build.mjs in a temporary project with a stand-in for the bundler. */
+/** Runs build.mjs in a temporary project with stand-ins for the installer and the bundler. */
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
 
 const BUNDLER = `console.log('building');
@@ -21,11 +20,7 @@ beforeEach(() => {
   for (const folder of ['electron', 'renderer', 'shared', 'build', ...outputs]) {
     mkdirSync(join(root, folder), { recursive: true });
   }
-  symlinkSync(
-    fileURLToPath(new URL('../node_modules', import.meta.url)),
-    join(root, 'node_modules'),
-    'junction',
-  );
+  write('build/install.mjs', '');
   copyFileSync(new URL('build.mjs', import.meta.url), join(root, 'build/build.mjs'));
   write('package.json', '{}');
   write('build/bundle.ts', BUNDLER);
