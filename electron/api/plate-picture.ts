@@ -21,8 +21,8 @@ export function readPlatePicture(
   about: About,
 ): Promise<Picture | null> | null {
   const { print, job }: About = { ...about, ...about.item };
-  const plate = shop.prints.get(print?.id ?? '') ?? shop.jobs.get(job?.id ?? '');
-  const file = shop.files.get(plate?.fileId ?? '');
+  const plate = shop.prints.get(print?.id) ?? shop.jobs.get(job?.id);
+  const file = shop.files.get(plate?.fileId);
   if (!file?.thumbnails.length) return null;
   return within(READ_MS, library.openThumbnail(file.id, plate?.plateIndex ?? undefined), null).catch(
     () => null,

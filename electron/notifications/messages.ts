@@ -136,9 +136,9 @@ function printerState(
   status: PrinterStatus | undefined,
   stop: AttentionItem | undefined,
 ) {
-  const print = shop.prints.get(printer.print ?? '');
-  const running = print ?? shop.prints.get(printer.connection?.external?.print ?? '');
-  const job = shop.jobs.get(print?.job ?? '');
+  const print = shop.prints.get(printer.print);
+  const running = print ?? shop.prints.get(printer.connection?.external?.print);
+  const job = shop.jobs.get(print?.job);
   const live = status?.stale === false ? status : undefined;
   const celsius = (name: string) => round(live?.temperatures.find(({ heater }) => heater === name)?.actual);
   return {

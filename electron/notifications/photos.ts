@@ -35,13 +35,14 @@ export type PhotoPorts = Readonly<{
 const isPictured = ({ type, data: { item } }: Event) =>
   item ? item.kind === 'fault' || item.kind === 'failed' : /^print\.(finished|failed|cancelled)$/.test(type);
 
-function findPhoto(
+async function findPhoto(
   { photo, picture }: PhotoPorts,
   { at, data: { printer, print, item, late } }: Event,
 ): Promise<Picture | null> {
   const id = (item && 'print' in item ? item.print : print)?.id;
   const isRecent = !late && Math.abs(Date.now() - at) < RECENT_MS;
-  return printer && isRecent ? picture({ printer: printer.id, print: id }, RECENT_MS) : photo(id ?? '');
+  if (printer && isRecent) return picture({ printer: printer.id, print: id }, RECENT_MS);
+  return id === undefined ? null : photo(id);
 }
 
 /** Sends `message`, which was made from `event`. It rejects only if the text has not been delivered. */

@@ -77,7 +77,8 @@ export class Pictures {
     { printer, print }: Readonly<{ printer: string; print?: string | null | undefined }>,
     waitMs: number,
   ): Promise<Picture | null> {
-    const find = async () => (await this.printPhoto(print ?? '')) ?? this.#cameras.capture(printer, waitMs);
+    const find = async () =>
+      (print ? await this.printPhoto(print) : null) ?? this.#cameras.capture(printer, waitMs);
     return Promise.race([find(), sleep(waitMs)]);
   }
 

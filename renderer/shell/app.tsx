@@ -134,8 +134,8 @@ function AppFrame() {
   const part = useShownPart();
   const recordName = useReplica(({ tables }) =>
     screen === 'orders'
-      ? tables.orders.get(item ?? '')?.customer
-      : (screen === 'files' ? part : tables.jobs.get(item ?? ''))?.name,
+      ? tables.orders.get(item)?.customer
+      : (screen === 'files' ? part : tables.jobs.get(item))?.name,
   );
   const shop = useShopName();
 

@@ -37,7 +37,7 @@ export function colourItems(shop: PlanInput['shop']): ItemOf<'colour'>[] {
 
 /** The materials of a waiting job whose colour is required only by its file. */
 function fromFile({ files }: PlanInput['shop'], job: Job): JobMaterial[] {
-  const file = files.get(job.fileId ?? '');
+  const file = files.get(job.fileId);
   const isDecided = job.ownColourRule || job.runningParts + job.goodParts > 0;
   if (!file || isDecided || !holdsStock(job) || isOnHold(job)) return [];
   const sliced = findPlate(file, job.plateIndex)?.filaments ?? [];

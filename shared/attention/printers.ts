@@ -54,13 +54,13 @@ export const subjectOf = ({ id, name }: Printer): Subject => ({ type: 'printer',
 export const namedJob = ({ jobs }: Shop, id: string): Named => ({ id, name: jobs.get(id)?.name ?? id });
 
 export function summarise(shop: Shop, print: Print): PrintSummary {
-  const job = shop.jobs.get(print.job ?? '');
+  const job = shop.jobs.get(print.job);
   return { id: print.id, name: nameOfPrint(shop, print), job: print.job, customer: job?.customer ?? '' };
 }
 
 function runningOn(shop: Shop, { print, connection }: Printer): PrintSummary | null {
   const external = connection?.external;
-  const record = shop.prints.get(print ?? external?.print ?? '');
+  const record = shop.prints.get(print ?? external?.print);
   if (record) return summarise(shop, record);
   return external
     ? { id: external.print, name: runName(external.file ?? ''), job: null, customer: '' }
@@ -172,7 +172,7 @@ function maintenanceFault(facts: Facts): AttentionItem[] {
 }
 
 function unknownItem({ shop, printer, subject, running }: Facts): AttentionItem | null {
-  const attempt = shop.prints.get(printer.print ?? '')?.attempt;
+  const attempt = shop.prints.get(printer.print)?.attempt;
   if (attempt?.state !== 'unknown' || running === null) return null;
   const { reason } = attempt;
   return { ...about('unknownOutcome', 'trouble', subject), action: 'settle', reason, print: running };
@@ -239,7 +239,7 @@ function notStartedItem({ shop, printer, subject }: Facts): AttentionItem | null
 
 /** Returns an item for a print that is recorded by hand and is past its estimate, because only a person can end it. */
 function overdueItem({ shop, printer, subject, status, running, now }: Facts): AttentionItem | null {
-  const print = shop.prints.get(printer.print ?? '');
+  const print = shop.prints.get(printer.print);
   if (
     running === null ||
     print?.attempt !== null ||
@@ -247,7 +247,7 @@ function overdueItem({ shop, printer, subject, status, running, now }: Facts): A
     status?.state === 'paused'
   )
     return null;
-  const seconds = print.estimateSeconds ?? shop.jobs.get(print.job ?? '')?.estimateSeconds ?? Infinity;
+  const seconds = print.estimateSeconds ?? shop.jobs.get(print.job)?.estimateSeconds ?? Infinity;
   if (now < print.startedAt + seconds * 1_000) return null;
   return { ...about('overdue', 'task', subject), action: 'finish', print: running };
 }
@@ -256,7 +256,7 @@ function overdueItem({ shop, printer, subject, status, running, now }: Facts): A
 function failedItem({ shop, subject, status, onPlate }: Facts): AttentionItem | null {
   if (onPlate === undefined || !isUnresolved(onPlate)) return null;
   const { outcome, failureReason } = onPlate;
-  const job = shop.jobs.get(onPlate.job ?? '');
+  const job = shop.jobs.get(onPlate.job);
   if (outcome !== 'failed' && !(outcome === 'cancelled' && job?.completedAt === null)) return null;
   return {
     ...about('failed', outcome === 'failed' ? 'trouble' : 'task', subject),
@@ -277,7 +277,7 @@ function plateItem({ shop, printer, subject, status, onPlate, agenda }: Facts): 
   const unconfirmed = block?.code === 'unconfirmed' && isIdle ? block.reason : null;
   if (state !== 'plate' && unconfirmed === null) return null;
   const next = agenda?.next.get(printer.id)?.job;
-  const waiting = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job ?? '');
+  const waiting = shop.jobs.get(next ?? agenda?.stalls.get(printer.id)?.job);
   const isNeeded = (tool: number) =>
     printer.slots === 1 || waiting?.materials.some((one) => one.tool === tool);
   return {
@@ -336,7 +336,7 @@ function waitingItem({ shop, subject, status }: Facts, { job, wait, isBrief }: S
 function spoolChangeItem(shop: Shop, printer: Printer, change: SpoolChange): AttentionItem {
   const { otherColour, jobs, workMs } = change;
   const loads = change.loads.map((load) => {
-    const filament = shop.filaments.get(shop.spools.get(load.spool)?.filament ?? '');
+    const filament = shop.filaments.get(shop.spools.get(load.spool)?.filament);
     return { ...load, name: filament ? productName(filament) : load.spool };
   });
   return {

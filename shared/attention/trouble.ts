@@ -64,7 +64,7 @@ export function findStops(input: AttentionInput): Stop[] {
 
 /** Whether an item's print is still running in a shop that is able to record its end. */
 export function awaitsRecord(item: AttentionItem, { shop, health }: AttentionInput): boolean {
-  const print = 'print' in item ? shop.prints.get(item.print?.id ?? '') : undefined;
+  const print = 'print' in item ? shop.prints.get(item.print?.id) : undefined;
   return print?.outcome === 'running' && health?.mode !== 'readOnly';
 }
 
@@ -73,7 +73,7 @@ export function unrecordedFailures({ shop, statuses }: AttentionInput): Attentio
   const { printers, prints } = shop;
   return [...printers.values()].flatMap(({ id, name, connection, print: printId }): AttentionItem[] => {
     const status = statuses.get(id);
-    const print = prints.get(printId ?? connection?.external?.print ?? '');
+    const print = prints.get(printId ?? connection?.external?.print);
     if (status?.outcome !== 'failed' || status.stale || print?.outcome !== 'running') return [];
     // Until a print starts, the status describes the previous one.
     if (print.attempt !== null && print.attempt.state !== 'printing') return [];

@@ -105,7 +105,7 @@ function createJoin(shop: State): (row: Row) => JournalLine {
     row,
     print: row.kind === 'run' ? find(row.id) : null,
     earlierPrints:
-      row.kind === 'load' ? printsBefore(shop.journals.get(row.printer ?? '')?.rows ?? [], row, find) : [],
+      row.kind === 'load' ? printsBefore(shop.journals.get(row.printer)?.rows ?? [], row, find) : [],
   });
 }
 

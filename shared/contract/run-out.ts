@@ -25,7 +25,7 @@ const SAME_PLACE = 0.002;
 
 /** Returns one feed for each slot, then one for each of the print's spools that is not in a slot. */
 export function feedsOf(shop: Records, printer: Printer, status: Status | undefined): readonly Feed[] {
-  const print = shop.prints.get(currentPrintId(printer) ?? '');
+  const print = shop.prints.get(currentPrintId(printer));
   const materials = print?.outside === null ? print.materials : [];
   const feeds = Array.from({ length: Math.max(printer.slots, printer.loaded.length) }, (_, index): Feed => {
     const slot = index + 1;
@@ -57,7 +57,7 @@ function unrecordedRemoval(shop: Records, print: Print, slot: number): Id | unde
   if (spoolsInTurn(print).length > 0) return undefined;
   const uses = [...(print.reading?.usage ?? []), ...(print.outside === null ? print.materials : [])];
   return uses
-    .flatMap((use) => (use.slot === slot ? (shop.spools.get(use.spool ?? '') ?? []) : []))
+    .flatMap((use) => (use.slot === slot ? (shop.spools.get(use.spool) ?? []) : []))
     .findLast(
       ({ id, printer, retired }) =>
         printer === null && !retired && !print.spoolChanges.some(({ from }) => from === id),
@@ -66,14 +66,14 @@ function unrecordedRemoval(shop: Records, print: Print, slot: number): Id | unde
 
 /** The feed that has most likely run out. */
 export function runOutFeed(shop: Records, printer: Printer, status: Status | undefined): Feed {
-  const print = shop.prints.get(currentPrintId(printer) ?? '');
+  const print = shop.prints.get(currentPrintId(printer));
   const used = [...(print?.materials ?? []), ...(print?.reading?.usage ?? [])];
   const clues = ({ slot, from, next, isFresh }: Feed) => {
     const tray = status?.trays.find((one) => one.slot === slot);
     const isUsed =
       used.some((use) => (slot !== null && use.slot === slot) || (from !== null && use.spool === from)) ||
       (slot !== null && status?.toolSlots.includes(slot) === true);
-    const spool = shop.spools.get(from ?? '');
+    const spool = shop.spools.get(from);
     const hasEmptied = tray?.loaded === false || spool?.doubt === 'changed' || spool?.printer === null;
     const signs = [isUsed || tray?.feeding, isFresh, tray?.feeding, hasEmptied, next !== null, spool];
     return [

@@ -65,13 +65,13 @@ export function suspension(around: Surroundings, printer: Printer): Wait | undef
 
 /** The times of the print that is on a printer, with its ejection, or null. Unless it is `estimated`, the end is a guess. */
 export function runningTimes({ shop, statuses, now }: Surroundings, printer: Printer) {
-  const print = shop.prints.get(printer.print ?? '');
+  const print = shop.prints.get(printer.print);
   const startAt = (print ?? printer.connection?.external)?.startedAt;
   if (startAt === undefined) return null;
   const status = statuses.get(printer.id);
   const isLive = status?.stale === false && (status.state === 'printing' || status.state === 'paused');
   const remaining = isLive ? status.remainingSeconds : null;
-  const estimate = print?.estimateSeconds ?? shop.jobs.get(print?.job ?? '')?.estimateSeconds ?? null;
+  const estimate = print?.estimateSeconds ?? shop.jobs.get(print?.job)?.estimateSeconds ?? null;
   const plannedEnd = startAt + (estimate === null ? DEFAULT_PRINT_MS : estimate * 1_000);
   const printingMs = remaining === null ? plannedEnd - now : remaining * 1_000;
   const endAt = now + timeLeftMs(printer, print, printingMs, now);
@@ -87,7 +87,7 @@ export function availabilityOf(around: Surroundings, printer: Printer): Availabi
     const isUnattended = printer.state === 'ready' && printer.connection?.confirmation?.byEjection === true;
     return { freeAt: now, isUnattended, left: printer.state === 'ready' ? left : attended(printer, left) };
   }
-  const ejects = isAutomatic(printer) && willEject(shop.prints.get(printer.print ?? ''));
+  const ejects = isAutomatic(printer) && willEject(shop.prints.get(printer.print));
   return afterPrint(staffed, { printer, left }, running.endAt, ejects);
 }
 

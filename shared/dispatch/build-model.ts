@@ -13,7 +13,7 @@ import { mayAlreadyHold } from '../domain/preflight/options.ts';
 import { filamentSuits, suitsByTray, trayColour, wantedKey } from '../domain/jobs/suitability.ts';
 import type { ToolNeed } from '../domain/preflight/requirements.ts';
 import { isUnresolved } from '../domain/prints/resolution.ts';
-import type { Job, JobMaterial, Print, Printer } from '../domain/model.ts';
+import type { Job, JobMaterial, Print, Printer, Table } from '../domain/model.ts';
 import { settingsOf } from '../domain/settings/schema.ts';
 import { freeOn } from '../domain/spools/schema.ts';
 import { type Id, inIdOrder } from '../domain/text.ts';
@@ -55,7 +55,7 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
         id: spool.id,
         filament,
         tag: spool.tag,
-        trayColour: trayColour(shop.printers.get(spool.printer ?? ''), { spool, filament }),
+        trayColour: trayColour(shop.printers.get(spool.printer), { spool, filament }),
         leftMg: Math.max(0, freeOn(spool)),
         holder: null,
       });
@@ -77,7 +77,7 @@ export function* buildModel({ now, halt, isOnline, ...input }: PlanInput): Gener
   const orderOf = orderResolver(shop.jobs.values(), queue);
   const jobs = new Map<Id, JobState>();
   for (const job of queue) {
-    const waitingSince = shop.prints.get(job.print ?? '')?.startedAt ?? job.createdAt;
+    const waitingSince = shop.prints.get(job.print)?.startedAt ?? job.createdAt;
     const work: JobState = {
       job,
       position: jobs.size / queue.length,
@@ -173,11 +173,11 @@ function askedAgain(print: Print | undefined): Id | null {
 function groupPrinters(
   shop: Records,
   facts: ShopFacts,
-  spools: ReadonlyMap<Id, SpoolState>,
+  spools: Table<SpoolState>,
   around: Surroundings,
 ): PrinterState[] {
   const groups = new Map<string, Group>();
-  const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint ?? '');
+  const lastPrint = ({ print, connection }: Printer) => shop.prints.get(print ?? connection?.lastPrint);
   return activeInOrder(shop.printers)
     .sort((a, b) => (lastPrint(a)?.endedAt ?? 0) - (lastPrint(b)?.endedAt ?? 0))
     .map((printer) => {
@@ -199,7 +199,7 @@ function groupPrinters(
         slots: present.map((slot) =>
           slot.inDoubt
             ? undefined
-            : (spools.get(slot.linked?.spool.id ?? '') ?? withoutRecord(facts, slot, present)),
+            : (spools.get(slot.linked?.spool.id) ?? withoutRecord(facts, slot, present)),
         ),
         present,
         busyUntil: hasPrint(printer) ? Infinity : -Infinity,
@@ -239,7 +239,7 @@ function markLikelyLoaded(spools: ReadonlyMap<Id, SpoolState>, printers: readonl
   }
 }
 
-function needResolver(spools: ReadonlyMap<Id, SpoolState>, printers: readonly PrinterState[]) {
+function needResolver(spools: Table<SpoolState>, printers: readonly PrinterState[]) {
   const all = new Set([
     ...spools.values(),
     ...printers.flatMap(({ slots }) => slots.flatMap((one) => one ?? [])),
@@ -249,7 +249,7 @@ function needResolver(spools: ReadonlyMap<Id, SpoolState>, printers: readonly Pr
   const inTrays = [...all].filter((spool) => spool.trayColour !== null);
 
   function resolve(entry: JobMaterial): Requirement {
-    const assigned = spools.get(entry.spool ?? '');
+    const assigned = spools.get(entry.spool);
     if (entry.spool !== null) return new Map(assigned && [[assigned, true]]);
     const requirement = new Map<SpoolState, boolean>();
     for (const [filament, same] of byFilament) {

@@ -281,7 +281,7 @@ export function* forecast(input: PlanInput): Generator<undefined, Forecast> {
 function runningEntry(model: Model, printer: Printer): TimelineEntry | null {
   const times = runningTimes(model, printer);
   if (times === null) return null;
-  const job = model.shop.jobs.get(model.shop.prints.get(printer.print ?? '')?.job ?? '');
+  const job = model.shop.jobs.get(model.shop.prints.get(printer.print)?.job);
   const late = times.endAt > (job?.dueAt ?? Infinity);
   return {
     job: job?.id ?? null,

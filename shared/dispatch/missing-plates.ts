@@ -74,7 +74,8 @@ function withPlates(shop: Records, gaps: readonly Readonly<{ job: Job; printer: 
   const files = new Map(shop.files);
   const parts = new Map(shop.parts);
   for (const { job, printer } of distinctBy(gaps, (gap) => `${gap.job.part} ${modelOf(gap.printer)}`)) {
-    const id = job.part ?? '';
+    const id = job.part;
+    if (id === null) continue;
     const part = parts.get(id);
     const copies = platesOf(shop, shop.parts.get(id)).map((plate) => {
       const file = slicedFor(plate.file, printer);

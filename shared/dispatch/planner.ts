@@ -48,7 +48,7 @@ export function shopWait({ shop, now }: PlanInput): Extract<Wait, { until: numbe
   if (until > now) return { code: 'quietHours', until };
   if (staggerSeconds === 0) return null;
   for (const { print, connection } of shop.printers.values()) {
-    const running = shop.prints.get(print ?? '');
+    const running = shop.prints.get(print);
     // Heating begins after the upload.
     const heatsAt = running?.attempt
       ? (running.attempt.sentAt ?? now)
@@ -68,7 +68,7 @@ export function* awaitingSpool(model: Model): Generator<undefined, ReadonlyMap<I
   const closesAt = isWithin(staffed, now) ? (periodFrom(staffed, now)?.endAt ?? now) : now;
   const candidates = new Map<Id, number>();
   for (const { printer, isUnattended } of model.printers) {
-    const endedAt = shop.prints.get(printer.connection?.lastPrint ?? '')?.endedAt ?? -Infinity;
+    const endedAt = shop.prints.get(printer.connection?.lastPrint)?.endedAt ?? -Infinity;
     const until = Math.min(closesAt, endedAt + SPOOL_WAIT_MS);
     if (isUnattended && until > now && printerWait(model, printer) === null)
       candidates.set(printer.id, until);

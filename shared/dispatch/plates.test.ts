@@ -51,7 +51,7 @@ const queue = (parts: number, fields: object = {}) =>
 function dispatchAll(): string[] {
   return plan().starts.map(({ job, ...start }) => {
     shop.do({ type: 'job.dispatch', id: job, ...start });
-    return `${start.printer} ${shop.prints.get(shop.job(job).print ?? '')?.parts}`;
+    return `${start.printer} ${shop.prints.get(shop.job(job).print)?.parts}`;
   });
 }
 

@@ -29,7 +29,7 @@ const jobId = () => shop.openJobs()[0]?.id ?? '';
 const dispatchAll = (isOnline?: boolean) =>
   plan(isOnline).starts.map(({ job, ...start }) => {
     shop.do({ type: 'job.dispatch', id: job, ...start });
-    return shop.prints.get(shop.job(job).print ?? '')?.parts;
+    return shop.prints.get(shop.job(job).print)?.parts;
   });
 
 function fail(code: 'timeout' | 'unavailable') {

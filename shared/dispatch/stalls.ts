@@ -46,7 +46,7 @@ export function* findStalls(
   const printers = idle.filter(({ printer }) => printer.autoDispatch);
   const waiting = waitingJobs(model, left);
   const unclaimed = new Map(waiting.map((job) => [job.id, left.get(job.id) ?? waitingParts(job)]));
-  const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job ?? '');
+  const preparedOn = ({ id }: Printer) => model.shop.jobs.get(planned.get(id)?.job);
   function claim(job: Job | undefined, printer: Printer): void {
     if (job)
       addTo(unclaimed, job.id, -model.facts.compatibility(job, printer).requirements.variant.partsPerPlate);

@@ -426,7 +426,7 @@ describe('parts after every command', () => {
       () =>
         ({ shop }) => {
           for (const job of shop.jobs.values()) {
-            const part = shop.parts.get(job.part ?? '');
+            const part = shop.parts.get(job.part);
             if (job.completedAt !== null) continue;
             expect(part?.mergedInto ?? null).toBeNull();
             if (job.fileId === null) expect(platesOf(shop, part)).toEqual([]);
@@ -574,7 +574,7 @@ describe('undo', () => {
     const records = (shop: Tables, id: string) => {
       const print = shop.prints.get(id);
       const { copies, parts, done, failed, goodParts, status, held, failedStarts } =
-        shop.jobs.get(print?.job ?? '') ?? {};
+        shop.jobs.get(print?.job) ?? {};
       return {
         print: [print?.outcome, print?.usage, print?.resolution, print?.rejects],
         job: { copies, parts, done, failed, goodParts, status, held, failedStarts },
@@ -603,7 +603,7 @@ describe('undo', () => {
           expect(run(trial, { type: 'activity.undo', id })).toMatchObject({ ok: true });
           expect([plates(shop), plates(trial)]).toEqual([plates(before), plates(before)]);
           // An upload that the correction has called off is not sent again, and a late reading's skipped parts now count.
-          const running = ({ jobs }: Tables) => jobs.get(print.job ?? '')?.running;
+          const running = ({ jobs }: Tables) => jobs.get(print.job)?.running;
           if (running(shop) !== running(before) || print.reading?.skippedParts) return;
           expect(records(trial, print.id)).toEqual(records(before, print.id));
           undone += 1;
@@ -653,7 +653,7 @@ describe('undo', () => {
           const printCreation = activity.changes.find(
             (change) => change.table === 'prints' && change.before === null,
           );
-          const started = shop.prints.get(printCreation?.id ?? '');
+          const started = shop.prints.get(printCreation?.id);
           // An undone create leaves a retired or cancelled record behind.
           const creates = activity.changes.some(
             (change) => change.table !== 'prints' && change.before === null,

@@ -4,7 +4,7 @@ import type { Job } from './jobs/schema.ts';
 import type { KeyedTable } from './state/keys.ts';
 import type { Order } from './orders/schema.ts';
 import type { Print } from './prints/schema.ts';
-import type { Id } from './text.ts';
+import type { Id, OptionalId } from './text.ts';
 import type { Principal } from './access/permissions.ts';
 import type { Scope } from './access/schema.ts';
 
@@ -85,15 +85,22 @@ export type Indexes = Readonly<{
   /** The number of finished jobs or closed orders in the live table. */
   finishedCount: (table: FinishingTable) => number;
   oldestFinished: (table: FinishingTable, count: number) => readonly Id[];
-  printsOf: (job: Id) => Iterable<Id>;
+  /** @param job null for the prints without one */
+  printsOf: (job: Id | null) => Iterable<Id>;
   /** The running prints that use a spool. */
   runningPrintsOf: (spool: Id) => Iterable<Id>;
   /** @param key from `state/keys.ts` */
   find: (table: KeyedTable, key: string) => Iterable<Id>;
 }>;
 
+/** Records by id. Any `Map` is one, since a map finds nothing under a key that it does not have. */
+export interface Table<T> extends ReadonlyMap<Id, T> {
+  get(id: OptionalId): T | undefined;
+  has(id: OptionalId): boolean;
+}
+
 /** The shop's live tables. Iteration order is not part of the state and must not affect any result. */
-export type Shop = Readonly<{ [T in TableName]: ReadonlyMap<Id, Entities[T]> }>;
+export type Shop = Readonly<{ [T in TableName]: Table<Entities[T]> }>;
 export type Archives = Readonly<{ [A in ArchiveName]: Archive<Archived[A]> }>;
 /** The state as `apply` sees it. */
 export type State = Shop & Readonly<{ archive: Archives; index: Indexes }>;

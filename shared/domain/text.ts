@@ -40,6 +40,8 @@ export const Id = requiredLine(64).refine((text) => !reserved.has(text), {
   params: { reason: 'reserved' },
 });
 export type Id = z.infer<typeof Id>;
+/** What lookups take, so that an unset reference needs no check first: it finds nothing. */
+export type OptionalId = Id | null | undefined;
 
 /** Case-insensitive equality. */
 export const sameText = (a: string, b: string) => lowerCase(a) === lowerCase(b);

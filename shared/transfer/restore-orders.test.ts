@@ -150,7 +150,7 @@ it('restores a delivered order whose part has been deleted, without giving it an
   const into = laterShop(...CLIP_FILES);
   restore(exported(shop), into);
   expect(into.order('A')).toMatchObject({ state: 'delivered', good: 1 });
-  expect(into.parts.has(into.order('A').items[0]?.part ?? '')).toBe(false);
+  expect(into.parts.has(into.order('A').items[0]?.part)).toBe(false);
 });
 
 it('survives a file whose merges or revisions form a cycle', () => {

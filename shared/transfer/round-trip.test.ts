@@ -176,7 +176,7 @@ function withoutRetiredSpools({ jobs, spools, filaments }: Shop): Tables {
   const expected = new Tables();
   for (const job of jobs.values()) {
     const materials = job.materials.map((entry) => {
-      const spool = spools.get(entry.spool ?? '');
+      const spool = spools.get(entry.spool);
       const filament = spool?.retired === true ? filaments.get(spool.filament) : undefined;
       const { material, colour } = entry.material === null && filament ? filament : entry;
       const colourRequired = entry.colourRequired || entry.material === null;

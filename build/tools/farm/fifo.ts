@@ -67,7 +67,7 @@ function loadFor(farm: Farm, facts: ShopFacts, job: Job, printer: Printer, queue
   if (spool === undefined) return false;
   const fitting = queue.filter((other) => facts.compatibility(other, printer).blockers.length === 0);
   const nextUses = printer.loaded
-    .map((id) => fitting.findIndex((other) => supplies(spools.get(id ?? ''), other)))
+    .map((id) => fitting.findIndex((other) => supplies(spools.get(id), other)))
     .map((position) => (position < 0 ? Infinity : position))
     .slice(0, facts.compatibility(job, printer).requirements.isFixed ? 1 : undefined);
   farm.load(spool.id, printer.id, nextUses.indexOf(Math.max(...nextUses)) + 1);

@@ -60,7 +60,9 @@ export class Ledger {
   result(): Result {
     const all = [...this.#farm.shop.jobs.values()];
     const orders = this.#orders.flatMap(({ at, dueAt, lines }) => {
-      const jobs = all.filter((job) => lines.some(({ plates }) => plates.has(job.fileId ?? '')));
+      const jobs = all.filter(
+        ({ fileId }) => fileId !== null && lines.some(({ plates }) => plates.has(fileId)),
+      );
       // One that came after the week's last visit has no jobs.
       if (jobs.length === 0) return [];
       const endedAt = Math.max(...jobs.map((job) => this.#endOf(job)));

@@ -115,7 +115,7 @@ class Week {
   #beginPrints(): void {
     const { shop, now } = this.#farm;
     for (const { id, print: printId } of shop.printers.values()) {
-      const print = shop.prints.get(printId ?? '');
+      const print = shop.prints.get(printId);
       const source = this.#lines.get(print?.fileId ?? '');
       if (!print?.job || source === undefined || this.#running.has(id)) continue;
       const run = source.line.run(source.starts++, source.line.plates.get(print.fileId ?? '') ?? 0);

@@ -56,7 +56,7 @@ export function readPreflight(workstation: Workstation, job: Job): JobPreflight 
 export function startBlockers(shop: Shop, statuses: Statuses | undefined, command: CommandInput): Blocker[] {
   const body = command.type === 'job.start' ? startJob.schema.safeParse(command).data : undefined;
   const job = body && shop.jobs.get(body.id);
-  const printer = shop.printers.get(body?.printer ?? job?.printer ?? '');
+  const printer = shop.printers.get(body?.printer ?? job?.printer);
   if (!body || !job || !printer) return [];
   const result = preflight(new ShopFacts(shop, statuses), job, printer, {
     chosen: choicesOf(variantFor(shop, job, printer), body),

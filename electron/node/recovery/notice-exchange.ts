@@ -193,7 +193,7 @@ export class NoticeExchange {
             if (this.#receive(opened, value)) {
               const key = keyOf(opened);
               // A member that still runs the old shop is asked again, so that we learn when it has stopped.
-              if (!this.#heardAt.has(key ?? '')) this.#answered.add(formatAddress(address));
+              if (key === null || !this.#heardAt.has(key)) this.#answered.add(formatAddress(address));
               resolve(key);
             }
             end();

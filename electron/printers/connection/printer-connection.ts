@@ -72,8 +72,9 @@ export class PrinterConnection {
     this.#id = id;
     this.#ports = ports;
     this.#publish = publish;
-    this.#manifest = ports.drivers.get(this.#record()?.kind ?? '')?.manifest;
-    const webUrl = webPageOf(this.#manifest ?? {}, this.#record()?.url ?? '');
+    const record = this.#record();
+    this.#manifest = record ? ports.drivers.get(record.kind)?.manifest : undefined;
+    const webUrl = webPageOf(this.#manifest ?? {}, record?.url ?? '');
     this.#reading = { ...DISCONNECTED, webUrl };
     this.controller = new Controller({ ...ports, printer: id, report: () => this.#reading.report });
     this.#loop = new PrintLoop({

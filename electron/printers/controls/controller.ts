@@ -106,7 +106,7 @@ export class Controller {
     const { printers, prints } = this.#ports.shop();
     const printer = printers.get(this.#ports.printer);
     if (!isConnected(printer)) return null;
-    const print = prints.get(printer.print ?? '');
+    const print = prints.get(printer.print);
     const { outbox } = this.#ports;
     const attempt = hasLiveAttempt(print) && !outbox.has(print.attempt.fileName) ? print.attempt : null;
     return { report, printer, attempt, hasFault: outbox.hasFault(printer.id) };
@@ -175,7 +175,7 @@ export class Controller {
   async #inspect({ driver, signal }: Session, { file, plateIndex }: PrinterReport) {
     const { shop, library, printer } = this.#ports;
     if (file === null) throw new DriverError('fileMissing');
-    const print = shop().prints.get(shop().printers.get(printer)?.print ?? '');
+    const print = shop().prints.get(shop().printers.get(printer)?.print);
     if (print?.attempt?.fileName !== file || print.fileId === null)
       return inspectOnPrinter(library, driver, file, plateIndex, signal);
     try {

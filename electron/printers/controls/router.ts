@@ -245,15 +245,15 @@ export class ControlRouter {
   /** What people call the print that the printer knows as `file`. */
   #nameOf(id: string, file: string | null): string {
     const { printers, prints, jobs } = this.#ports.shop();
-    const print = prints.get(printers.get(id)?.print ?? '');
-    const job = print?.attempt?.fileName === file ? jobs.get(print.job ?? '') : undefined;
+    const print = prints.get(printers.get(id)?.print);
+    const job = print?.attempt?.fileName === file ? jobs.get(print.job) : undefined;
     return (job?.file ?? file ?? '').slice(0, MAX_STATUS_TEXT);
   }
 
   /** The job's print that a cancellation is meant for, unless it has to go to the printer directly. */
   #printToStop(id: string, file: string | null, isActive: boolean): AttemptedPrint | undefined {
     const { printers, prints } = this.#ports.shop();
-    const print = prints.get(printers.get(id)?.print ?? '');
+    const print = prints.get(printers.get(id)?.print);
     if (!hasLiveAttempt(print) || this.#ports.leader() === null) return undefined;
     const { state, fileName, cancelRequested } = print.attempt;
     // Until a print starts, the status names the previous one.

@@ -18,7 +18,7 @@ export function checkLiveStart(
 ): CommandResult | null {
   const body = command.type === 'job.start' ? startJob.schema.safeParse(command).data : undefined;
   const job = body && shop.jobs.get(body.id);
-  const printer = shop.printers.get(job?.printer ?? body?.printer ?? '');
+  const printer = shop.printers.get(job?.printer ?? body?.printer);
   // A repeated request finds its own print running.
   if (!body || job?.completedAt !== null || !printer?.connection || printer.print !== null) return null;
   const options = { chosen: choicesOf(variantFor(shop, job, printer), body) };

@@ -148,7 +148,7 @@ export class Observer {
     const confirmation = printer?.connection?.confirmation;
     if (printer?.state !== 'ready' || confirmation?.voided !== null) return null;
     const { usedBy } = confirmation;
-    const print = prints.get(usedBy ?? '');
+    const print = prints.get(usedBy);
     return usedBy === null || print?.attempt?.state === 'uploading' || willEject(print) ? confirmation : null;
   }
 
@@ -156,7 +156,7 @@ export class Observer {
   #resumedEjection(id: string): string[] {
     const { printers, prints } = this.#ports.shop();
     const { voided, usedBy } = printers.get(id)?.connection?.confirmation ?? {};
-    const print = prints.get(usedBy ?? '');
+    const print = prints.get(usedBy);
     const status = this.#ports.statuses.get(id);
     if (voided !== 'unobserved' || print?.attempt?.state !== 'printing' || !willEject(print)) return [];
     return isObserved(status) && status.state === 'printing' && status.file === print.attempt.fileName

@@ -467,7 +467,7 @@ describe('a superseded shop', () => {
     const { farm, supersede } = setUp();
     await farm.start();
     supersede();
-    const print = farm.shop.prints.get(farm.shop.printers.get('P')?.print ?? '');
+    const print = farm.shop.prints.get(farm.shop.printers.get('P')?.print);
     farm.shop.do({ type: 'job.stop', id: print?.job ?? '' });
     await farm.wait(5);
     expect(farm.calls).toContain('cancel');

@@ -86,7 +86,7 @@ export class PrintLoop {
     const last = ports.lastReport;
     this.#wasCutOff = last?.state === 'offline' && last.problem !== null;
     const printer = printers.get(ports.printer);
-    const print = prints.get(printer?.print ?? '');
+    const print = prints.get(printer?.print);
     const attempt = print?.attempt;
     if (
       isConnected(printer) &&
@@ -179,7 +179,7 @@ export class PrintLoop {
     const printer = shop.printers.get(this.#ports.printer);
     if (!isConnected(printer)) return null;
     const { connection } = printer;
-    const running = shop.prints.get(printer.print ?? '');
+    const running = shop.prints.get(printer.print);
     const print = hasLiveAttempt(running) ? running : null;
     const attempt = print?.attempt ?? null;
     const settings = settingsOf(shop);

@@ -21,7 +21,7 @@ export function dueTray(
   if (report.state !== 'idle' || report.problem !== null) return null;
   for (const committed of printer.connection?.machine.trays ?? []) {
     const { slot, label } = committed;
-    const spool = spools.get(printer.loaded[slot - 1] ?? '');
+    const spool = spools.get(printer.loaded[slot - 1]);
     const filament = spool?.link.setsTray ? filaments.get(spool.filament) : undefined;
     if (spool === undefined || filament === undefined || spool.doubt !== null) continue;
     const tray = report.trays.find((one) => one.slot === slot && one.label === label);

@@ -76,7 +76,7 @@ export class LoopFixture {
     return connection;
   }
   get attempt() {
-    return this.shop.prints.get(this.shop.printer('P').print ?? '')?.attempt ?? null;
+    return this.shop.prints.get(this.shop.printer('P').print)?.attempt ?? null;
   }
   /** What a person sees. */
   get summary() {

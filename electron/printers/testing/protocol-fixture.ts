@@ -95,7 +95,7 @@ export async function openFarm(kind: DriverKind) {
     /** Stands between a loop and its driver's `start`. */
     onStart: (request: StartRequest, start: Driver['start']) => start(request),
     get attempt() {
-      return shop.prints.get(shop.printer('P').print ?? '')?.attempt ?? null;
+      return shop.prints.get(shop.printer('P').print)?.attempt ?? null;
     },
     /** Gives the printer to a new workstation, and waits until that has read it. */
     async handTo(owner: string) {

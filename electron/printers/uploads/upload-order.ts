@@ -20,11 +20,11 @@ export function mustWaitForHost(
   id: string,
 ): boolean {
   const printer = printers.get(id);
-  const print = prints.get(printer?.print ?? '');
+  const print = prints.get(printer?.print);
   if (!printer?.connection || print === undefined) return false;
   const host = hostOf(printer.connection.url);
   return [...printers.values()].some((other) => {
-    const rival = prints.get(other.print ?? '');
+    const rival = prints.get(other.print);
     const status = statuses.get(other.id);
     if (other.id === id || rival?.attempt?.state !== 'uploading' || status?.stale !== false) return false;
     const isAhead =

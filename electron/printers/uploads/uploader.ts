@@ -27,7 +27,7 @@ export class Uploader {
   async upload(print: AttemptedPrint, memory: AttemptMemory): Promise<void> {
     const { shop, library, onUpload, now, report, driver } = this.#ports;
     const name = print.attempt.fileName;
-    const file = shop().files.get(print.fileId ?? '');
+    const file = shop().files.get(print.fileId);
     if (file === undefined) memory.failure = { code: 'fileUnavailable', detail: '' };
     else memory.failure = preflightFailure(shop(), print, report());
     if (file === undefined || memory.failure !== null) return;

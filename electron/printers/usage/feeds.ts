@@ -21,7 +21,7 @@ export type Feed = Readonly<{ slot: number | null; spool: string | null }>;
 export function slotsOf(shop: LiveState, printer: Printer, machine?: Machine | null): readonly SlotState[] {
   return slotStates(printer, machine ?? printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
     const spool = shop.spools.get(id);
-    const filament = shop.filaments.get(spool?.filament ?? '');
+    const filament = shop.filaments.get(spool?.filament);
     return spool && filament && { spool, filament };
   });
 }

@@ -120,7 +120,7 @@ export class HistoryReader {
       return this.readAfter(0);
     }
     // A start may be waiting for the history.
-    const attempt = this.#ports.shop().prints.get(printer.print ?? '')?.attempt;
+    const attempt = this.#ports.shop().prints.get(printer.print)?.attempt;
     if (mayRecord && attempt?.state === 'uploading') this.#task.hurry();
     if (!this.#task.isReady) return;
     const entry = mayRecord ? this.#unrecorded.find((one) => !this.#isUnderWay(one, context)) : undefined;

@@ -96,7 +96,7 @@ export const planOfDescription = ({ filaments, estimateSeconds }: StoredFileInfo
 /** The plan of a job's print. It uses the print's weights, not the file's, because a person may have changed them. */
 export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile | null): Plan {
   const { materials, fileId, plateIndex, parts } = print;
-  const plate = shop.files.get(fileId ?? '')?.plates.find(({ index }) => index === plateIndex);
+  const plate = shop.files.get(fileId)?.plates.find(({ index }) => index === plateIndex);
   const filaments = materials.map(({ tool, slot, spool, weightMg }) => {
     const sliced = plate?.filaments.find((one) => one.tool === tool);
     return { ...UNSTATED, ...sliced, tool, slot, spool, weightMg };
@@ -111,7 +111,7 @@ export function planOfPrint(shop: LiveState, print: Print, profile: UsageProfile
     isGuess: print.attempt === null,
     inTurn: spoolsInTurn(print),
     objects: profile?.objects.length || (plate?.objectCount ?? null),
-    estimateSeconds: print.estimateSeconds ?? shop.jobs.get(print.job ?? '')?.estimateSeconds ?? null,
+    estimateSeconds: print.estimateSeconds ?? shop.jobs.get(print.job)?.estimateSeconds ?? null,
   };
 }
 

@@ -124,7 +124,7 @@ function evaluate(track: Track, { shop, printer, plan: given }: Basis): Reading 
   const usage = uses.slice(0, MAX_FIGURES).flatMap(({ tool, slot, spool, mm, isGuess }): Figure[] => {
     const planned = plan.filaments.find((one) => one.tool === tool);
     if (planned === undefined) return [];
-    const filament = shop.filaments.get(shop.spools.get(spool ?? '')?.filament ?? '');
+    const filament = shop.filaments.get(shop.spools.get(spool)?.filament);
     const perMm =
       measured || planned.weightMg === null
         ? mgPerMm(filament, planned)

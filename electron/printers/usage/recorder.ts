@@ -243,7 +243,7 @@ export class UsageRecorder {
   work(printer: ConnectedPrinter, driver: Driver | null, report: PrinterReport, isSettled: boolean): void {
     const { shop, now, outbox, onError } = this.#ports;
     const { generation, external, lastPrint, history } = printer.connection;
-    const current = shop().prints.get(printer.print ?? '');
+    const current = shop().prints.get(printer.print);
     const isStarting = hasLiveAttempt(current) && ['uploading', 'starting'].includes(current.attempt.state);
     if (isStarting) this.#plans.interrupt();
     // The files at its address may be another machine's.
@@ -382,7 +382,7 @@ export class UsageRecorder {
   #beforeRefill({ print, track }: Meter, spools: readonly (string | null)[]) {
     const refill = this.#ports
       .shop()
-      .prints.get(print ?? '')
+      .prints.get(print)
       ?.spoolChanges.findLast(({ from }) => from === null);
     const index = (refill?.slot ?? 0) - 1;
     const isNew = track.stretches.at(-1)?.spools[index] === null && spools[index] === refill?.to;
@@ -427,7 +427,7 @@ export class UsageRecorder {
   }
 
   #subjectOf({ print: id, run, track }: Meter): Subject {
-    const print = this.#ports.shop().prints.get(id ?? '');
+    const print = this.#ports.shop().prints.get(id);
     return { print, file: run.file ?? print?.run?.file ?? null, plateIndex: track.plateIndex };
   }
 

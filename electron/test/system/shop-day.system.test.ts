@@ -139,13 +139,13 @@ it('recorded spool weights match the scale after a full day', async () => {
   let refused = 0;
   /** One operator's round: ends running prints and starts queued jobs. */
   const round = async (me: Operator, mine: (printer: Printer) => boolean): Promise<boolean> => {
-    const jobs = new Map((await me.list<Job>('jobs')).map((job) => [job.id, job]));
+    const jobs = new Map<string | null, Job>((await me.list<Job>('jobs')).map((job) => [job.id, job]));
     const spools = await me.list<Spool>('spools');
     const prints = new Map((await me.list<Print>('prints')).map((print) => [print.id, print]));
     for (const printer of (await me.list<Printer>('printers')).filter(mine)) {
       const print = printer.print === null ? undefined : prints.get(printer.print);
       if (print !== undefined) {
-        await endPrint(me, print, jobs.get(print.job ?? ''), spools);
+        await endPrint(me, print, jobs.get(print.job), spools);
         continue;
       }
       const next = [...jobs.values()].find(({ status }) => status === 'Queued');

@@ -49,7 +49,7 @@ export function NextStart({ printer }: Readonly<{ printer: string }>) {
     preview: previews.get(printer),
     delay: delay && formatWait(translator, delay, now),
   }));
-  const job = useRecord('jobs', next?.preview?.job ?? '');
+  const job = useRecord('jobs', next?.preview?.job);
   const isHeld = useLivePrinter(printer, (live) => live.printer.fault !== null);
   const isReady = useLivePrinter(printer, (live, tables) => isReadyAfter('clear', live, tables));
   if (isHeld) return <p className="muted">{t('schedule.plate.held')}</p>;

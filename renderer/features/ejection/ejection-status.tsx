@@ -18,7 +18,7 @@ export function EjectionStatus({ printer }: Readonly<{ printer: Printer }>) {
   const runCommand = useRunCommand();
   const titleId = useId();
   const { id, cycles, maxCycles, platesLeft, stackSize } = printer;
-  const print = useRecord('prints', printer.print ?? printer.connection?.lastPrint ?? '');
+  const print = useRecord('prints', printer.print ?? printer.connection?.lastPrint);
   if (!printer.selfClearing || printer.retired) return null;
   const share = (part: number, whole: number) =>
     t('ejection.status.of', { part: number(part), whole: number(whole) });

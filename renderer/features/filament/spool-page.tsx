@@ -13,7 +13,7 @@ import { SpoolActions } from './spool-actions.tsx';
 export function SpoolPage({ id }: Readonly<{ id: string }>) {
   const { t, roundedWeight } = useTranslator();
   const spool = useRecord('spools', id);
-  const filament = useRecord('filaments', spool?.filament ?? '');
+  const filament = useRecord('filaments', spool?.filament);
   const title = t('history.spool.title', { id });
   return (
     <>

@@ -21,7 +21,7 @@ export function FolderSettings() {
   const { t } = useTranslator();
   const { ask, desktop } = useClients();
   const folders = useTable('watchedFolders');
-  const own = useReplica(({ health }) => folders.get(health?.members.find(({ self }) => self)?.id ?? ''));
+  const own = useReplica(({ health }) => folders.get(health?.members.find(({ self }) => self)?.id));
   const [step, setStep] = useState<'typing' | 'picking' | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   const close = () => setStep(null);

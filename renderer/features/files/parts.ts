@@ -21,7 +21,7 @@ const partsByFile = weakMemo((parts: Shop['parts']) =>
 );
 
 export const partsOfFile = (parts: Shop['parts'], fileId: string | null): Part[] =>
-  (partsByFile(parts).get(fileId ?? '') ?? []).map(({ part }) => part);
+  fileId === null ? [] : (partsByFile(parts).get(fileId) ?? []).map(({ part }) => part);
 
 /** The part that a plate belongs to. Without a plate number, that of any of the file's plates. */
 export const partOfPlate = (parts: Shop['parts'], plate: PlateRef): Part | undefined =>

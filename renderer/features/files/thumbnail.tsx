@@ -17,7 +17,7 @@ export function Thumbnail({ file: given, plateIndex = null }: ThumbnailProps) {
   const plate = given?.plates.find(({ index, thumbnail }) => thumbnail && index === (plateIndex ?? index));
   const file = useReplica(({ tables: { parts, files } }) => {
     if (plate !== undefined || given === undefined) return given;
-    const mesh = files.get(partOfPlate(parts, { fileId: given.id, plateIndex })?.model?.meshId ?? '');
+    const mesh = files.get(partOfPlate(parts, { fileId: given.id, plateIndex })?.model?.meshId);
     return mesh?.thumbnails.length ? mesh : undefined;
   });
   // The record changes when another computer gets a copy, which is a reason to try again.
@@ -46,10 +46,7 @@ export function PartThumbnail({ part }: Readonly<{ part: string | null | undefin
   const found = findPart(library, part);
   const shown = platesOf(library, found).find(({ plate }) => plate.thumbnail);
   return (
-    <Thumbnail
-      file={shown?.file ?? library.files.get(found?.model?.fileId ?? '')}
-      plateIndex={shown?.plateIndex}
-    />
+    <Thumbnail file={shown?.file ?? library.files.get(found?.model?.fileId)} plateIndex={shown?.plateIndex} />
   );
 }
 

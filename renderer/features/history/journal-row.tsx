@@ -95,7 +95,7 @@ function Facts({ line }: Pick<Props, 'line'>) {
   const now = useNow();
   const { row, print } = line;
   const isLedger = 'balanceMg' in line;
-  const printer = useRecord('printers', print?.printer ?? row.printer ?? '');
+  const printer = useRecord('printers', print?.printer ?? row.printer);
   const figures = print?.usage.filter(({ spool }) => spool === row.spool) ?? [];
   const includedMg = isLedger && row.kind === 'run' ? row.mg + line.changeMg : 0;
   const isMove = 'slot' in row;

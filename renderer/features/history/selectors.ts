@@ -1,6 +1,6 @@
 /** Ended prints from the replica and the archive. */
 import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
-import type { Job, Print, Shop } from '#shared/domain/model.ts';
+import type { Job, Print, Shop, Table } from '#shared/domain/model.ts';
 import type { Duration, Figure } from '#shared/domain/prints/usage-schema.ts';
 import { isUndoneStart } from '#shared/domain/prints/lookup.ts';
 import { RECENT_OUTSIDE_PRINTS } from '#shared/domain/prints/outside.ts';
@@ -31,7 +31,7 @@ export function endedPrints(
 }
 
 /** Indexes jobs by id, keeping the newer of two versions. */
-export function jobsById(newestFirst: readonly Job[]): ReadonlyMap<string, Job> {
+export function jobsById(newestFirst: readonly Job[]): Table<Job> {
   const jobs = new Map<string, Job>();
   for (const job of newestFirst) if (!jobs.has(job.id)) jobs.set(job.id, job);
   return jobs;

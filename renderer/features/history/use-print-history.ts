@@ -46,7 +46,7 @@ export function usePrintHistory(filter: PrintFilter): PrintHistory {
   const parts = useTable('parts');
   const archived = useStore(archives.prints.store);
   const archivedJobs = jobsById(useStore(archives.jobs.store).loaded?.records ?? []);
-  const jobOf = ({ job }: Print) => jobs.get(job ?? '') ?? archivedJobs.get(job ?? '');
+  const jobOf = ({ job }: Print) => jobs.get(job) ?? archivedJobs.get(job);
   const matches = (print: Print) => filter(print, jobOf(print));
 
   const loadPages = async () => {

@@ -25,7 +25,7 @@ const READING_MS = 1_500;
 
 /** Returns the latest version of the job and its plates that has been on screen long enough to be read. */
 function useReviewed(job: Job) {
-  const part = useReplica(({ tables }) => tables.parts.get(job.part ?? ''));
+  const part = useReplica(({ tables }) => tables.parts.get(job.part));
   const [reviewed, setReviewed] = useState({ job, part });
   useEffect(() => {
     const timer = setTimeout(() => setReviewed({ job, part }), READING_MS);

@@ -41,7 +41,7 @@ export function waitingFor(
     if (blocked !== '') return say('task', t('jobs.status.printer', { printer }), blocked);
     if (clearPlate) return say('task', t('jobs.status.plate', { printer }), substitution);
     const filamentsOn = (mapped: typeof spools) =>
-      mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool ?? '')?.filament ?? '') ?? []);
+      mapped.flatMap(({ spool }) => shop.filaments.get(shop.spools.get(spool)?.filament) ?? []);
     const toLoad = filamentsOn(spools.filter((one) => needsLoad(one) && !start.toLink.includes(one.tool)));
     const filament = andList(distinct(toLoad.map((one) => formatMaterial(translator, one))));
     if (filament !== '') return say('task', t('jobs.status.load', { printer, filament }), substitution);

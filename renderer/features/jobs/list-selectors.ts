@@ -69,8 +69,7 @@ export function isInSubset(job: Job, subset: JobSubset, { forecast }: ListContex
 /** The materials that a job names, or else those on its spools. */
 export const materialsOf = (job: Job, { spools, filaments }: Pick<Shop, 'spools' | 'filaments'>) =>
   job.materials.flatMap(
-    ({ material, spool }) =>
-      material ?? filaments.get(spools.get(spool ?? '')?.filament ?? '')?.material ?? [],
+    ({ material, spool }) => material ?? filaments.get(spools.get(spool)?.filament)?.material ?? [],
   );
 
 /** A job belongs to a printer if it names it, has printed on it, or is planned for it. */

@@ -38,7 +38,7 @@ export function MaterialChips({ materials, named = false }: MaterialChipsProps) 
 function Chip(material: ShownMaterial) {
   const translator = useTranslator();
   const filament = useReplica(({ tables }) =>
-    tables.filaments.get(tables.spools.get(material.spool ?? '')?.filament ?? ''),
+    tables.filaments.get(tables.spools.get(material.spool)?.filament),
   );
   return (
     <span className="product" title={formatMaterialNeed(translator, material)}>

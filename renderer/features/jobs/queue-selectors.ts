@@ -162,8 +162,9 @@ export function nextOn(
 ): StartOption | null {
   const isNext = (one: string) => isReleased(suggestionsFor(shop, one));
   const id = planned && isNext(planned.job) ? planned.job : jobsFor(shop, printerId).find(isNext);
-  const entry = suggestionsFor(shop, id ?? '');
-  const job = shop.jobs.get(id ?? '');
+  if (id === undefined) return null;
+  const entry = suggestionsFor(shop, id);
+  const job = shop.jobs.get(id);
   const printer = shop.printers.get(printerId);
   if (!entry || !job || !printer) return null;
   const place =
@@ -214,7 +215,9 @@ export function freeStart(
   const best = isReleased(found) ? bestPlace(found, planned) : undefined;
   const start = best && startAt(translator, shop, job, best);
   if (!start?.isFree) return null;
-  return planned?.includes(start.printer ?? '') || (!start.clearPlate && start.blocked === '') ? start : null;
+  return planned?.some((id) => id === start.printer) || (!start.clearPlate && start.blocked === '')
+    ? start
+    : null;
 }
 
 function bestPlace({ places }: JobSuggestions, planned: readonly string[] | null): Placement | undefined {
@@ -281,7 +284,7 @@ export function formatWaitReason(translator: Translator, start: StartOption): st
 export function runningPrints({ prints, printers }: Pick<Shop, 'prints' | 'printers'>, job: Job) {
   if (job.running === 0) return [];
   return [...printers.values()].flatMap(({ print, connection }: Printer) => {
-    const running = prints.get(print ?? connection?.external?.print ?? '');
+    const running = prints.get(print ?? connection?.external?.print);
     return running?.job === job.id && running.outcome === 'running' ? [running] : [];
   });
 }

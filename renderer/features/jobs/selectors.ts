@@ -85,7 +85,7 @@ export function filterJobs(
 /** Returns an open job's running prints, or a closed job's last print if the replica still has it. */
 function relevantPrints(shop: Pick<Shop, 'printers' | 'prints'>, job: Job): readonly Print[] {
   if (isOpen(job.status)) return runningPrints(shop, job);
-  const last = shop.prints.get(job.print ?? '');
+  const last = shop.prints.get(job.print);
   return last === undefined ? [] : [last];
 }
 

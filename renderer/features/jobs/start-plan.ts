@@ -1,7 +1,7 @@
 /** What the start form shows and sends: a slot and spool for each tool, and the reasons against starting. */
 import type { NextJob } from '#shared/dispatch/forecast.ts';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
-import type { Job, Printer, Shop } from '#shared/domain/model.ts';
+import type { Job, Printer, Shop, Table } from '#shared/domain/model.ts';
 import {
   acceptanceKey,
   isHard,
@@ -73,7 +73,7 @@ export function planStart(
   values: Partial<Record<string, string>>,
   next?: ReadonlyMap<string, NextJob> | null,
 ): StartPlan | null {
-  const printer = shop.printers.get(values.printer ?? '');
+  const printer = shop.printers.get(values.printer);
   if (!printer) return null;
   const facts = factsOf(shop);
   const { requirements } = facts.compatibility(job, printer);
@@ -120,14 +120,14 @@ function supplyOf(
   const { mapping, requirements } = checked;
   const moves = new Map<string, number>();
   for (const { spool: id, slot, loadInto } of loads) {
-    const spool = shop.spools.get(id ?? '');
+    const spool = shop.spools.get(id);
     if (!spool || loadInto === null || moves.has(spool.id) || isPrintingElsewhere(spool, printer.id))
       continue;
     // A print that is only recorded takes its spools from the shelf by itself.
     if (requirements.isSent || slot !== null) moves.set(spool.id, loadInto);
   }
   const spools = chosenSpools(
-    mapping.map((one) => ({ ...one, slot: moves.get(one.spool ?? '') ?? one.slot })),
+    mapping.map((one) => (one.spool === null ? one : { ...one, slot: moves.get(one.spool) ?? one.slot })),
     requirements.isSent,
   );
   const after = afterMoves(shop, printer, moves);
@@ -181,13 +181,14 @@ function supplyOf(
 }
 
 /** The shop as it will be once the spools are recorded in their slots. */
-function afterMoves(shop: QueueShop, printer: Printer, moves: ReadonlyMap<string, number>) {
+function afterMoves(shop: QueueShop, printer: Printer, moves: Table<number>) {
   if (moves.size === 0) return { facts: factsOf(shop), printer };
   const spools = new Map(shop.spools);
-  const loaded = printer.loaded.map((id) => (moves.has(id ?? '') ? null : id));
+  const loaded = printer.loaded.map((id) => (moves.has(id) ? null : id));
   for (const [id, slot] of moves) {
     const spool = spools.get(id);
-    const replaced = spools.get(loaded[slot - 1] ?? '');
+    const held = loaded[slot - 1];
+    const replaced = held ? spools.get(held) : undefined;
     if (replaced) spools.set(replaced.id, { ...replaced, printer: null, slot: null });
     if (spool) spools.set(id, { ...spool, printer: printer.id, slot, doubt: null });
     loaded[slot - 1] = id;

@@ -12,6 +12,12 @@ export function useWaiting(job: Job): Waiting {
   const planned = usePlannedPrinters(job.id);
   return useQueue((shop) => {
     const start = planned && freeStart(translator, shop, job.id, planned);
-    return waitingFor(translator, shop, job, outlook, planned?.includes(start?.printer ?? '') ? start : null);
+    return waitingFor(
+      translator,
+      shop,
+      job,
+      outlook,
+      planned?.some((id) => id === start?.printer) ? start : null,
+    );
   });
 }

@@ -118,7 +118,7 @@ function LabelPage({ stock, ids }: Readonly<{ stock: LabelStock; ids: readonly (
 const Label = memo(function Label({ id }: Readonly<{ id: string }>) {
   const { grams, millimetres } = useTranslator();
   const spool = useRecord('spools', id);
-  const filament = useRecord('filaments', spool?.filament ?? '');
+  const filament = useRecord('filaments', spool?.filament);
   if (!spool || !filament) return null;
   return (
     <>

@@ -30,7 +30,7 @@ export function AddTask({ ids }: Readonly<{ ids: readonly string[] }>) {
   const { decimal } = useSchemas();
   const printers = useTable('printers');
   const tasks = useTable('tasks');
-  const only = ids.length === 1 ? printers.get(ids[0] ?? '') : undefined;
+  const only = ids.length === 1 ? printers.get(ids[0]) : undefined;
   const active = [...printers.values()].filter(({ retired }) => !retired);
   const scopes = {
     chosen: ids,

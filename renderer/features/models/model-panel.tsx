@@ -85,7 +85,7 @@ export function ModelPanel({ part, inDialog = false }: ModelProps & Readonly<{ i
     <div className="model-panel">
       <ModelView
         key={model.meshId}
-        mesh={useRecord('files', model.meshId ?? '')}
+        mesh={useRecord('files', model.meshId)}
         down={useSliceSettings(part).down}
       />
       <div className="model-details">

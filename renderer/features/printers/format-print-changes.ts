@@ -10,8 +10,7 @@ export function formatPrintChanges(
   after: PrintTables,
 ): readonly string[] {
   if (before.printers === after.printers) return [];
-  const fileOf = ({ prints, jobs }: PrintTables, print: string) =>
-    jobs.get(prints.get(print)?.job ?? '')?.name;
+  const fileOf = ({ prints, jobs }: PrintTables, print: string) => jobs.get(prints.get(print)?.job)?.name;
   return [...after.printers.values()].flatMap(({ id: printer, print }) => {
     const previous = before.printers.get(printer)?.print ?? null;
     if (print === previous) return [];

@@ -9,7 +9,7 @@ type MainActionProps = Readonly<{ printer: string; item: AttentionItem | null; r
 /** The main button of a tile: what fixes the printer's item, or ends a print that is tracked by hand. */
 export function MainAction({ printer, item, roomy }: MainActionProps) {
   const print = useReplica(({ tables }) => {
-    const running = tables.prints.get(tables.printers.get(printer)?.print ?? '');
+    const running = tables.prints.get(tables.printers.get(printer)?.print);
     return running && endsByHand(tables, running) ? running : undefined;
   });
   if (item === null && print === undefined) return null;

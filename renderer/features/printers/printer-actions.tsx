@@ -32,9 +32,9 @@ export function PrinterActions({ id }: Readonly<{ id: string }>) {
 function Menu({ printer }: Readonly<{ printer: Printer }>) {
   const { t } = useTranslator();
   const { id, state, print, retired, autoDispatch } = printer;
-  const job = useReplica(({ tables }) => tables.prints.get(print ?? '')?.job);
+  const job = useReplica(({ tables }) => tables.prints.get(print)?.job);
   const byHand = useReplica(({ tables }) =>
-    endsByHand(tables, tables.prints.get(print ?? '') ?? { attempt: null, outside: null }),
+    endsByHand(tables, tables.prints.get(print) ?? { attempt: null, outside: null }),
   );
   const runCommand = useRunCommand();
   const getRecordActions = useRecordActions('printer', printer);

@@ -149,7 +149,7 @@ export function summariseProgress(
       stale,
     };
   }
-  const job = jobs.get(print?.job ?? '');
+  const job = jobs.get(print?.job);
   const estimated = job && print?.attempt === null ? progressOf(print, job, now) : null;
   if (!job || estimated === null) return null;
   const { percent, leftMs, overMs } = estimated;

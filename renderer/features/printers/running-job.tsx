@@ -28,9 +28,9 @@ import { StartReason } from '../dispatch/reasons.tsx';
 export function RunningJob({ print: id }: Readonly<{ print: string }>) {
   const { t } = useTranslator();
   const print = useRecord('prints', id);
-  const job = useRecord('jobs', print?.job ?? '');
+  const job = useRecord('jobs', print?.job);
   const byHand = useReplica(({ tables }) => print && endsByHand(tables, print));
-  const isReported = useLivePrinter(print?.printer ?? '', (live) => reportedProgressOf(live) !== null);
+  const isReported = useLivePrinter(print?.printer, (live) => reportedProgressOf(live) !== null);
   if (!print || !job) return <p className="muted">{t('printers.now.unknown')}</p>;
   return (
     <div role="group" className="card-part" aria-label={t('printers.now.printing', { job: job.id })}>
@@ -66,7 +66,7 @@ export function ExternalPrint({ printer }: Readonly<{ printer: string }>) {
   const { t } = translator;
   const name = useLivePrinter(printer, (live, tables) => formatRunName(translator, live, tables));
   const print = useReplica(({ tables }) =>
-    tables.prints.get(tables.printers.get(printer)?.connection?.external?.print ?? ''),
+    tables.prints.get(tables.printers.get(printer)?.connection?.external?.print),
   );
   if (typeof name !== 'string') return null;
   const spools = distinct(print?.reading?.usage.flatMap(({ spool }) => spool ?? []) ?? []);

@@ -158,10 +158,10 @@ function LoadedSpool({
 }: Readonly<{ printer: Printer; slot: number; spool: string }>) {
   const { t, roundedWeight: roughly } = useTranslator();
   const spool = useRecord('spools', id);
-  const filament = useRecord('filaments', spool?.filament ?? '');
+  const filament = useRecord('filaments', spool?.filament);
   const runCommand = useRunCommand();
   const isPrinting = useReplica(({ tables }) => {
-    const print = tables.prints.get(printer.print ?? '');
+    const print = tables.prints.get(printer.print);
     return print !== undefined && reservationsOf(print).some(({ spool }) => spool === id);
   });
   return (

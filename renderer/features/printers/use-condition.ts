@@ -30,7 +30,7 @@ export function useRankedPrinters(scope: PrinterScope): readonly Ranked[] {
 /** The job that the planner gives the printer next, which is also the one that Today names. */
 export function useNextJob(printer: string) {
   const planned = useAgenda(({ next }) => next.get(printer) ?? null);
-  const job = useRecord('jobs', planned?.job ?? '');
+  const job = useRecord('jobs', planned?.job);
   return planned && job ? { planned, job } : null;
 }
 

@@ -36,7 +36,7 @@ export function FigureFields({ print, defaults }: Props) {
   const choicesFor = (spool: string) => {
     const { tables } = useReplica.getState();
     const first = [spool, ...(printer?.loaded ?? [])].flatMap((id) => id || []);
-    const like = tables.filaments.get(tables.spools.get(spool)?.filament ?? '');
+    const like = tables.filaments.get(tables.spools.get(spool)?.filament);
     return rankedIds(tables, { first, like }, () => true);
   };
   const set = (name: string, value: string) => setValue(name, value, { shouldDirty: true });

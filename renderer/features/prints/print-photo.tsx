@@ -39,7 +39,7 @@ export function PrintPhoto({ print }: Props) {
 
 /** The slicer's picture, from the library or else from the printer, which may have none. */
 export function SlicerPicture({ print }: Props) {
-  const file = useRecord('files', print.fileId ?? '');
+  const file = useRecord('files', print.fileId);
   const [hasFailed, setHasFailed] = useState(false);
   if (file) return <Thumbnail file={file} plateIndex={print.plateIndex} />;
   return (

@@ -66,7 +66,7 @@ export function CreateProduct({ sku = '', parts = [] }: CreateProductProps) {
     return {
       ...formValues(productFields, decimal, null),
       sku,
-      name: line ? nameWithoutColour(line) : (tables.parts.get(parts[0] ?? '')?.name ?? ''),
+      name: line ? nameWithoutColour(line) : (tables.parts.get(parts[0])?.name ?? ''),
       priceCents: formatPriceInput(line?.priceCents ?? null, decimal),
       ...storedLineValues([], decimal),
       ...addLines(

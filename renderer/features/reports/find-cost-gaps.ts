@@ -13,7 +13,7 @@ import { distinct } from '#shared/lib/arrays.ts';
  */
 export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly Job[], printer?: string) {
   const ended = [...shop.prints.values()].filter(
-    ({ job, endedAt }) => endedAt !== null && ids.includes(job ?? ''),
+    ({ job, endedAt }) => endedAt !== null && job !== null && ids.includes(job),
   );
   const needed = open
     .flatMap(({ materials }) => materials)
@@ -23,9 +23,9 @@ export function findCostGaps(shop: Shop, ids: readonly string[], open: readonly 
     .filter((one) => one.usedMg > 0 && centsPerKgFor(shop, one) === null);
   const spools = [
     ...needed.flatMap((entry) => spoolsFor(shop, entry).slice(0, 1)),
-    ...used.flatMap(({ spool }) => shop.spools.get(spool ?? '') ?? []),
+    ...used.flatMap(({ spool }) => shop.spools.get(spool) ?? []),
   ];
-  const rates = open.map((job) => ratesOf(shop.printers.get(job.printer ?? printer ?? ''), settingsOf(shop)));
+  const rates = open.map((job) => ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop)));
   const allRates = (name: keyof Rates) => [
     ...rates.map((one) => one[name]),
     ...ended.map((print) => rateFor(shop, print, name)),

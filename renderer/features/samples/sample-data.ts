@@ -232,7 +232,7 @@ function isInUse({ jobs, spools, prints }: Tables): boolean {
     if (filamentIdSet.has(filament) || contains(printerIdSet, printer)) return true;
   }
   for (const { job, printer, spool, outcome } of prints.values()) {
-    if (outcome !== 'running' || jobIdSet.has(job ?? '')) continue;
+    if (outcome !== 'running' || contains(jobIdSet, job)) continue;
     if (printerIdSet.has(printer) || spoolIdSet.has(spool)) return true;
   }
   return false;

@@ -114,7 +114,7 @@ type RowProps = Readonly<{
 
 function Row({ name, part, stage, detail, children }: RowProps) {
   const { t } = useTranslator();
-  const record = useRecord('parts', part ?? '');
+  const record = useRecord('parts', part);
   return (
     <li aria-label={name} data-stage={stage}>
       <PartThumbnail part={part} />
@@ -181,7 +181,7 @@ function OwnJob({ job }: Readonly<{ job: Job }>) {
   const finishAt = useOutlook(id)?.finishAt ?? null;
   const stage = stageOf(job);
   // An order would go on lacking the parts of a cancelled job.
-  const isWholeOrder = useRecord('orders', job.order ?? '')?.items.length === 1;
+  const isWholeOrder = useRecord('orders', job.order)?.items.length === 1;
   const withdrawal = isWholeOrder
     ? ({ type: 'order.cancel', id: job.order ?? '' } as const)
     : ({ type: 'job.cancel', id } as const);

@@ -16,8 +16,8 @@ type Answer = Readonly<{ print: string; releases: boolean; holdsJob?: boolean }>
 /** The shop as it will be after the answer, as far as that decides a start. */
 function answered<S extends Shop>(shop: S, { print: id, releases, holdsJob = false }: Answer): S {
   const print = shop.prints.get(id);
-  const printer = shop.printers.get(print?.printer ?? '');
-  const job = shop.jobs.get(print?.job ?? '');
+  const printer = shop.printers.get(print?.printer);
+  const job = shop.jobs.get(print?.job);
   if (!print || !printer) return shop;
   const ends = printer.print === id;
   const printers = new Map(shop.printers).set(printer.id, {

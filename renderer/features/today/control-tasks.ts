@@ -13,7 +13,7 @@ export function taskBehind(action: ControlAction, id: string): OpenDialog | null
   const { tables, statuses } = getLiveShop();
   const printer = tables.printers.get(id);
   const status = statuses.get(id);
-  const print = printer && tables.prints.get(currentPrintId(printer) ?? '');
+  const print = printer && tables.prints.get(currentPrintId(printer));
   if (!print || useReplica.getState().health?.mode === 'readOnly') return null;
   if (action === 'cancel') {
     const hasBegun = print.outside !== null || print.attempt?.began === true;

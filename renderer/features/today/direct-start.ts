@@ -29,7 +29,7 @@ export function directStart(
   printerId: string,
   jobId: string | null | undefined,
 ): Start | null {
-  const job = shop.jobs.get(jobId ?? '');
+  const job = shop.jobs.get(jobId);
   const printer = shop.printers.get(printerId);
   if (!job || !printer || job.completedAt !== null || waitingCopies(job) === 0) return null;
   if (isHeld(printer, settingsOf(shop)) || (job.printer ?? printerId) !== printerId) return null;
@@ -47,7 +47,7 @@ export function useDirectStart(printer: string, job: string | null | undefined):
 
 /** The start that dispatch would make. A printer that is switched off is left to dispatch, which wakes it first. */
 export function plannedStart({ jobs }: Shop, printer: Printer, preview: Preview | undefined): Start | null {
-  const job = jobs.get(preview?.job ?? '');
+  const job = jobs.get(preview?.job);
   if (!preview || !job || job.held || waitingCopies(job) === 0 || shutdownOf(printer)) return null;
   const { decision } = preview;
   return { name: job.name, command: { type: 'job.start', id: job.id, printer: printer.id, decision } };

@@ -52,7 +52,7 @@ const Answer = z.object({
 
 export function FailureDialog({ id }: Readonly<{ id: string }>) {
   const print = useRecord('prints', id);
-  const printer = useRecord('printers', print?.printer ?? '');
+  const printer = useRecord('printers', print?.printer);
   return print && printer ? (
     <Failure print={print} printer={printer} />
   ) : (
@@ -99,7 +99,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   const { jobFail } = useSchemas();
   const client = useClients().printers;
   const { id } = print;
-  const job = useRecord('jobs', print.job ?? '');
+  const job = useRecord('jobs', print.job);
   // The command names what the person saw, so that it is refused if someone else was quicker.
   const [seen] = useState(printer);
   const [stage] = useState((): keyof typeof STAGES => {
@@ -114,7 +114,7 @@ function Failure({ print, printer, releases = false }: FailureProps) {
   );
   const target = useLivePrinter(printer.id, controlTargetOf);
   const needsRestart = useNeedsRestart(printer.id);
-  const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId ?? ''));
+  const hasFile = useReplica(({ tables }) => print.job === null && tables.files.has(print.fileId));
   const canRetry = job?.completedAt === null || hasFile;
   const usage = useEndingUsage(job, false);
   const estimates = stage === 'byHand' ? usage.values(print) : {};

@@ -24,7 +24,7 @@ export function FinishingNext() {
           ? statuses.get(id)?.state === 'printing'
           : (entry?.endAt ?? 0) > (forecast?.now ?? 0);
         if (!isRunning || !isMoving || !entry.estimated) return [];
-        const print = tables.prints.get(entry.print ?? external?.print ?? '');
+        const print = tables.prints.get(entry.print ?? external?.print);
         const name = print ? nameOfPrint(tables, print) : runName(external?.file ?? '');
         return {
           id,

@@ -34,7 +34,7 @@ function clearLabel({ t }: Translator, resumes: boolean, start: Start | null | u
 
 /** The parts on a plate that can be rejected. */
 function partsToCheck({ jobs }: Shop, print: Print): number {
-  const job = jobs.get(print.job ?? '');
+  const job = jobs.get(print.job);
   return job === undefined || job.status === 'Cancelled' ? 0 : goodPartsOn(print);
 }
 

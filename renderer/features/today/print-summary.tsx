@@ -14,7 +14,7 @@ import { formatReason } from '../prints/format-reason.ts';
 /** The picture of the print, job or part that an item is about, if any. */
 export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
   const id = 'print' in item ? item.print?.id : undefined;
-  const print = useRecord('prints', id ?? '');
+  const print = useRecord('prints', id);
   const job = useRecord(
     'jobs',
     'job' in item ? item.job.id : item.subject.type === 'job' ? item.subject.id : '',
@@ -28,7 +28,7 @@ export function PlatePicture({ item }: Readonly<{ item: AttentionItem }>) {
 export function PrintSummary({ print }: Readonly<{ print: Print }>) {
   const translator = useTranslator();
   const { t } = translator;
-  const job = useRecord('jobs', print.job ?? '');
+  const job = useRecord('jobs', print.job);
   const name = useReplica(({ tables }) => nameOfPrint(tables, print)) || t('history.unnamed');
   return (
     <div className="task-print">

@@ -32,9 +32,9 @@ export function SpoolPicker({ inline = false, others, ...field }: SpoolPickerPro
   const describe = useCallback(
     (value: string): PickerOption => {
       const spool = spools.get(value);
-      const filament = filaments.get(spool?.filament ?? '');
+      const filament = filaments.get(spool?.filament);
       if (!spool || !filament) return others?.(value) ?? { value, title: value };
-      const printer = useReplica.getState().tables.printers.get(spool.printer ?? '');
+      const printer = useReplica.getState().tables.printers.get(spool.printer);
       const slot = printer && printer.slots > 1 && slotLabel(printer, spool.slot ?? 1);
       const place = printer
         ? [isolateRtl(printerName(printer.id)), slot].filter(Boolean).join(' ')

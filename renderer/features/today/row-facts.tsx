@@ -47,7 +47,7 @@ export function Bring({ item }: Readonly<{ item: ItemOf<'runout' | 'spoolChange'
 
 function formatSpool({ t, printerName }: Translator, shop: Shop, id: string, isSpare: boolean): string {
   const spool = shop.spools.get(id);
-  const product = shop.filaments.get(spool?.filament ?? '');
+  const product = shop.filaments.get(spool?.filament);
   if (!spool || !product) return '';
   const place = spool.printer === null ? spool.location : printerName(spool.printer);
   const filament = productName(product);

@@ -20,11 +20,11 @@ const materialsOn = ({ print }: LivePrinter, { slot, from }: Feed) =>
 function rank(shop: Shop, live: LivePrinter, feed: Feed, suggested: string | undefined, offersOld: boolean) {
   const { from, next, slot } = feed;
   const materials = materialsOn(live, feed);
-  const like = shop.filaments.get(shop.spools.get(from ?? '')?.filament ?? '');
+  const like = shop.filaments.get(shop.spools.get(from)?.filament);
   const tray = live.printer.connection?.machine.trays.find((one) => one.slot === slot);
   const wanted =
     reportedContent(tray) ??
-    shop.jobs.get(live.print?.job ?? '')?.materials.find(({ tool }) => tool === materials[0]?.tool);
+    shop.jobs.get(live.print?.job)?.materials.find(({ tool }) => tool === materials[0]?.tool);
   const isPlanned = (id: string) => id === next || isInTurn(live.print, id);
   const spools = withFilaments(shop).filter(({ spool }) =>
     spool.id === from ? offersOld : !spool.retired && (spool.printingMg === 0 || isPlanned(spool.id)),
@@ -90,7 +90,7 @@ export function changeValues(
     suggested ?? (isEmpty ? undefined : nextColour?.spool),
     isRefed,
   );
-  const job = shop.jobs.get(print?.job ?? '');
+  const job = shop.jobs.get(print?.job);
   const usedMg = materials.reduce((sum, material) => {
     if (material.next.length > 0) return sum + countedMg(material) + material.plannedMg;
     return print && job ? sum + estimateUsedMg(material, print, job, now) : sum;
@@ -106,7 +106,7 @@ type Mismatch = Readonly<{ kind: 'material' | 'colour'; has: string; wants: stri
 
 /** How a spool differs from the filament that it would continue. Null if no print uses the feed. */
 export function mismatchOf(shop: Shop, live: LivePrinter, feed: Feed, spool: string): Mismatch | null {
-  const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id ?? '')?.filament ?? '');
+  const filamentOf = (id: string | null) => shop.filaments.get(shop.spools.get(id)?.filament);
   const old = filamentOf(feed.from);
   const chosen = filamentOf(spool);
   const isUsed = live.print ? materialsOn(live, feed).length > 0 : currentPrintId(live.printer) !== null;

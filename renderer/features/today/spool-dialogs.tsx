@@ -78,7 +78,7 @@ function useSpoolStart(printer: string): (loaded: Loaded) => Start | null {
   const waits = useWaitsForSpool(printer);
   const name = useLivePrinter(printer, ({ printer: { connection }, status }, { jobs }) => {
     const reports = Boolean(connection?.machine.trays.length) || (status && emptyToolsOf(status).length > 0);
-    return status?.state === 'idle' && !reports ? jobs.get(change?.job ?? '')?.name : undefined;
+    return status?.state === 'idle' && !reports ? jobs.get(change?.job)?.name : undefined;
   });
   return (loaded) =>
     change && name && waits && !isDelayed && isWholeChange(change.loads, loaded)
@@ -245,8 +245,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
   const values = useWatch<Values>();
   const tables = useReplica((replica) => replica.tables);
   const feed = feedOf(values);
-  const filamentOf = (spool: string | null) =>
-    tables.filaments.get(tables.spools.get(spool ?? '')?.filament ?? '');
+  const filamentOf = (spool: string | null) => tables.filaments.get(tables.spools.get(spool)?.filament);
   const old = filamentOf(feed.from);
   const mismatch = mismatchOf(tables, live, feed, values.spool ?? '');
   const index = (feed.slot ?? 0) - 1;
@@ -284,7 +283,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
               valuesFor(Number(values.feed)).spool,
               values.retire !== 'yes',
             ),
-            ...(tables.spools.get(feed.from ?? '')?.printingMg ? [] : [NO_RECORD]),
+            ...(tables.spools.get(feed.from)?.printingMg ? [] : [NO_RECORD]),
           ]}
         />
       )}
@@ -311,7 +310,7 @@ function ChangeFields({ current, live, feeds, feedOf, valuesFor, isCounted }: Ch
 
 /** A tray's tag may link the new spool while the dialog is open. That leaves the old one to be retired. */
 const isReplaced = (occupant: string | null, { from, next }: Feed, spools: Shop['spools']) =>
-  spools.get(from ?? '')?.retired === true ||
+  spools.get(from)?.retired === true ||
   (occupant !== null && occupant !== from && occupant !== next && spools.get(occupant)?.tag === '');
 
 export const Load = z.object({ spool: z.string(), slot: z.int(), replaces: z.string().nullable() });
@@ -326,7 +325,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
   const choicesFor = (spool: string) =>
     rankedIds(
       tables,
-      { first: [spool], like: tables.filaments.get(tables.spools.get(spool)?.filament ?? '') },
+      { first: [spool], like: tables.filaments.get(tables.spools.get(spool)?.filament) },
       (one) => !one.spool.retired && one.spool.printingMg === 0,
     );
   return (
@@ -339,7 +338,7 @@ export function LoadSpools({ printer, loads }: LoadProps) {
       command={(values) => {
         const spools = loads.map(({ slot }) => values[field(slot)] ?? '');
         const commands = loads.map(({ slot, replaces }, position): SingleInput => {
-          const hasMoved = spools.slice(0, position).includes(replaces ?? '');
+          const hasMoved = replaces !== null && spools.slice(0, position).includes(replaces);
           const from = hasMoved ? null : replaces;
           return { type: 'printer.changeSpool', id, slot, from, spool: spools[position] ?? '' };
         });

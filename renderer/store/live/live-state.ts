@@ -23,7 +23,7 @@ export type LivePrinter = Readonly<{
 export function livePrinter({ tables, statuses }: LiveShop, printer: Printer): LivePrinter {
   return {
     printer,
-    print: tables.prints.get(printer.print ?? ''),
+    print: tables.prints.get(printer.print),
     status: printer.connection === null ? undefined : statuses.get(printer.id),
   };
 }

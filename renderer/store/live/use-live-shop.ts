@@ -1,5 +1,6 @@
 import { useRef, useSyncExternalStore } from 'react';
 import type { Shop } from '#shared/domain/model.ts';
+import type { OptionalId } from '#shared/domain/text.ts';
 import { shareStructure } from '../../lib/structural-sharing.ts';
 import { useReplica } from '../replica/replica-store.ts';
 import { type LivePrinter, livePrinter, type LiveShop } from './live-state.ts';
@@ -25,11 +26,14 @@ export function useLiveShop<T>(select: (shop: LiveShop) => T): T {
 }
 
 /** Like `useLiveShop`, but other printers' reports do not even run `select`. Undefined if there is no such printer. */
-export function useLivePrinter<T>(id: string, select: (live: LivePrinter, tables: Shop) => T): T | undefined {
+export function useLivePrinter<T>(
+  id: OptionalId,
+  select: (live: LivePrinter, tables: Shop) => T,
+): T | undefined {
   const last = useRef<Readonly<{ inputs: readonly unknown[]; value: T | undefined }>>(undefined);
   return useSyncExternalStore(subscribeToLiveShop, () => {
     const shop = getLiveShop();
-    const inputs = [id, select, shop.tables, shop.statuses.get(id)];
+    const inputs = [id, select, shop.tables, id && shop.statuses.get(id)];
     if (last.current?.inputs.every((input, index) => input === inputs[index])) return last.current.value;
     const printer = shop.tables.printers.get(id);
     const value = shareStructure(

@@ -26,7 +26,7 @@ export function filamentName(id: string): string {
 /** `PLA Galaxy Black`, for sentences about the past, in which the spool's present place would mislead. */
 export function filamentOn(spool: string): string {
   const { spools, filaments } = useReplica.getState().tables;
-  const filament = filaments.get(spools.get(spool)?.filament ?? '');
+  const filament = filaments.get(spools.get(spool)?.filament);
   return filament ? productName({ ...filament, maker: '' }) : spool;
 }
 

@@ -4,6 +4,7 @@ import type { Health } from '#shared/contract/health.ts';
 import type { Entities, Shop, TableName } from '#shared/domain/model.ts';
 import { type Settings, settingsOf } from '#shared/domain/settings/schema.ts';
 import { ShopTables } from '#shared/domain/state/tables.ts';
+import type { OptionalId } from '#shared/domain/text.ts';
 
 export type Connection = 'connecting' | 'connected' | 'lost' | 'outdated';
 
@@ -35,7 +36,7 @@ export const selectHasRecords = ({ index, health }: Replica): boolean =>
 export const useTable = <T extends TableName>(table: T): Shop[T] => useReplica(({ tables }) => tables[table]);
 
 /** Re-renders only when this record changes. Undefined if it does not exist or is archived. */
-export const useRecord = <T extends TableName>(table: T, id: string): Entities[T] | undefined =>
+export const useRecord = <T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined =>
   useReplica(({ tables }) => tables[table].get(id));
 
 export const useShopSettings = (): Settings => useReplica(({ tables }) => settingsOf(tables));

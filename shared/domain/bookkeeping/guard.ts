@@ -59,9 +59,7 @@ export function guardPrinters(draft: Draft, command: AnyCommand, meta: Meta): Co
     if (change.table !== 'spools') continue;
     const { id, before } = change;
     const after = draft.get('spools', id);
-    const printer = [before, after]
-      .map((spool) => draft.get('printers', spool?.printer ?? ''))
-      .find(isConnected);
+    const printer = [before, after].map((spool) => draft.get('printers', spool?.printer)).find(isConnected);
     if (printer === undefined || after === undefined) continue;
     const inPrinter = refuse({ code: 'inConnectedPrinter', params: { spool: id, printer: printer.id } });
     if (before?.printer !== after.printer || before.slot !== after.slot) return inPrinter;
@@ -87,7 +85,7 @@ function doubtRefunds(draft: Draft, { at }: Meta): null {
   const refunded = draft.touched().filter((change) => {
     if (change.table !== 'spools' || change.before === undefined) return false;
     const { remainingMg, printer } = draft.get('spools', change.id) ?? change.before;
-    return remainingMg > change.before.remainingMg && isConnected(draft.get('printers', printer ?? ''));
+    return remainingMg > change.before.remainingMg && isConnected(draft.get('printers', printer));
   });
   if (refunded.length === 0 || newStart(draft, at) === null) return null;
   for (const { id } of refunded) edit(draft, 'spools', id, { doubt: 'edited' });
@@ -101,8 +99,7 @@ function doubtRefunds(draft: Draft, { at }: Meta): null {
  */
 export function releaseLoadedSpools(draft: Draft): void {
   if (!draft.touched().some((change) => mayReachPrinter(draft, change))) return;
-  const isLoaded = (spool: Id) =>
-    isConnected(draft.get('printers', draft.get('spools', spool)?.printer ?? ''));
+  const isLoaded = (spool: Id) => isConnected(draft.get('printers', draft.get('spools', spool)?.printer));
   const jobs = [...draft.openJobs()].filter(
     (job) => job.recordOnly && !job.unreserved && [...waitingReservations(job).keys()].some(isLoaded),
   );

@@ -70,7 +70,7 @@ export const observePrinters = command(
     }
     for (const id of ejecting) {
       const print = draft.get('prints', id);
-      const confirmation = draft.get('printers', print?.printer ?? '')?.connection?.confirmation;
+      const confirmation = draft.get('printers', print?.printer)?.connection?.confirmation;
       const isRenewable =
         confirmation?.usedBy === id && (confirmation.voided ?? 'unobserved') === 'unobserved';
       if (isRenewable && print?.attempt?.state === 'printing' && willEject(print))
@@ -122,7 +122,7 @@ export function recordGap(draft: Draft, id: Id, reason: 'restarted' | 'unobserve
   if (draft.get('printers', id)?.connection?.confirmation?.voided === null)
     editConfirmation(draft, id, { voided: reason });
   // A print that is to eject its part recovers from a gap, but not from a restart in it.
-  else if (reason === 'restarted' && willEject(draft.get('prints', draft.get('printers', id)?.print ?? '')))
+  else if (reason === 'restarted' && willEject(draft.get('prints', draft.get('printers', id)?.print)))
     editConfirmation(draft, id, { voided: reason });
 }
 

@@ -85,19 +85,19 @@ export function followEjectionSettings(draft: Draft, before: Printer): void {
 function reviewNextStart(draft: Draft, id: Id): void {
   const printer = draft.get('printers', id);
   if (printer === undefined) return;
-  const last = draft.get('prints', printer.connection?.lastPrint ?? '');
+  const last = draft.get('prints', printer.connection?.lastPrint);
   // The last print's own ending is already in both counts, so it is added back.
   const left = { cycles: printer.maxCycles - printer.cycles + 1, plates: 1 };
   const isVoid = last?.attempt?.ejection?.cleared && obstacleOfSettings(draft, printer, last, left) !== null;
   if (isVoid || !printer.selfClearing) withdrawConfirmation(draft, id);
-  const next = draft.get('prints', printer.print ?? '');
+  const next = draft.get('prints', printer.print);
   const addedText = next?.attempt?.state === 'uploading' && next.attempt.ejection?.addedText;
   if (addedText && addedText !== planEjection(printer, plateOf(draft, next))?.addedText)
     editConnection(draft, id, { confirmation: null });
 }
 
 function plateOf(draft: Draft, { fileId, plateIndex }: Print): FilePlate {
-  const file = draft.get('files', fileId ?? '');
+  const file = draft.get('files', fileId);
   return { file, plate: file?.plates.find(({ index }) => index === plateIndex) };
 }
 
@@ -164,7 +164,7 @@ function obstacleAtEnd(
 }
 
 function followMark(draft: Draft, file: Id): void {
-  const usesFile = (print: Id | null | undefined) => draft.get('prints', print ?? '')?.fileId === file;
+  const usesFile = (print: Id | null | undefined) => draft.get('prints', print)?.fileId === file;
   const printers = [...draft.all('printers')].filter(
     ({ print, connection }) => usesFile(print) || usesFile(connection?.lastPrint),
   );
@@ -189,6 +189,6 @@ export function reviewEjections(draft: Draft): void {
 /** Withdraws a confirmation that came from an ejection, unless its start may have been sent. A person's stays. */
 function withdrawConfirmation(draft: Draft, id: Id): void {
   const confirmation = draft.get('printers', id)?.connection?.confirmation;
-  const state = draft.get('prints', confirmation?.usedBy ?? '')?.attempt?.state ?? 'uploading';
+  const state = draft.get('prints', confirmation?.usedBy)?.attempt?.state ?? 'uploading';
   if (confirmation?.byEjection && state === 'uploading') editConnection(draft, id, { confirmation: null });
 }

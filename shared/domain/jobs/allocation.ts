@@ -8,7 +8,7 @@ import { sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';
 import { type Demand, StockPool } from '../filaments/stock-pool.ts';
 import { colourSuits, filamentSuits, suitsByTray, trayColour, wantedKey } from './suitability.ts';
-import type { Filament, Job, JobMaterial, Printer, Spool } from '../model.ts';
+import type { Filament, Job, JobMaterial, Printer, Spool, Table } from '../model.ts';
 import { materialFamily } from '../filaments/matching.ts';
 import { type Content, recordedSlots, uncountedIn } from '../machines/slot-states.ts';
 import { inQueueOrder } from './queue.ts';
@@ -16,14 +16,14 @@ import { needsAllocation, waitingCopies } from './schema.ts';
 import { freeOn } from '../spools/schema.ts';
 import { type Id, inIdOrder } from '../text.ts';
 
-type Table<T> = Readonly<{ get: (id: Id) => T | undefined; values: () => Iterable<T> }>;
+type Records<T> = Pick<Table<T>, 'get'> & Readonly<{ values: () => Iterable<T> }>;
 
 /** The records that an allocation reads. A `Shop` qualifies; for a draft, use `inventoryOf`. */
 export type Inventory = Readonly<{
-  filaments: Table<Filament>;
-  spools: Table<Spool>;
-  jobs: Pick<Table<Job>, 'values'>;
-  printers: Table<Printer>;
+  filaments: Records<Filament>;
+  spools: Records<Spool>;
+  jobs: Pick<Records<Job>, 'values'>;
+  printers: Records<Printer>;
 }>;
 
 /** Whether the shop keeps records of its spools, even if all are used up. If not, nothing is ever short. */

@@ -47,7 +47,7 @@ export const approveJob = command(
   (draft, { id, reviewed }) => {
     const job = pendingJob(draft, id);
     if (isResult(job)) return job;
-    if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part ?? ''))))
+    if (reviewed !== undefined && !isSameValue(reviewed, reviewOf(job, draft.get('parts', job.part))))
       return refuse({ code: 'changedSince', params: { kind: 'job', id } });
     if (job.part !== null) edit(draft, 'parts', job.part, { unreviewed: false });
     return setApproval(draft, job, 'approved');

@@ -17,7 +17,7 @@ type ColourFields = MaterialFields & Pick<Job, 'anyColour' | 'ownColourRule' | '
 
 /** The colours that a plate states, by tool. */
 export function fileColours(draft: Draft, { fileId, plateIndex }: PlateRef): ReadonlyMap<number, string> {
-  const plate = draft.get('files', fileId ?? '')?.plates.find(({ index }) => index === plateIndex);
+  const plate = draft.get('files', fileId)?.plates.find(({ index }) => index === plateIndex);
   return new Map(
     plate?.filaments.flatMap((filament) => {
       const colour = statedColour(filament);

@@ -162,7 +162,7 @@ function fillIn(draft: Draft, plate: LibraryPlate, body: Body, job?: Job): Body 
 }
 
 function materialOn(draft: Draft, spool?: string | null): string | null {
-  const filament = draft.get('filaments', draft.get('spools', spool ?? '')?.filament ?? '');
+  const filament = draft.get('filaments', draft.get('spools', spool)?.filament);
   return filament ? fullMaterial(filament) : null;
 }
 
@@ -200,7 +200,7 @@ function hasOwnColour(draft: Draft, job: Job): (entry: JobMaterial) => boolean {
 export function withVariant(draft: Draft, job: Job, variant: Variant): Job {
   const { jobTools: _, materials, ...fields } = variant;
   const tools = jobToolsOf(variant);
-  const file = draft.get('files', variant.fileId ?? '');
+  const file = draft.get('files', variant.fileId);
   return {
     ...job,
     ...fields,
@@ -221,7 +221,7 @@ export function countingFor(draft: Draft, job: Job, { partsPerPlate }: Pick<Job,
 
 /** Gives a job that is assigned to a printer the plate for that printer, so that it reserves what that plate needs. */
 export function withPrintersPlate(draft: Draft, job: Job): Job {
-  const printer = draft.get('printers', job.printer ?? '');
+  const printer = draft.get('printers', job.printer);
   const variant = printer ? chooseVariant(job, bestFor(variantsOf(libraryOf(draft), job), printer)) : job;
   if (variant === job) return job;
   const next = withVariant(draft, countingFor(draft, job, variant), variant);

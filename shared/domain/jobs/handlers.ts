@@ -117,7 +117,7 @@ function addJob(
   const { orderDueAt = inputs.dueAt } = inputs;
   const copies = resolveCopies(inputs);
   if (typeof copies !== 'number') return refuse(copies);
-  const isUnreviewed = draft.settings.approvalRequired && draft.get('parts', inputs.part ?? '')?.unreviewed;
+  const isUnreviewed = draft.settings.approvalRequired && draft.get('parts', inputs.part)?.unreviewed;
   const given = newRecord(jobFields, {
     ...inputs,
     name: inputs.name ?? inputs.file,

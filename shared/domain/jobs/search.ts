@@ -1,5 +1,5 @@
 /** Job search, shared by the UI and the workstation's archive. */
-import type { Filament, Job, Print, Spool } from '../model.ts';
+import type { Filament, Job, Print, Spool, Table } from '../model.ts';
 import type { PrinterNames } from '../printers/names.ts';
 
 export const normaliseQuery = (search: string): string => search.trim().toLowerCase();
@@ -14,10 +14,10 @@ type SearchableJob = Pick<
 
 /** Related records that a search also looks at. */
 export type SearchContext = Readonly<{
-  prints: Readonly<{ get: (id: string) => Pick<Print, 'printer'> | undefined }>;
+  prints: Pick<Table<Pick<Print, 'printer'>>, 'get'>;
   printerName: PrinterNames;
-  spools: ReadonlyMap<string, Pick<Spool, 'filament'>>;
-  filaments: ReadonlyMap<string, Pick<Filament, 'maker' | 'material' | 'colour'>>;
+  spools: Table<Pick<Spool, 'filament'>>;
+  filaments: Table<Pick<Filament, 'maker' | 'material' | 'colour'>>;
 }>;
 
 /** A filament's searchable text, in lower case. */
@@ -44,9 +44,9 @@ export function matchesTerms(job: SearchableJob, terms: readonly string[], conte
   const unmatched = terms.filter((term) => !isIn(own, term));
   if (unmatched.length === 0) return true;
   const filaments = materials.flatMap(
-    ({ spool }) => context.filaments.get(context.spools.get(spool ?? '')?.filament ?? '') ?? [],
+    ({ spool }) => context.filaments.get(context.spools.get(spool)?.filament) ?? [],
   );
-  const printedOn = context.prints.get(job.print ?? '')?.printer ?? '';
+  const printedOn = context.prints.get(job.print)?.printer ?? '';
   const related = [
     `${printedOn} ${context.printerName(printer ?? printedOn)}`.toLowerCase(),
     ...filaments.map(filamentText),

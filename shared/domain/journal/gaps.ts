@@ -30,7 +30,7 @@ export const enterGap = command(
 
     const loaded = printer.loaded.map((spool) => ({ spool, position: Infinity, at }));
     for (const stay of [...rows.filter(({ kind }) => kind === 'unload'), ...loaded]) {
-      const ledger = ledgerOf(draft, stay.spool ?? '');
+      const ledger = ledgerOf(draft, stay.spool);
       if (ledger === undefined) continue;
       const place = stay.position > end.position ? end : { position: stay.position - 0.25, at: stay.at };
       const isFreshStart = (row: Row) =>

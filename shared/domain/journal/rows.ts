@@ -3,7 +3,7 @@ import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';
 import { MAX_MG } from '../quantities.ts';
 import type { Draft } from '../state/draft.ts';
-import type { Id } from '../text.ts';
+import type { Id, OptionalId } from '../text.ts';
 import { type Journal, type Ledger, MAX_ROWS, type Row, type RunRow } from './schema.ts';
 import { openingLedger, statementOf } from './statement.ts';
 
@@ -38,7 +38,7 @@ export const journalOf = (draft: Draft, id: Id): Journal =>
   draft.get('journals', id) ?? { id, rows: [], readUpTo: 0, counts: null };
 
 /** Undefined if there is no such spool. */
-export function ledgerOf(draft: Draft, id: Id): Ledger | undefined {
+export function ledgerOf(draft: Draft, id: OptionalId): Ledger | undefined {
   const spool = draft.get('spools', id);
   return draft.get('ledgers', id) ?? (spool && openingLedger(spool, draft.at));
 }
@@ -62,7 +62,7 @@ export function putRow(draft: Draft, row: Row): void {
     const journal = journalOf(draft, row.printer);
     draft.put('journals', { ...journal, rows: withRow(journal.rows, row) });
   }
-  const ledger = ledgerOf(draft, row.spool ?? '');
+  const ledger = ledgerOf(draft, row.spool);
   if (ledger !== undefined) putLedger(draft, { ...ledger, rows: withRow(ledger.rows, row) });
 }
 

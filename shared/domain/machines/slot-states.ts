@@ -215,7 +215,7 @@ export const recordedSlots = (
 ) =>
   slotStates(printer, printer.connection?.machine ?? UNKNOWN_MACHINE, (id) => {
     const spool = spools.get(id);
-    const filament = filaments.get(spool?.filament ?? '');
+    const filament = filaments.get(spool?.filament);
     return spool && filament && { spool, filament };
   });
 

@@ -114,7 +114,7 @@ function printEvents(draft: Draft, print: Print): readonly NewEvent[] {
   const before = draft.original('prints', id);
   const printer = draft.get('printers', print.printer);
   if (printer === undefined) return [];
-  const job = draft.get('jobs', print.job ?? '');
+  const job = draft.get('jobs', print.job);
   const source = endedAt === null ? null : worstSource(print.usage);
   const obstacle = obstacleOf(print);
   return eventsOf('prints', print, before).map((type) => ({
@@ -147,7 +147,7 @@ function spoolEvents(draft: Draft, spool: Spool): readonly NewEvent[] {
   const { id, remainingMg } = spool;
   const filament = draft.get('filaments', spool.filament);
   const name = [filament?.maker, filament?.material, filament?.colour].filter(Boolean).join(' ');
-  const printer = draft.get('printers', spool.printer ?? '');
+  const printer = draft.get('printers', spool.printer);
   const data = {
     spool: { id, name, remainingMg },
     ...(printer && { printer: { id: printer.id, name: printer.name } }),

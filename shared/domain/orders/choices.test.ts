@@ -99,7 +99,7 @@ describe('a plate that does not state its weight', () => {
     const { id: line, part } = shop.orders.get('O')?.lines[0] ?? {};
     shop.do({ type: 'part.setPlate', id: part ?? '', fileId: entry.fileId, weightMg: null });
     shop.do({ type: 'order.edit', id: 'O', lines: [{ id: line, quantity: 2, weightMg: 7_000 }] });
-    expect(shop.parts.get(part ?? '')?.plates).toMatchObject([{ weightMg: 7_000 }]);
+    expect(shop.parts.get(part)?.plates).toMatchObject([{ weightMg: 7_000 }]);
   });
 
   it('does not stand for a part that has a complete one', () => {

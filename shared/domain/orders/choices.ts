@@ -32,6 +32,7 @@ import type { Draft } from '../state/draft.ts';
 import { byPart } from '../state/keys.ts';
 import { Id } from '../text.ts';
 import { Colour, type OrderItem, type OrderLine, type Product } from './schema.ts';
+import type { Part, Table } from '../model.ts';
 
 export const ChoiceInput = z.object({
   part: Id.nullish(),
@@ -128,7 +129,7 @@ export const inEachColour = (library: Library, { parts, colours }: Product): Pro
 
 /** The library as it was before the current command. */
 export function libraryBefore(draft: Draft): Library {
-  const parts = new Map(
+  const parts: Table<Part | undefined> = new Map(
     draft.touched().flatMap((one) => (one.table === 'parts' ? [[one.id, one.before]] : [])),
   );
   return {
@@ -139,8 +140,7 @@ export function libraryBefore(draft: Draft): Library {
 
 /** A choice follows the plate or the model that it names, or else its part. */
 export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, choice: T): T {
-  const part =
-    partOf(draft, choice) ?? partOfModel(draft, choice.fileId ?? '') ?? getPart(draft, choice.part);
+  const part = partOf(draft, choice) ?? partOfModel(draft, choice.fileId) ?? getPart(draft, choice.part);
   return { ...choice, part: part?.id ?? choice.part };
 }
 
@@ -151,7 +151,7 @@ export function withCurrentPart<T extends PartChoice | OrderLine>(draft: Draft, 
 function followPlate<T extends PartChoice>(draft: Draft, before: Library, choice: T): T {
   const next = withCurrentPart(draft, choice);
   const plate = defaultPlate(before, choice);
-  if (plate === undefined || partOfModel(draft, choice.fileId ?? '')) return next;
+  if (plate === undefined || partOfModel(draft, choice.fileId)) return next;
   const isMerged = choice.fileId === null && next.part !== choice.part;
   return isMerged || !hasMaterialOf(libraryOf(draft), draft.get('parts', next.part), plate)
     ? withCurrentPart(draft, { ...choice, ...refOf(plate) })
@@ -207,7 +207,7 @@ export function followParts(draft: Draft, parts: ReadonlySet<Id>): void {
   for (const product of findAll('products'))
     edit(draft, 'products', product.id, { parts: followSold(draft, before, product) });
   // A closed order's job may be printing still, or be reopened.
-  const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order ?? '') ?? []);
+  const owners = findAll('jobs').flatMap(({ order }) => draft.get('orders', order) ?? []);
   for (const order of distinct([...findAll('orders'), ...owners])) {
     const items = order.items.map((item) => followOrdered(draft, before, item));
     if (isSameValue(items, order.items)) continue;

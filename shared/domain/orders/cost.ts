@@ -48,7 +48,7 @@ function charge(draft: Draft, job: Job | undefined, cost: BookedCost | null, sig
   if (job === undefined || cost === null) return;
   const part = getPart(draft, job.part);
   if (part !== undefined) edit(draft, 'parts', part.id, { printCost: addCost(part.printCost, cost, sign) });
-  const order = draft.get('orders', job.order ?? '');
+  const order = draft.get('orders', job.order);
   if (order === undefined) return;
   const items = order.items.map((item) =>
     item.jobs.includes(job.id) ? { ...item, printCost: addCost(item.printCost, cost, sign) } : item,

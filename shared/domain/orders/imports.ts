@@ -112,7 +112,7 @@ export const importPart = command(
     if (draft.isTaken('parts', id)) return duplicateId('parts', id);
     const owners = [
       ...part.plates.flatMap((plate) => partOf(draft, plate) ?? []),
-      ...[partOfModel(draft, part.model?.fileId ?? '') ?? []].flat(),
+      ...[partOfModel(draft, part.model?.fileId) ?? []].flat(),
     ];
     const plates = [
       ...part.plates.map((one) => reconcile(draft, one)),

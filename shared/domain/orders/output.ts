@@ -29,8 +29,10 @@ import { minimumsIn, usableIn } from './stock.ts';
 
 /** What the job's order or minimum stock asks for. */
 const choiceFor = (draft: Draft, job: Job): PartChoice | undefined =>
-  draft.get('orders', job.order ?? '')?.items.find(({ jobs }) => jobs.includes(job.id)) ??
-  minimumsIn(draft, job.part ?? '').get(job.stockKey ?? '')?.choice;
+  draft.get('orders', job.order)?.items.find(({ jobs }) => jobs.includes(job.id)) ??
+  (job.part === null || job.stockKey === null
+    ? undefined
+    : minimumsIn(draft, job.part).get(job.stockKey)?.choice);
 
 /** Whether such parts will do for the job's order or minimum stock. An operator may have allowed any colour. */
 function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
@@ -42,7 +44,7 @@ function isWanted(draft: Draft, job: Job, made: MadeOf): boolean {
 }
 
 const filamentOf = (draft: Draft, spool: Id | null) =>
-  draft.get('filaments', draft.get('spools', spool ?? '')?.filament ?? '');
+  draft.get('filaments', draft.get('spools', spool)?.filament);
 
 /** What a material is sure to be printed in, with a filament that may be only partly known. */
 function printedIn({ material, colour, colourRequired, weightMg }: JobMaterial, content?: Content | null) {
@@ -99,7 +101,7 @@ function withPlate(draft: Draft, before: Print, print: Print, job: Job): Print {
   const isIdentified = !isSamePlate(before, print) && print.rejects.length === 0;
   if (!isIdentified && before.outcome !== 'running') return print;
   const other = otherPartOf(draft, print, job);
-  const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part ?? ''), print) : undefined;
+  const entry = isIdentified ? entryOf(other ?? draft.get('parts', job.part), print) : undefined;
   return { ...print, parts: entry?.quantity ?? print.parts, substitute: print.substitute || Boolean(other) };
 }
 

@@ -154,7 +154,7 @@ function dropExcess(draft: Draft, output: Output, gone: number, meta: Meta): voi
 function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Meta): void {
   const quantity = job.goodParts - before.goodParts - counted;
   if (quantity === 0 && job.rejectedParts <= before.rejectedParts) return;
-  const last = draft.getLiveOrArchived('prints', job.print ?? '');
+  const last = draft.getLiveOrArchived('prints', job.print);
   const made = (last?.substitute ? null : last?.madeOf) ?? madeOf(job.materials);
   const output = { job, part: job.part, entry: { ...made, quantity }, substitute: false };
   bookParts(draft, output, quantity, (one) => sameAs(made)(one) || suiting(job.materials)(one), meta);
@@ -162,7 +162,7 @@ function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Me
 
 /** The order and item that the parts are for, if any. */
 function itemOf(draft: Draft, { job, substitute }: Output) {
-  const order = substitute ? undefined : draft.get('orders', job.order ?? '');
+  const order = substitute ? undefined : draft.get('orders', job.order);
   const item = order?.items.find(({ jobs }) => jobs.includes(job.id));
   return order && item && { order, item };
 }

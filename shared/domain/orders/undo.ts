@@ -76,7 +76,7 @@ function revertOrder(draft: Draft, order: Order, before: Partial<Order> | null, 
  * lacks the parts that it took back from orders.
  */
 function stockChange(draft: Draft, { undoes, changes }: Activity, part: Id): Stock {
-  const undone = draft.getArchived('activity', undoes ?? '');
+  const undone = draft.getArchived('activity', undoes);
   const original = undone ? stockChange(draft, undone, part) : [];
   if (original.length > 0) return negated(original);
   const change = changes.find(({ table, id }) => table === 'parts' && id === part);

@@ -130,7 +130,7 @@ function withoutModel(draft: Draft, part: Part, fileId: Id): Part {
   const { model } = part;
   if (model?.fileId !== fileId)
     return model?.meshId === fileId ? { ...part, model: { ...model, meshId: null } } : part;
-  const mesh = draft.get('files', model.meshId ?? '');
+  const mesh = draft.get('files', model.meshId);
   if (mesh && draft.find('parts', byFile(mesh.id)).length === 1) draft.remove('files', mesh.id);
   if (draft.get('slicings', part.id)) draft.remove('slicings', part.id);
   const plates = part.plates.map((entry) => (isPrintable(part, entry) ? withoutSlice(entry) : entry));

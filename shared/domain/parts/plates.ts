@@ -6,7 +6,7 @@ import { weightOf } from '../files/weight.ts';
 import type { Refusal } from '../results.ts';
 import type { Draft } from '../state/draft.ts';
 import { byFile } from '../state/keys.ts';
-import type { Id } from '../text.ts';
+import type { Id, OptionalId } from '../text.ts';
 import {
   isPrintable,
   isSamePlate,
@@ -16,10 +16,11 @@ import {
   type PlateRef,
   type FilePlate,
 } from './schema.ts';
+import type { Table } from '../model.ts';
 
-type Table<T> = Readonly<{ get: (id: Id) => T | undefined }>;
+type Lookup<T> = Pick<Table<T>, 'get'>;
 /** A `Shop` qualifies; for a draft, use `libraryOf`. */
-export type Library = Readonly<{ parts: Table<Part>; files: Table<LibraryFile> }>;
+export type Library = Readonly<{ parts: Lookup<Part>; files: Lookup<LibraryFile> }>;
 
 export const libraryOf = (draft: Draft): Library => ({
   parts: { get: (id) => draft.get('parts', id) },
@@ -56,7 +57,7 @@ export function withFile({ files }: Library, entry: PartPlate): LibraryPlate | u
 
 /** The part with this id, or the one that it was merged into. */
 export function findPart(library: Pick<Library, 'parts'>, id?: Id | null): Part | undefined {
-  let part = library.parts.get(id ?? '');
+  let part = library.parts.get(id);
   while (part?.mergedInto) part = library.parts.get(part.mergedInto);
   return part;
 }
@@ -71,11 +72,11 @@ export const entryOf = (part: Part | undefined, plate: PlateRef): PartPlate | un
   part?.plates.find((entry) => isSamePlate(entry, plate));
 
 export const partOf = (draft: Draft, plate: PlateRef): Part | undefined =>
-  draft.find('parts', byFile(plate.fileId ?? '')).find((part) => entryOf(part, plate));
+  plate.fileId ? draft.find('parts', byFile(plate.fileId)).find((part) => entryOf(part, plate)) : undefined;
 
 /** The part that a model belongs to. */
-export const partOfModel = (draft: Draft, fileId: Id): Part | undefined =>
-  draft.find('parts', byFile(fileId)).find(({ model }) => model?.fileId === fileId);
+export const partOfModel = (draft: Draft, fileId: OptionalId): Part | undefined =>
+  fileId ? draft.find('parts', byFile(fileId)).find(({ model }) => model?.fileId === fileId) : undefined;
 
 /** The plates in the library that can be printed. A revision takes its plate's place. */
 export function platesOf(library: Library, part: Part | undefined): LibraryPlate[] {
@@ -105,7 +106,7 @@ export const mainMaterial = (filaments: readonly Amount[]) => mainFilament(filam
 
 /** The main material of a library plate, or null if that is not known. */
 export function materialOf({ files }: Library, { fileId, plateIndex }: PlateRef): string | null {
-  const file = files.get(fileId ?? '');
+  const file = files.get(fileId);
   return mainMaterial((file && findPlate(file, plateIndex))?.filaments ?? []);
 }
 

@@ -5,7 +5,7 @@ import { accept, command, edit } from '../handler.ts';
 import type { Print, Printer } from '../model.ts';
 import { editConnection, STALE_REPORT } from '../machines/connected.ts';
 import { printingSince } from '../prints/duration.ts';
-import { Id } from '../text.ts';
+import { Id, type OptionalId } from '../text.ts';
 import { AtPlug, plugAt } from './handlers.ts';
 import type { Meter } from './schema.ts';
 
@@ -17,8 +17,8 @@ const MAX_OVERRUN = { factor: 1.25, ms: 1_800_000 };
 const PLAUSIBLE_WATTS = { min: 3, max: 3_700 };
 
 /** The print whose energy is being used now, or null. An upload is not printing. */
-export function meteredPrint(printer: Printer, find: (id: Id) => Print | undefined): Print | null {
-  const print = find(printer.print ?? printer.connection?.external?.print ?? '');
+export function meteredPrint(printer: Printer, find: (id: OptionalId) => Print | undefined): Print | null {
+  const print = find(printer.print ?? printer.connection?.external?.print);
   return print === undefined || print.attempt?.state === 'uploading' ? null : print;
 }
 
@@ -54,7 +54,7 @@ export const recordEnergy = command(
     if ((running?.id ?? null) !== id) return STALE_REPORT;
     let usedWh = plug.meter && sumAt(plug.meter, beforeWh);
     if (plug.meter?.print !== id) {
-      const ended = draft.get('prints', plug.meter?.print ?? '');
+      const ended = draft.get('prints', plug.meter?.print);
       if (ended) edit(draft, 'prints', ended.id, { energyWh: energyOf(ended, usedWh, at) });
       usedWh = running && Math.abs(at - printingSince(running)) <= MAX_DELAY_MS ? 0 : null;
     }

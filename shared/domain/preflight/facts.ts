@@ -119,7 +119,7 @@ type PlateChecker = ReturnType<typeof plateChecker>;
 function plateChecker(library: Library, job: Job) {
   const variants = variantsOf(library, job);
   function check(variant: Variant, printer: Printer, machine: Machine): Compatibility {
-    const requirements = requirementsOf(variant, library.files.get(variant.fileId ?? ''), printer, machine);
+    const requirements = requirementsOf(variant, library.files.get(variant.fileId), printer, machine);
     return { requirements, blockers: compatibilityBlockers(requirements, job, printer, machine, variants) };
   }
   /** A plate that cannot be used must not hide one that can, so the blockers count before the model. */

@@ -58,7 +58,7 @@ export const editPrinter = command(
       const slot = printer.loaded.indexOf(displaced) + 1;
       return refuse({ code: 'slotTaken', params: { printer: id, slot, spool: displaced } });
     }
-    const isStartedByHand = draft.get('prints', printer.print ?? '')?.decision === null;
+    const isStartedByHand = draft.get('prints', printer.print)?.decision === null;
     if (fields.autoDispatch === false && !isStartedByHand) editConnection(draft, id, { confirmation: null });
     edit(draft, 'printers', id, fields.name === '' ? { ...fields, name: id } : fields);
     followEjectionSettings(draft, printer);

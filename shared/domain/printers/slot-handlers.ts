@@ -95,7 +95,7 @@ export const setFilament = command(
     draft.event = filament
       ? { action: 'printer.setFilament', printer: id, note: `${filament.material} ${filament.colour}` }
       : { action: 'printer.clearFilament', printer: id, note: '' };
-    const print = draft.get('prints', printer.print ?? printer.connection?.external?.print ?? '');
+    const print = draft.get('prints', printer.print ?? printer.connection?.external?.print);
     if (print && filament)
       edit(draft, 'prints', print.id, { withoutSpool: distinct([...print.withoutSpool, slot]) });
     return edit(draft, 'printers', id, { stated: filament ? [...others, { slot, ...filament }] : others });
@@ -135,7 +135,7 @@ function doubtAfterChanges(draft: Draft, id: Id): void {
 }
 
 function noteSlots(draft: Draft, id: Id): void {
-  const slots = slotsIn(draft, draft.get('prints', id)?.printer ?? '');
+  const slots = slotsIn(draft, draft.get('prints', id)?.printer);
   const filamentOf = (filament: Id) => draft.get('filaments', filament);
   const chosen = slots.filter(
     (slot) => !slot.linked && !mayHoldShelved(slot, draft.all('spools'), filamentOf),

@@ -62,7 +62,7 @@ function followLabels(
   }
   if (numbers.size === 0) return;
   for (const slot of numbers.values())
-    if (!numbers.has(slot)) unload(draft, spoolIn(draft, printer, slot)?.id ?? '', '');
+    if (!numbers.has(slot)) unload(draft, spoolIn(draft, printer, slot)?.id, '');
   relocate(draft, printer, numbers);
   renumberPrint(draft, printer, numbers);
 }
@@ -77,7 +77,7 @@ function followTag(draft: Draft, printer: Id, tray: TrayFacts, found: Set<Id>): 
     if (spool.printingMg > 0 && trayOf(draft, spool)?.tag === tray.tag) return;
     const occupant = spoolIn(draft, printer, tray.slot);
     if (occupant !== undefined) continueOn(draft, occupant, spool.id);
-    unload(draft, occupant?.id ?? '', '');
+    unload(draft, occupant?.id, '');
     load(draft, spool.id, printer, tray.slot);
   }
   const link = { ...NO_LINK, accepted: spool.link.accepted };

@@ -50,7 +50,7 @@ export const replaceSpool = command(
     const { id, slot, from, spool, retire } = change;
     const printer = draft.get('printers', id);
     if (printer === undefined) return notFound('printers', id);
-    const print = draft.get('prints', currentPrintId(printer) ?? '');
+    const print = draft.get('prints', currentPrintId(printer));
     // An outside print has no plan to continue: its printer's owner follows the slots.
     const fed = print?.outside === null ? print.materials.filter((one) => isFedBy(one, change)) : [];
     // The next colour of the print continues nothing.
@@ -98,7 +98,7 @@ function check(
   materials: readonly PrintMaterial[],
   { slot, from, spool, retire, ...change }: Change,
 ): CommandResult | null {
-  const old = draft.get('spools', from ?? '');
+  const old = draft.get('spools', from);
   const next = draft.get('spools', spool);
   if (from !== null && old === undefined) return notFound('spools', from);
   if (next === undefined) return notFound('spools', spool);

@@ -8,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import type { Id } from '../text.ts';
 
 const printOn = (draft: Draft, printer: Id | null): Print | undefined =>
-  draft.get('prints', draft.get('printers', printer ?? '')?.print ?? '');
+  draft.get('prints', draft.get('printers', printer)?.print);
 
 function editMaterials(draft: Draft, printer: Id | null, change: (material: PrintMaterial) => PrintMaterial) {
   const print = printOn(draft, printer);

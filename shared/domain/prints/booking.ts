@@ -60,8 +60,8 @@ function store(draft: Draft, before: Print | undefined, next: Print, figures: re
 
 /** Adds a price and material to a figure. A spool keeps those with which the print first charged it. */
 function priced(draft: Draft, print: Print, figure: Figure, booked: readonly BookedFigure[]): BookedFigure {
-  const spool = draft.get('spools', figure.spool ?? '');
-  const filament = draft.get('filaments', spool?.filament ?? '');
+  const spool = draft.get('spools', figure.spool);
+  const filament = draft.get('filaments', spool?.filament);
   const isSame = (one: Figure) =>
     one.spool === figure.spool && (spool !== undefined || one.tool === figure.tool);
   const { centsPerKg, material } = booked.find(isSame) ?? {
@@ -78,7 +78,7 @@ function materialWithoutSpool(
   { slot, tool }: Figure,
 ): string {
   if (!withoutSpool.includes(slot)) return '';
-  const wanted = draft.get('jobs', job ?? '')?.materials.find((one) => one.tool === tool);
+  const wanted = draft.get('jobs', job)?.materials.find((one) => one.tool === tool);
   return slotsIn(draft, printer)[(slot ?? 0) - 1]?.unrecorded?.material ?? wanted?.material ?? '';
 }
 

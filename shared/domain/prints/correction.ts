@@ -106,9 +106,7 @@ export function rebook(
   figures: readonly Figure[],
   meta: Meta,
 ): CommandResult | null {
-  const archived = draft.get('jobs', print.job ?? '')
-    ? undefined
-    : draft.getArchived('jobs', print.job ?? '');
+  const archived = draft.get('jobs', print.job) ? undefined : draft.getArchived('jobs', print.job);
   const lostParts = goodPartsOn(print) - goodPartsOn(book(draft, print, next, figures));
   const result = archived && replaceArchivedParts(draft, archived, lostParts, meta);
   return result?.ok === false ? result : null;
@@ -121,7 +119,7 @@ export function rebook(
 export function withdrawSpareUploads(draft: Draft): void {
   for (const { before, print } of changedOutcomes(draft)) {
     if (before.outcome === 'running' || print.outcome !== 'done') continue;
-    const job = draft.get('jobs', print.job ?? '');
+    const job = draft.get('jobs', print.job);
     if (job?.parts) withdrawUploads(draft, [job], job.parts - job.goodParts);
   }
 }

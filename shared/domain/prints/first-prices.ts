@@ -28,7 +28,7 @@ function firstCentsPerKg(lookUp: Lookup, { id, filament, totalMg }: Spool): numb
 
 /** A figure's price per kg, in fractional cents. Null if the spool has never had a price, or is not known. */
 export function centsPerKgFor(shop: Prices, { spool: id, centsPerKg }: BookedFigure): number | null {
-  const spool = centsPerKg === null ? shop.spools.get(id ?? '') : undefined;
+  const spool = centsPerKg === null ? shop.spools.get(id) : undefined;
   return spool ? firstCentsPerKg((key) => shop.firstPrices.get(key), spool) : centsPerKg;
 }
 

@@ -30,7 +30,7 @@ export function followPlates(draft: Draft, parts: ReadonlySet<Id>, meta: Meta, i
     const { part, name, namedPlate } = next;
     if (job.completedAt === null) followOpenJob(draft, job, next);
     else edit(draft, 'jobs', id, { part, name, namedPlate });
-    const isChanged = hasOtherPlates(draft.original('parts', job.part ?? ''), draft.get('parts', part ?? ''));
+    const isChanged = hasOtherPlates(draft.original('parts', job.part), draft.get('parts', part));
     if (isChanged && needsApproval(draft, meta)) askForApproval(draft, id);
   }
 }
@@ -54,7 +54,7 @@ function followOpenJob(draft: Draft, job: Job, next: Job): void {
       estimateSeconds: print.estimateSeconds ?? (isSamePlate(job, next) ? null : job.estimateSeconds),
     });
   changePlate(draft, job, next);
-  const part = draft.get('parts', next.part ?? '');
+  const part = draft.get('parts', next.part);
   for (const print of runningPrints(draft, job))
     if (isUploading(print) && !platesOf(libraryOf(draft), part).some((plate) => isSamePlate(plate, print)))
       withdrawUpload(draft, print);

@@ -118,7 +118,7 @@ export function endPrint(
         metered,
       );
   }
-  const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job ?? ''), at);
+  const duration = reading?.duration ?? durationByClock(print, draft.get('jobs', print.job), at);
   occupyPlate(draft, printer, print.id);
   if (print.attempt === null || print.attempt.ejection?.source) takePlate(draft, printer);
   closePrint(draft, book(draft, print, { ...print, endedAt: at, outcome, duration }, allocation.figures));
@@ -222,7 +222,7 @@ export function requeueCopy(draft: Draft, job: Job, print: Print, at: number): C
 
 /** Closes a job whose cancellation was waiting for this print to stop. */
 function completeCancellation(draft: Draft, print: Print, at: number): void {
-  const job = draft.get('jobs', print.job ?? '');
+  const job = draft.get('jobs', print.job);
   if (print.attempt?.cancelsJob !== true || job?.status !== 'Queued') return;
   releaseWaiting(draft, job);
   closeJob(draft, job, 'Cancelled', at);

@@ -41,7 +41,7 @@ function total(amounts: readonly (number | null)[]) {
  */
 export function estimateCost(shop: Records, job: Job, printer?: string) {
   const copies = job.completedAt === null ? job.copies - job.done : 0;
-  const rates = ratesOf(shop.printers.get(job.printer ?? printer ?? ''), settingsOf(shop));
+  const rates = ratesOf(shop.printers.get(job.printer ?? printer), settingsOf(shop));
   const hours = times(job.estimateSeconds, copies / 3_600);
   const materials = job.materials.map((entry) =>
     times((copies * entry.weightMg) / MG_PER_KG, meanCentsPerKg(shop, entry)),

@@ -2,7 +2,7 @@
 import { runsOn } from '../journal/align.ts';
 import type { Job, Print, Printer } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, type OptionalId } from '../text.ts';
 
 /** The job's running prints, in start order. */
 export function runningPrints(draft: Draft, job: Job): readonly Print[] {
@@ -45,10 +45,10 @@ export const changedOutcomes = (draft: Draft): Readonly<{ before: Print; print: 
 /** The printer's running print that a Spoolman report may be about. An outside run takes precedence over an attempt. */
 export function printUnderWay(
   printer: Printer | undefined,
-  printOf: (id: Id) => Print | undefined,
+  printOf: (id: OptionalId) => Print | undefined,
 ): Print | undefined {
   return [printer?.connection?.external?.print, printer?.print]
-    .map((id) => printOf(id ?? ''))
+    .map((id) => printOf(id))
     .find(
       (print) =>
         print?.outcome === 'running' &&

@@ -51,7 +51,7 @@ export function printName(
 export function nameOfPrint(
   { jobs, parts }: Pick<Shop, 'jobs' | 'parts'>,
   print: Print,
-  job = jobs.get(print.job ?? ''),
+  job = jobs.get(print.job),
 ): string {
   const isLinked = print.fileId !== null && !job?.part;
   return printName(

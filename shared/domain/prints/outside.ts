@@ -217,7 +217,7 @@ function beginRun(draft: Draft, found: Print, sighting: Sighting, at: number): v
 
 /** Ends the printer's outside run, if it has one, with an unknown outcome. The last checkpoint gives its figures. */
 export function endExternal(draft: Draft, printer: Id, at: number): void {
-  const print = draft.get('prints', draft.get('printers', printer)?.connection?.external?.print ?? '');
+  const print = draft.get('prints', draft.get('printers', printer)?.connection?.external?.print);
   if (print) endRun(draft, print, { file: null, endedAt: print.reading?.track?.seenAt ?? at }, at);
   if (draft.get('printers', printer)?.connection?.external)
     editConnection(draft, printer, { external: null });

@@ -40,7 +40,7 @@ export function postPrints(draft: Draft): void {
 }
 
 /** What a print takes from a spool. Until it ends, that is at least what Spoolman clients have reported. */
-const postedMg = (print: Print, spool: Id) =>
+const postedMg = (print: Print, spool: Id | null) =>
   Math.max(mgOn(usageBySpool(print), spool), print.endedAt === null ? reportedOn(print, spool) : 0);
 
 /**
@@ -95,8 +95,7 @@ function shareAtEnd(
 ): Partial<Share> | null {
   const isClose = isSameMoment(run.position, weighing.position);
   const mayHaveEnded = isClose || print.outcome === 'unknown';
-  if (share?.isOpen)
-    return mayHaveEnded && reportedOn(print, weighing.spool ?? '') === 0 ? { byScale: true } : {};
+  if (share?.isOpen) return mayHaveEnded && reportedOn(print, weighing.spool) === 0 ? { byScale: true } : {};
   // If the dates and the positions disagree about the order, a clock has been set.
   const isInDoubt = isClose || (print.endedAt ?? 0) <= weighing.at;
   const byScale = isInDoubt && run.isUnread ? ({ byScale: true } as const) : null;
@@ -151,7 +150,7 @@ function weighedAfter(draft: Draft, print: Print): number | undefined {
   const isUnknown = worstSource(print.usage) === 'unknown';
   const weighing = rows.find((row) => {
     if (row.kind !== 'weigh' || row.position <= readUpTo) return false;
-    const leastMg = isUnknown ? SCALE_STEP_MG : postedMg(print, row.spool ?? '') / 2;
+    const leastMg = isUnknown ? SCALE_STEP_MG : postedMg(print, row.spool) / 2;
     return leastMg > 0 && lossAt(draft, row, print) >= leastMg;
   });
   return weighing && weighing.position - 0.5;
@@ -173,7 +172,7 @@ export function wasStillOnSpool(
 
 /** How much lighter a weighing found its spool than everything but `print` accounts for. */
 function lossAt(draft: Draft, weighing: Row, print?: Print): number {
-  const ledger = ledgerOf(draft, weighing.spool ?? '');
+  const ledger = ledgerOf(draft, weighing.spool);
   if (ledger === undefined) return 0;
   const rows = ledger.rows.filter(({ id }) => id !== print?.id);
   return -(statementOf({ ...ledger, rows }).lines.find(({ row }) => row.id === weighing.id)?.changeMg ?? 0);
@@ -181,7 +180,7 @@ function lossAt(draft: Draft, weighing: Row, print?: Print): number {
 
 /** Where a print ended. One that has left its journal and its ledgers, or is from an older backup, has only its time. */
 export function positionOf(draft: Draft, { id, printer, usage, endedAt, startedAt }: Print): number {
-  const books = [journalOf(draft, printer), ...usage.map(({ spool }) => ledgerOf(draft, spool ?? ''))];
+  const books = [journalOf(draft, printer), ...usage.map(({ spool }) => ledgerOf(draft, spool))];
   return books.flatMap((book) => runIn(book?.rows ?? [], id) ?? [])[0]?.position ?? endedAt ?? startedAt;
 }
 

@@ -196,7 +196,7 @@ export function withReport(print: Print, { spool, usedMg }: SpoolUsage): Print {
   return { ...print, reports: { ...print.reports, spools: sum.usedMg > 0 ? [...others, sum] : others } };
 }
 
-export const reportedOn = ({ reports }: Print, spool: Id): number => mgOn(reports.spools, spool);
+export const reportedOn = ({ reports }: Print, spool: Id | null): number => mgOn(reports.spools, spool);
 
 /** A running print's materials with the reservations that its reports have used up. */
 export function materialsAsPlanned(print: Print): Print['materials'] {

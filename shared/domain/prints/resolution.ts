@@ -57,7 +57,7 @@ function resolveAs(outcome: Resolution['outcome'], summary: string) {
 
 /** Holds the job at once, so that no other copy starts while the print is stopping. */
 function holdJobOf(draft: Draft, print: Print): void {
-  const job = draft.get('jobs', print.job ?? '');
+  const job = draft.get('jobs', print.job);
   if (job?.completedAt === null && (!job.held || keepsFailing(job, draft.settings)))
     edit(draft, 'jobs', job.id, { ...holdFields(true), heldBy: print.id });
 }

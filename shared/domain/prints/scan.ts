@@ -53,7 +53,9 @@ function followWeight(
 
 function followScan(draft: Draft, fileId: Id, summary: Plate, scanned: Plate): void {
   const plate = { fileId, plateIndex: scanned.index };
-  for (const job of draft.find('jobs', byPart(partOf(draft, plate)?.id ?? ''))) {
+  const part = partOf(draft, plate);
+  if (part === undefined) return;
+  for (const job of draft.find('jobs', byPart(part.id))) {
     for (const print of runningPrints(draft, job))
       if (isSamePlate(print, plate)) updatePrint(draft, print, job, summary, scanned);
     if (job.completedAt !== null || !isSamePlate(job, plate)) continue;

@@ -215,11 +215,11 @@ function mountSpools(
   { mapping, requirements }: Preflight,
 ): readonly PrintMaterial[] {
   const materials = mapping.map(({ loadInto, ...mapped }) => {
-    const spool = draft.get('spools', mapped.spool ?? '');
+    const spool = draft.get('spools', mapped.spool);
     const hasPlace =
       loadInto !== null && mapped.slot === null && (requirements.isFixed || requirements.isSent);
     if (spool && hasPlace && !isPrintingElsewhere(spool, printer.id)) {
-      unload(draft, draft.get('printers', printer.id)?.loaded[loadInto - 1] ?? '', '');
+      unload(draft, draft.get('printers', printer.id)?.loaded[loadInto - 1], '');
       load(draft, spool.id, printer.id, loadInto);
     }
     // Another printer must not start with a spool that is about to be fetched.
@@ -268,7 +268,7 @@ function createPrint(
   const cycles = acceptance.cleared ? 0 : printer.cycles;
   draft.put('printers', { ...printer, print: id, state, cycles });
   resetFailuresIfDone(draft, printer);
-  const upload = printer.connection && draft.get('files', variant.fileId ?? '');
+  const upload = printer.connection && draft.get('files', variant.fileId);
   editConnection(draft, printer.id, {
     failure: null,
     confirmation: upload ? newConfirmation(meta.at, id) : null,

@@ -23,7 +23,7 @@ export function otherPartOf(draft: Draft, print: Print, job: Job): Part | undefi
 
 /** Whether the print has counted for an order that the customer has by now. It can no longer become a substitute. */
 export function isDelivered(draft: Draft, { job, outcome, substitute }: Print): boolean {
-  const order = draft.get('orders', draft.getLiveOrArchived('jobs', job ?? '')?.order ?? '');
+  const order = draft.get('orders', draft.getLiveOrArchived('jobs', job)?.order);
   return outcome === 'done' && !substitute && order?.state === 'delivered';
 }
 
@@ -37,7 +37,7 @@ export const acceptPrint = command(
   (draft, { id }) => {
     const print = draft.getLiveOrArchived('prints', id);
     if (print === undefined) return notFound('prints', id);
-    const job = draft.getLiveOrArchived('jobs', print.job ?? '');
+    const job = draft.getLiveOrArchived('jobs', print.job);
     if (!job?.order) return refuse({ code: 'notForOrder', params: { print: id } });
     if (otherPartOf(draft, print, job)) return refuse({ code: 'otherPart', params: { name: job.name } });
     if (print.substitute) recountJobs(draft, print, { ...print, substitute: false });

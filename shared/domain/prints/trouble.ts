@@ -14,7 +14,7 @@ type Failure = Job['failedStarts'][number];
 
 /** Replaces a job's failures, and holds or releases it to match. A hold that a person asked for stays as it is. */
 function reviseFailures(draft: Draft, id: Id | null, revise: (old: readonly Failure[]) => Failure[]): void {
-  const job = draft.get('jobs', id ?? '');
+  const job = draft.get('jobs', id);
   if (job === undefined || (job.held && !keepsFailing(job, draft.settings))) return;
   const failedStarts = revise(job.failedStarts);
   if (failedStarts.length + job.failedStarts.length === 0) return;
@@ -45,8 +45,8 @@ function reviewJob(draft: Draft, before: Print, print: Print): void {
   if (outcome === 'done') {
     reviseFailures(draft, job, () => []);
     // The person who stopped this print and held its job has since found the parts to be good.
-    if (before.outcome !== 'running' && draft.get('jobs', job ?? '')?.heldBy === id)
-      edit(draft, 'jobs', job ?? '', { held: false, heldBy: null });
+    if (job !== null && before.outcome !== 'running' && draft.get('jobs', job)?.heldBy === id)
+      edit(draft, 'jobs', job, { held: false, heldBy: null });
   } else if (before.outcome === 'failed')
     reviseFailures(draft, job, (old) => old.filter((failure) => failure.print !== id));
   else if (outcome === 'failed' && before.outcome !== 'done' && isReported(print))

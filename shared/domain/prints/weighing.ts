@@ -56,7 +56,7 @@ function printsUsing(draft: Draft, { id, printer }: Spool): Print[] {
     reportedOn(print, id) > 0 ||
     (print.printer === printer && print.outside !== null);
   return distinct(running)
-    .flatMap((print) => draft.get('prints', print ?? '') ?? [])
+    .flatMap((print) => draft.get('prints', print) ?? [])
     .filter((print) => print.outcome === 'running' && mayUse(print))
     .sort(inIdOrder);
 }
@@ -114,7 +114,7 @@ export const estimatedProgress = (at: number, startedAt: number, estimateSeconds
   clamp((at - startedAt) / (estimateSeconds * 1_000), 0, 1);
 
 function progressOf(draft: Draft, { estimateSeconds, job, startedAt }: Print): number | null {
-  const seconds = estimateSeconds ?? draft.get('jobs', job ?? '')?.estimateSeconds ?? null;
+  const seconds = estimateSeconds ?? draft.get('jobs', job)?.estimateSeconds ?? null;
   return seconds === null ? null : estimatedProgress(draft.at, startedAt, seconds);
 }
 
@@ -141,7 +141,7 @@ function afterRunOut(draft: Draft, print: Print, spool: Id): Print {
 }
 
 /** Moves what a job's print has fed from a spool so far out of its reservation, and into its usage. */
-function countFed(draft: Draft, print: Print, spool: Id, mg: number): void {
+function countFed(draft: Draft, print: Print, spool: Id | null, mg: number): void {
   if (print.outside !== null) return;
   const planned = materialsAsPlanned(print);
   const wholes = planned.map((one) => (one.spool === spool ? countedMg(one) + one.plannedMg : 0));
@@ -171,7 +171,7 @@ export function placeWeighings(draft: Draft, print: Print, reading: Reading): vo
     const isTimely = isSameMoment(track?.seenAt ?? Infinity, row.at);
     const now = isTimely ? { mg: seenMg, fraction: fractionOf(reading) } : { mg: Math.min(seenMg, share.mg) };
     putRow(draft, withShare(row, print.id, now));
-    countFed(draft, draft.get('prints', print.id) ?? print, row.spool ?? '', now.mg);
+    countFed(draft, draft.get('prints', print.id) ?? print, row.spool, now.mg);
   }
 }
 

@@ -243,7 +243,7 @@ export const finishSlice = command(
     const found = findClaim(draft, task);
     if (found === undefined) return STALE;
     const { part, attempt, others } = found;
-    const profile = draft.get('files', task.profile ?? '');
+    const profile = draft.get('files', task.profile);
     // Another part may have the same geometry, and so get the very same plate.
     if (task.profile !== null && (!profile?.profile || draft.isTaken('files', file.id))) return STALE;
     draft.event = 'unlogged';

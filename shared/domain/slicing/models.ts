@@ -6,7 +6,7 @@ import type { Part, SliceSettings } from '../parts/schema.ts';
 
 /** Null without a model, and for a STEP file until a slicer has converted it. */
 export const meshOf = ({ files }: Pick<Library, 'files'>, { model }: Part): Mesh | null =>
-  files.get(model?.meshId ?? '')?.mesh ?? null;
+  files.get(model?.meshId)?.mesh ?? null;
 
 /** For each side that lies down, the model's axes that become the width, the depth and the height. */
 const AXES = {

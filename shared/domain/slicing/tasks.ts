@@ -68,7 +68,7 @@ export function demandsOf(shop: Shop): Demand[] {
       add(job.part, {
         material: mainMaterial(job.materials),
         quantity: waitingParts(job),
-        order: shop.orders.get(job.order ?? ''),
+        order: shop.orders.get(job.order),
       });
   const products = [...shop.products.values()].filter(({ minimumStock }) => minimumStock > 0);
   const stocked = distinct(products.flatMap(({ parts }) => parts.map(({ part }) => part)));

@@ -8,7 +8,7 @@ import type { Draft } from '../state/draft.ts';
 import { isPrintingElsewhere } from '../preflight/filament.ts';
 import type { Filament, Printer, Spool } from '../model.ts';
 import { NO_LINK } from '../spools/schema.ts';
-import { byId, type Id, inIdOrder } from '../text.ts';
+import { byId, type Id, inIdOrder, type OptionalId } from '../text.ts';
 import { editConnection } from '../machines/connected.ts';
 import { type TrayFacts, UNKNOWN_MACHINE } from '../machines/schema.ts';
 import {
@@ -25,21 +25,21 @@ import {
 
 export function withFilament(draft: Draft, id: Id): SpoolWithFilament | undefined {
   const spool = draft.get('spools', id);
-  const filament = draft.get('filaments', spool?.filament ?? '');
+  const filament = draft.get('filaments', spool?.filament);
   return spool && filament && { spool, filament };
 }
 
 export const spoolIn = (draft: Draft, printer: Id, slot: number): Spool | undefined =>
-  draft.get('spools', draft.get('printers', printer)?.loaded[slot - 1] ?? '');
+  draft.get('spools', draft.get('printers', printer)?.loaded[slot - 1]);
 
 /** What the printer last reported about a spool's slot. */
 export const trayOf = (
   draft: Draft,
   { printer, slot }: Pick<Spool, 'printer' | 'slot'>,
 ): TrayFacts | undefined =>
-  draft.get('printers', printer ?? '')?.connection?.machine.trays.find((tray) => tray.slot === slot);
+  draft.get('printers', printer)?.connection?.machine.trays.find((tray) => tray.slot === slot);
 
-export function slotsIn(draft: Draft, id: Id): readonly SlotState[] {
+export function slotsIn(draft: Draft, id: OptionalId): readonly SlotState[] {
   const printer = draft.get('printers', id);
   const machine = printer?.connection?.machine ?? UNKNOWN_MACHINE;
   return printer ? slotStates(printer, machine, (spool) => withFilament(draft, spool)) : [];
@@ -130,14 +130,14 @@ export function vouchFor(draft: Draft, id: Id): void {
 }
 
 /** Moves a spool to `location`, freeing its slot if it has one. */
-export function unload(draft: Draft, id: Id, location: string): void {
+export function unload(draft: Draft, id: OptionalId, location: string): void {
   const spool = draft.get('spools', id);
   if (spool === undefined) return;
-  const printer = draft.get('printers', spool.printer ?? '');
+  const printer = draft.get('printers', spool.printer);
   if (printer !== undefined && spool.slot !== null) {
     const { tray, inDoubt, empty } = slotsIn(draft, printer.id)[spool.slot - 1] ?? {};
     const isTimed = !inDoubt && !empty;
-    putRow(draft, { ...newRow(draft, printer.id, id), kind: 'unload', slot: spool.slot, isTimed });
+    putRow(draft, { ...newRow(draft, printer.id, spool.id), kind: 'unload', slot: spool.slot, isTimed });
     draft.put('printers', { ...printer, loaded: withSlot(printer, spool.slot, null) });
     const vacated = printer.connection?.vacated ?? [];
     if (tray !== undefined && !inDoubt)

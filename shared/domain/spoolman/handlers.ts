@@ -71,12 +71,12 @@ export const updateSpool = command({ permission: 'filament.manage' }, SpoolUpdat
   } = body;
   const spool = draft.get('spools', id);
   if (spool === undefined) return notFound('spools', id);
-  const inheritedMg = spool.spoolman.weightUnknown ? draft.get('filaments', filament ?? '')?.netMg : null;
+  const inheritedMg = spool.spoolman.weightUnknown ? draft.get('filaments', filament)?.netMg : null;
   const totalMg = fields.totalMg ?? inheritedMg ?? undefined;
   const weightUnknown = spool.spoolman.weightUnknown && totalMg === undefined && remainingMg === undefined;
   // As in Spoolman, a new total keeps the used weight.
   const balanceMg = remainingMg ?? (totalMg ?? fullOf(spool)) - (usedMg ?? fullOf(spool) - balanceOf(spool));
-  const holder = draft.get('printers', spool.printer ?? '');
+  const holder = draft.get('printers', spool.printer);
   const sender = printerOfToken(draft, meta);
   // Happy Hare calls each gate a location. That must neither fail nor unload the spool.
   const isLabel =

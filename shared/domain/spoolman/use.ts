@@ -39,13 +39,13 @@ const use = command(
     const spool = draft.get('spools', id);
     if (spool === undefined) return notFound('spools', id);
     const named = printerOfToken(draft, meta) ?? sender ?? null;
-    const print = draft.get('prints', held?.print ?? '');
+    const print = draft.get('prints', held?.print);
     const printer = named ?? print?.printer ?? senderOfBacklog(draft, id, mg) ?? printerOfSpool(draft, spool);
     const isCount = named !== null || isLength;
     const fullMg = Math.max(spool.totalMg, spool.remainingMg);
     // No printer uses more than a whole spool, or winds any back. A refusal would only make it try again.
     const isTooMuch = printer !== undefined && isCount && fullMg > 0 && mg > MAX_OVERDRAW * fullMg;
-    if (isTooMuch || (mg < 0 && isConnected(draft.get('printers', named ?? '')))) return accept(id);
+    if (isTooMuch || (mg < 0 && isConnected(draft.get('printers', named)))) return accept(id);
 
     // Moonraker reports every five seconds, so Activity lists only a report that follows a pause.
     const { lastUsedAt } = spool.spoolman;

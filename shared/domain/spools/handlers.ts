@@ -139,7 +139,7 @@ export const moveSpool = command(
   },
   Move,
   (draft, move) => {
-    const { linked, inDoubt } = slotsIn(draft, move.printer ?? '')[(move.slot ?? 1) - 1] ?? {};
+    const { linked, inDoubt } = slotsIn(draft, move.printer)[(move.slot ?? 1) - 1] ?? {};
     return inDoubt && linked?.spool.id === move.id ? confirmSpool(draft, move.id) : placeSpool(draft, move);
   },
 );
@@ -162,7 +162,7 @@ export function placeSpool(draft: Draft, move: z.output<typeof Move>, isStated =
   if (to.retired) return retired('printers', printer);
   const slot = move.slot ?? 1;
   if (slot > to.slots) return refuse({ code: 'noSuchSlot', params: { printer, slots: to.slots } });
-  const occupant = draft.get('spools', to.loaded[slot - 1] ?? '');
+  const occupant = draft.get('spools', to.loaded[slot - 1]);
   if (occupant?.id === id) return accept(id);
   // The spool is touched first, because the activity is about the first spool that it lists.
   draft.put('spools', spool);

@@ -21,7 +21,7 @@ import { isSameValue } from '../canonical.ts';
 import { KeyIndex, ProductIndex } from './key-index.ts';
 import { type KeyedTable, keysOf, productKey } from './keys.ts';
 import { reservationsOf } from '../prints/schema.ts';
-import { byId, type Id } from '../text.ts';
+import { byId, type Id, type OptionalId } from '../text.ts';
 import type { AccessTables } from '../access/permissions.ts';
 import type { PrinterAction } from '../printers/connection-schema.ts';
 import { RULES_VERSION } from '../versions.ts';
@@ -103,7 +103,8 @@ export class Draft {
   }
 
   /** An order is found even if it is archived, since much can still change it. Writing it makes it live again. */
-  get<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
+  get<T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined {
+    if (id === null || id === undefined) return undefined;
     const changed = this.#changesFor(table)?.get(id);
     return changed === undefined
       ? this.original(table, id)
@@ -111,13 +112,15 @@ export class Draft {
   }
 
   /** Returns the record without this draft's changes. */
-  original<T extends TableName>(table: T, id: Id): Entities[T] | undefined {
+  original<T extends TableName>(table: T, id: OptionalId): Entities[T] | undefined {
+    if (id === null || id === undefined) return undefined;
     if (table === 'orders') return liveOrArchived(this.#state, table, id);
     return (this.#state[table] as ReadonlyMap<Id, Entities[T]>).get(id);
   }
 
   /** Looks up an archived record, including pending appends. */
-  getArchived<A extends ArchiveName>(archive: A, id: Id): Archived[A] | undefined {
+  getArchived<A extends ArchiveName>(archive: A, id: OptionalId): Archived[A] | undefined {
+    if (id === null || id === undefined) return undefined;
     const index = (this.#appendIndex ??= { count: 0, byId: new Map() });
     for (const append of this.#appends.slice(index.count))
       index.byId.set(`${append.archive}/${append.entity.id}`, append.entity);
@@ -127,7 +130,10 @@ export class Draft {
     );
   }
 
-  getLiveOrArchived<T extends 'jobs' | 'prints'>(table: T, id: Id): Entities[T] | Archived[T] | undefined {
+  getLiveOrArchived<T extends 'jobs' | 'prints'>(
+    table: T,
+    id: OptionalId,
+  ): Entities[T] | Archived[T] | undefined {
     return this.get(table, id) ?? this.getArchived(table, id);
   }
 
@@ -194,7 +200,7 @@ export class Draft {
   /** @param job null for the prints without one */
   *printsOf(job: Id | null): Generator<Entities['prints']> {
     const ids = new Set([
-      ...this.#state.index.printsOf(job ?? ''),
+      ...this.#state.index.printsOf(job),
       ...(this.#changesFor('prints')?.keys() ?? NONE),
     ]);
     for (const print of this.#resolve('prints', ids)) if (print.job === job) yield print;

@@ -98,7 +98,7 @@ export class ShopIndexes implements Indexes {
   filamentsByProduct(product: string): Iterable<Id> {
     return this.#products.idsFor(product);
   }
-  printsOf(job: Id): Iterable<Id> {
+  printsOf(job: Id | null): Iterable<Id> {
     return this.#prints.membersOf(job);
   }
   runningPrintsOf(spool: Id): Iterable<Id> {
@@ -128,7 +128,7 @@ export class ShopIndexes implements Indexes {
         this.#products.update(id, before as Filament | undefined, entity);
         return;
       case 'prints':
-        this.#prints.move(id, jobOf(before as Print | undefined), jobOf(entity));
+        this.#prints.move(id, (before as Print | undefined)?.job, entity?.job);
         for (const spool of runningSpools(before as Print | undefined))
           this.#running.move(id, spool, undefined);
         for (const spool of runningSpools(entity)) this.#running.move(id, undefined, spool);
@@ -150,5 +150,3 @@ export class ShopIndexes implements Indexes {
 
 const runningSpools = (print: Print | null | undefined) =>
   print?.outcome === 'running' ? reservationsOf(print).map(({ spool }) => spool) : [];
-/** Prints without a job are under the empty id. */
-const jobOf = (print: Print | null | undefined) => (print ? (print.job ?? '') : undefined);

@@ -1,13 +1,14 @@
 /** A copy-on-write view of a table. Iteration order is unspecified. */
-import type { Id } from '../text.ts';
+import type { Table } from '../model.ts';
+import type { Id, OptionalId } from '../text.ts';
 
-export class OverlayMap<V extends object> implements ReadonlyMap<Id, V> {
-  readonly #base: ReadonlyMap<Id, V>;
+export class OverlayMap<V extends object> implements Table<V> {
+  readonly #base: Table<V>;
   /** Null marks a deleted record. */
   readonly #overrides = new Map<Id, V | null>();
   #size: number;
 
-  constructor(base: ReadonlyMap<Id, V>) {
+  constructor(base: Table<V>) {
     this.#base = base;
     this.#size = base.size;
   }
@@ -15,11 +16,12 @@ export class OverlayMap<V extends object> implements ReadonlyMap<Id, V> {
   get size(): number {
     return this.#size;
   }
-  get(id: Id): V | undefined {
+  get(id: OptionalId): V | undefined {
+    if (id === null || id === undefined) return undefined;
     const override = this.#overrides.get(id);
     return override === undefined ? this.#base.get(id) : (override ?? undefined);
   }
-  has(id: Id): boolean {
+  has(id: OptionalId): boolean {
     return this.get(id) !== undefined;
   }
 

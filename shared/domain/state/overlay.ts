@@ -78,7 +78,7 @@ class OverlayIndexes implements Indexes {
   jobsToAllocate(): Iterable<Id> {
     return this.#merge('jobs', (index) => index.jobsToAllocate());
   }
-  printsOf(job: Id): Iterable<Id> {
+  printsOf(job: Id | null): Iterable<Id> {
     return this.#merge('prints', (index) => index.printsOf(job));
   }
   runningPrintsOf(spool: Id): Iterable<Id> {

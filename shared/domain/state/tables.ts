@@ -12,6 +12,7 @@ import type {
   Indexes,
   Shop,
   State,
+  Table,
   TableName,
 } from '../model.ts';
 import { TABLES } from '../entities.ts';
@@ -22,8 +23,10 @@ import type { Id } from '../text.ts';
 export type AppendableArchive<T> = Archive<T> & Readonly<{ add: (record: T) => void }>;
 export type AppendableArchives = Readonly<{ [A in ArchiveName]: AppendableArchive<Archived[A]> }>;
 
+type WritableTable<T> = Table<T> & Pick<Map<Id, T>, 'set' | 'delete' | 'clear'>;
+
 /** One Map per table. The entities are never mutated. */
-export class ShopTables extends tableClass<{ readonly [T in TableName]: Map<Id, Entities[T]> }>() {
+export class ShopTables extends tableClass<{ readonly [T in TableName]: WritableTable<Entities[T]> }>() {
   constructor() {
     super(() => new Map());
   }
@@ -31,7 +34,7 @@ export class ShopTables extends tableClass<{ readonly [T in TableName]: Map<Id, 
   put({ table, id, entity }: Change): void {
     if (entity === null) this[table].delete(id);
     // `Change` pairs each table with its entity type, but TypeScript cannot correlate them across a union.
-    else (this[table] as Map<Id, typeof entity>).set(id, entity);
+    else (this[table] as WritableTable<typeof entity>).set(id, entity);
   }
 }
 

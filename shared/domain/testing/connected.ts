@@ -190,7 +190,7 @@ const onPrint = type(
   'job.cancel',
   'job.changeSpool',
 ).map((type): Step => (shop, id) => {
-  const print = shop.prints.get(shop.printer(id).print ?? '');
+  const print = shop.prints.get(shop.printer(id).print);
   return { type, id: print?.job ?? 'none', print: print?.id, spool: 'S3' };
 });
 const other = fc.constantFrom<Step>(
@@ -303,7 +303,7 @@ const usageStep = fc.oneof(
 const proceed = fc
   .tuple(jobId, fc.constantFrom('done', 'failed', 'failed', 'cancelled'))
   .map(([job, outcome]): Step => (shop, printer) => {
-    const state = shop.prints.get(shop.printer(printer).print ?? '')?.attempt?.state;
+    const state = shop.prints.get(shop.printer(printer).print)?.attempt?.state;
     const owner = reportsOf(shop, printer);
     if (state === undefined) return { type: 'job.start', id: job, printer, cleared: true, anyway: true };
     return state === 'uploading' ? owner.advance('starting') : owner.end(outcome, { progress: 0.3 });

@@ -103,7 +103,7 @@ const steps = fc.oneof(
   })),
   step(2, [small], (shop, back) => ({ type: 'job.reject', id: pick(shop.jobs, back), reason: 'Warped' })),
   step(4, [fc.constant('P1')], (shop, id) => {
-    const state = shop.prints.get(shop.printer(id).print ?? '')?.attempt?.state;
+    const state = shop.prints.get(shop.printer(id).print)?.attempt?.state;
     if (state === undefined) return clearPlate(shop, id);
     const { advance, end } = reportsOf(shop, id);
     return state === 'uploading' ? advance('starting') : end('done');

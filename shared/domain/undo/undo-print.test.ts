@@ -155,7 +155,7 @@ describe('undo', () => {
     fixture.do({ type: 'batch', commands: jobs.map((id) => ({ type: 'job.cancel', id })) });
     const oldest = jobs.findIndex((id) => fixture.jobs.has(id));
     fixture.do(undo(fixture, String(1 + jobs.length + 1 + oldest)));
-    expect(fixture.jobs.get(jobs[oldest] ?? '')).toMatchObject({ status: 'Queued' });
+    expect(fixture.jobs.get(jobs[oldest])).toMatchObject({ status: 'Queued' });
   });
 
   it('of printer.clear marks the plate as occupied, unless a print is running', () => {

@@ -1,5 +1,5 @@
 /** Undoes a weighing or the dating of a load, however much has happened since. The weights follow from the ledgers. */
-import { currentActivity, journalOf, ledgerOf, putRow } from '../journal/rows.ts';
+import { currentActivity, ledgerOf, putRow } from '../journal/rows.ts';
 import type { Row } from '../journal/schema.ts';
 import type { Activity } from '../model.ts';
 import type { Draft } from '../state/draft.ts';
@@ -9,7 +9,9 @@ export function undoRows(draft: Draft, { id, changes }: Activity): boolean {
   const isOwn = ({ activity }: Row) => activity === id;
   const spools = changes.filter(({ table }) => table === 'spools');
   const inLedgers = spools.flatMap((spool) => ledgerOf(draft, spool.id)?.rows.filter(isOwn) ?? []);
-  const inJournals = inLedgers.flatMap(({ printer }) => journalOf(draft, printer ?? '').rows.filter(isOwn));
+  const inJournals = inLedgers.flatMap(
+    ({ printer }) => draft.get('journals', printer)?.rows.filter(isOwn) ?? [],
+  );
   const activity = currentActivity(draft);
   for (const row of [...inLedgers, ...inJournals]) {
     if (row.kind === 'weigh') putRow(draft, { ...row, activity, isVoid: !row.isVoid });

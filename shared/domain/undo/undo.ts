@@ -276,7 +276,7 @@ function revertFields(
       if ('slot' in before || 'location' in before || 'printer' in before) {
         const spool = draft.get('spools', id);
         const { printer = null, slot = null, location = '' } = { ...spool, ...before };
-        const occupant = draft.get('printers', printer ?? '')?.loaded[(slot ?? 0) - 1];
+        const occupant = draft.get('printers', printer)?.loaded[(slot ?? 0) - 1];
         const { changes = [] } = draft.getArchived('activity', activity) ?? {};
         // Two spools have changed places.
         const replace = changes.some((other) => other.table === 'spools' && other.id === occupant);

@@ -99,7 +99,7 @@ const hasParts = (shop: State, { parts }: Product, cells: readonly PartCell[]) =
 
 function plan(given: ProductRow, shop: State): RowPlan {
   const { parts: cells = [], ...fields } = given;
-  const product = shop.products.get(given.id ?? '');
+  const product = shop.products.get(given.id);
   const isKept = product !== undefined && (cells.length === 0 || hasParts(shop, product, cells));
   const { parts, issues } = resolveParts(shop, isKept ? [] : cells);
   if (!isKept && parts.length === 0) issues.push({ field: 'parts', ...fileMessage('missing') });

@@ -75,7 +75,7 @@ function expander({ spools, filaments }: Shop): RowExpander {
     const [issue] = Spools.safeParse(count).error?.issues ?? [];
     if (issue !== undefined) return { records: [], error: { field: 'count', ...zodIssueMessage(issue) } };
     // A number beside a description is another program's filament id.
-    if (row.material !== undefined && /^\d+$/.test(row.filament ?? '') && !filaments.has(row.filament ?? ''))
+    if (row.material !== undefined && /^\d+$/.test(row.filament ?? '') && !filaments.has(row.filament))
       row.filament = undefined;
     const records = Array.from({ length: count }, (_, n): Fields => {
       if (row.id === undefined && row.spoolName === undefined) return row;

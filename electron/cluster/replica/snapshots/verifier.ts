@@ -89,7 +89,8 @@ export class SnapshotVerifier {
 
   /** Counts a segment that an earlier snapshot already verified. Returns false for any other line. */
   #addKnownSegment(line: string): boolean {
-    const segment = this.#known.get(segmentKey(line) ?? '') ?? null;
+    const key = segmentKey(line);
+    const segment = key === null ? null : (this.#known.get(key) ?? null);
     if (segment !== null) this.#addSegment(segment);
     return segment !== null;
   }

@@ -63,7 +63,7 @@ export class HeldReports {
     const { shop } = this.#workstation;
     const named = shop.tokens.get(principalId(sender.principal))?.printer ?? report.sender;
     const spool = shop.spools.get(report.id);
-    const printer = shop.printers.get(named ?? (report.isLength ? spool?.printer : null) ?? '');
+    const printer = shop.printers.get(named ?? (report.isLength ? spool?.printer : null));
     const print = printUnderWay(printer, (id) => shop.prints.get(id));
     if (spool === undefined || print === undefined) return false;
     const mg = report.mg + (report.ng ?? 0) / NG_PER_MG;

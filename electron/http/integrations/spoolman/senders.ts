@@ -28,7 +28,7 @@ export class Senders {
   ): Promise<string | undefined> {
     const isPrinting = (printer: Printer | undefined) =>
       printUnderWay(printer, (print) => shop.prints.get(print)) !== undefined;
-    const holder = shop.printers.get(shop.spools.get(id)?.printer ?? '');
+    const holder = shop.printers.get(shop.spools.get(id)?.printer);
     if (!isLength || shop.tokens.get(principalId(principal))?.printer) return undefined;
     // The address of an unconnected printer is not known, so the report may be its own.
     if (holder !== undefined && (!isConnected(holder) || isPrinting(holder))) return undefined;

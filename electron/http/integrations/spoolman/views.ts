@@ -27,7 +27,7 @@ export function filamentOf(spool: Spool, shop: Shop): Filament {
 /** A loaded spool is located at its printer, unless a printer's token has named the place. */
 export function locationOf({ printer, location, spoolman }: Spool, shop: Shop): string {
   const label = spoolman.location?.printer === printer ? spoolman.location.name : '';
-  return label || (shop.printers.get(printer ?? '')?.name ?? location);
+  return label || (shop.printers.get(printer)?.name ?? location);
 }
 
 const extraView = (values: Vendor['extra']) =>

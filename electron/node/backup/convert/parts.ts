@@ -51,7 +51,7 @@ function* jobsOf(old: OldShop): Generator<OldJob> {
 }
 
 function plateIn(draft: Draft, { fileId, plateIndex }: PlateRef) {
-  const file = draft.get('files', fileId ?? '');
+  const file = draft.get('files', fileId);
   const plate = file && findPlate(file, plateIndex);
   return plate && { name: plateName(file, plate.index), objectCount: plate.objectCount };
 }

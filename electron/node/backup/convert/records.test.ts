@@ -141,7 +141,7 @@ it('merges the other files of jobs, even of an archived one, each with its own q
     namedPlate: { plateIndex: 1 },
   });
   expect(archived).not.toHaveProperty('alternateFiles');
-  expect(shop.parts.get(archived?.part ?? '')?.plates.map(({ quantity }) => quantity)).toEqual([2, 6, 6]);
+  expect(shop.parts.get(archived?.part)?.plates.map(({ quantity }) => quantity)).toEqual([2, 6, 6]);
 });
 
 it.each<[string, number | null, Row[], number, string]>([
@@ -181,7 +181,7 @@ it('keeps the stock and the orders of a deleted file', async () => {
   });
   const [item] = shop.orders.get('O')?.items ?? [];
   expect(item).toMatchObject({ name: 'lost', held: [{ quantity: 2 }] });
-  expect(shop.parts.get(item?.part ?? '')).toMatchObject({ plates: [], stock: [], printed: 3 });
+  expect(shop.parts.get(item?.part)).toMatchObject({ plates: [], stock: [], printed: 3 });
   expect(shop.jobs.get('J')).toMatchObject({ part: null, name: 'unknown' });
 });
 
@@ -193,7 +193,7 @@ it('stocks the spares of an order that is still in the shop, and names its line 
   ]);
   const [line] = shop.orders.get('O')?.lines ?? [];
   expect(line?.name).toBe('nut');
-  expect(shop.parts.get(line?.part ?? '')).toMatchObject({
+  expect(shop.parts.get(line?.part)).toMatchObject({
     plates: [{ weightMg: 5 }],
     stock: [{ quantity: 2 }],
   });
@@ -221,7 +221,7 @@ it.each([
   const { printers, secrets } = node.workstation.shop;
   const { cameraUrl, cameraQuerySecretName } = printers.get('Watched')!.connection!;
   expect([cameraUrl, secrets.size]).toEqual(['http://cam/snapshot.cgi?***', secretCount]);
-  const { id, keyId, ciphertext } = secrets.get(cameraQuerySecretName!)!;
+  const { id, keyId, ciphertext } = secrets.get(cameraQuerySecretName)!;
   const key = await new KeyFiles(shopKeysDir(directory), undefined, testLogger()).get(keyId);
   expect(decrypt(key!, ciphertext, id).toString()).toBe(query);
   expect([...secrets.values()].filter((secret) => secret.keyId !== keyId)).toEqual([]);

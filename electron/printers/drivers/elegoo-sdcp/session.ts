@@ -178,7 +178,7 @@ export class Session extends EventEmitter<{ frame: [Frame] }> {
     this.#isGarbled = frame === undefined || (frame.status ?? frame.attributes ?? frame.requestId) === null;
     if (frame === undefined) return;
     this.#id ??= frame.id;
-    this.#overdue.delete(frame.requestId ?? '');
+    if (frame.requestId !== null) this.#overdue.delete(frame.requestId);
     this.emit('frame', frame);
   }
 

@@ -154,7 +154,7 @@ export class Terminal {
 
   #noteAnswer(line: string, byte: number | null): void {
     const complaint = complaintOf(line, byte);
-    const answer = this.awaited.get(this.#command?.text ?? '');
+    const answer = this.#command ? this.awaited.get(this.#command.text) : undefined;
     if (answer !== undefined && (complaint !== null || /^ok\b/.test(line))) answer(complaint?.text ?? null);
     else if (complaint !== null && !this.hasSeenEnd)
       this.complaints = withComplaint(this.complaints, complaint);

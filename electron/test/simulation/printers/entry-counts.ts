@@ -8,7 +8,7 @@ export const MAX_ENTRIES = 30;
 
 /** The printer that a command is about, if any. */
 export function printerOf(command: InternalCommand, shop: LiveState | undefined) {
-  const print = 'print' in command ? shop?.prints.get(command.print ?? '') : undefined;
+  const print = 'print' in command ? shop?.prints.get(command.print) : undefined;
   return print?.printer ?? ('printer' in command ? command.printer : undefined);
 }
 

@@ -244,7 +244,7 @@ export class PrinterHost {
       return {
         id,
         owner,
-        reachedBy: cutOff.has(owner ?? '') ? available.filter((node) => !cutOff.has(node)) : [],
+        reachedBy: owner && cutOff.has(owner) ? available.filter((node) => !cutOff.has(node)) : [],
       };
     });
     const assignments = assignOwners(printers, available).map(({ id, owner }) => ({
@@ -500,8 +500,8 @@ export class PrinterHost {
       }),
       start: (request) => {
         const { printers, prints, jobs } = this.#access.shop();
-        const print = prints.get(printers.get(id)?.print ?? '');
-        if (print && print.fileId !== jobs.get(print.job ?? '')?.fileId) count('starts of another plate');
+        const print = prints.get(printers.get(id)?.print);
+        if (print && print.fileId !== jobs.get(print.job)?.fileId) count('starts of another plate');
         intent = {
           job: print?.job ?? '',
           plateIndex: request.plateIndex,

@@ -53,7 +53,7 @@ export function nextRequest(machine: Machine, shop: LiveState, floor: Floor, moo
   const { random } = floor;
   const record = shop.printers.get(id);
   if (!record?.connection?.identified || !machine.printer.powered) return null;
-  const print = shop.prints.get(record.print ?? '');
+  const print = shop.prints.get(record.print);
   const mistake = mood !== 'busy' || random.chance(0.02) ? machine.mistakes.pop() : undefined;
   if (mistake !== undefined) return { command: { type: 'activity.undo', id: mistake } };
   // The other steps come first at times, and the shop must then wait.

@@ -102,7 +102,7 @@ export class Waits {
 
 function describe({ id, address, printer }: Machine, { printers, prints }: LiveState): string {
   const { state, print, connection } = printers.get(id) ?? {};
-  const attempt = prints.get(print ?? '')?.attempt?.state;
+  const attempt = prints.get(print)?.attempt?.state;
   return JSON.stringify({
     state,
     attempt,
@@ -125,7 +125,7 @@ function hasWork({ id, build, slots, printer, nozzleSettings }: Machine, shop: L
   const record = shop.printers.get(id);
   if (!record?.autoDispatch || settingsOf(shop).dispatchPaused) return false;
   // A start has been sent. If it was lost or ignored, only its timeout can show that.
-  if (shop.prints.get(record.print ?? '')?.attempt?.state === 'starting') return false;
+  if (shop.prints.get(record.print)?.attempt?.state === 'starting') return false;
   // Waking a printer is the first step of a start, and has a time limit of its own.
   if (['switchingOff', 'switchingOn'].includes(shutdownOf(record)?.phase ?? '')) return false;
   return ORDERS.some(({ id, design, tools }) => {

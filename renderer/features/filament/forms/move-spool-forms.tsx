@@ -23,7 +23,7 @@ export function MoveSpool({ spool }: Readonly<{ spool: Spool }>) {
       command={(body) => {
         const move = { type: 'spool.move', id, ...body } as const;
         const [seen, loaded] = [printersAtOpen, printers].map(
-          (table) => table.get(body.printer ?? '')?.loaded[(body.slot ?? 1) - 1],
+          (table) => table.get(body.printer)?.loaded[(body.slot ?? 1) - 1],
         );
         // If someone has loaded the slot in the meantime, the move is refused.
         if (!loaded || loaded === id || loaded !== seen) return move;

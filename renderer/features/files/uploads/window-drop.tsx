@@ -34,7 +34,7 @@ function useDropTarget(): 'library' | 'queue' | 'order' | 'product' {
 function useAwaitedPart(): Part | undefined {
   const { screen, item } = useRoute();
   return useReplica(({ tables: { orders, parts } }) => {
-    const order = screen === 'orders' ? orders.get(item ?? '') : undefined;
+    const order = screen === 'orders' ? orders.get(item) : undefined;
     const [id = '', other] = distinct(
       order?.items.flatMap((one) => (partsToSlice(order, one) > 0 ? one.part : [])) ?? [],
     );

@@ -45,7 +45,7 @@ export function NewJob({ printer = '', spool = '', ...given }: NewJobProps) {
   const library = useLibrary();
   const anyColour = useShopSetting('anyColour');
   const { fileId = null } = given;
-  const plateIndex = given.plateIndex ?? library.files.get(fileId ?? '')?.plates[0]?.index ?? null;
+  const plateIndex = given.plateIndex ?? library.files.get(fileId)?.plates[0]?.index ?? null;
   const part = given.part ?? partOfPlate(library.parts, { fileId, plateIndex })?.id ?? '';
   const plate = defaultPlate(library, { part, fileId, plateIndex });
   return (

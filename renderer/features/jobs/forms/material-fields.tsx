@@ -164,7 +164,7 @@ export function RareMaterialFields({ fixed }: FixedMaterials) {
     const typed = (field: string) => getValues(toolField(tool, field)).trim();
     const required = fixed?.find((entry) => entry.tool === tool);
     return rankedIds(tables, { material: typed('material'), colour: typed('colour') }).filter((id) => {
-      const filament = tables.filaments.get(tables.spools.get(id)?.filament ?? '');
+      const filament = tables.filaments.get(tables.spools.get(id)?.filament);
       return !required || (filament && filamentSuits(required, filament));
     });
   };

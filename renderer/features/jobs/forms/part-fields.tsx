@@ -149,7 +149,7 @@ function WeightFromLength({ filament }: Readonly<{ filament: PlateFilament }>) {
     name: [toolField(tool, 'material'), toolField(tool, 'spool')],
   });
   const material = useReplica(
-    ({ tables }) => tables.filaments.get(tables.spools.get(spool)?.filament ?? '')?.material ?? typed.trim(),
+    ({ tables }) => tables.filaments.get(tables.spools.get(spool)?.filament)?.material ?? typed.trim(),
   );
   const estimate = formatNumberInput(weightOf(filament, material || null), decimal, 1_000);
   const previous = useRef('');

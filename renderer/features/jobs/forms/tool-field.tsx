@@ -127,7 +127,7 @@ function formatPlace(
   const from = labelOf(mapped.slot);
   const slot = labelOf(mapped.loadInto);
   if (shown.loads > 0 && needsLoad(mapped)) {
-    if (slot !== undefined && shown.links.includes(mapped.spool ?? ''))
+    if (slot !== undefined && shown.links.some((id) => id === mapped.spool))
       return t('materials.linkTo', { slot });
     if (slot === undefined || slots.length === 1) return t('materials.loadFirst');
     return from === undefined ? t('materials.loadInto', { slot }) : t('materials.moveInto', { from, slot });

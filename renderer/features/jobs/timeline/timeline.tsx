@@ -131,7 +131,7 @@ function labelWidth(name: string, icons: number): number {
 /** Opens its job. A short bar has no room for text, so its name and tooltip say everything. */
 function Bar({ printer, entry, view }: Readonly<{ printer: string; entry: TimelineEntry; view: Period }>) {
   const { t, upcoming } = useTranslator();
-  const job = useRecord('jobs', entry.job ?? '');
+  const job = useRecord('jobs', entry.job);
   const name = job?.name ?? t('live.external');
   const kind = entry.late ? 'late' : entry.print !== null || entry.job === null ? 'running' : 'planned';
   const changesSpool = entry.loads.some(({ link }) => !link);

@@ -103,7 +103,7 @@ function LineRow({ line, texts, openColour, hasNamesake, suggested, order, isLoc
   const stored = order?.lines.find(({ id }) => id === storedIdOf(line));
   const product = useReplica(({ tables: { products } }) =>
     stored
-      ? products.get(stored.product ?? '')
+      ? products.get(stored.product)
       : [...products.values()].find(({ retired, sku }) => !retired && sku === texts.sku),
   );
   const choice = texts.sku === '' ? choiceIn(shop, texts) : undefined;

@@ -39,7 +39,7 @@ const createShop = () =>
 
 /** The form for a new order, or for the one with this id as it is now. */
 function openForm(shop: ShopFixture, id?: string) {
-  const order = shop.orders.get(id ?? '');
+  const order = shop.orders.get(id);
   const defaults: Values = {
     ...formValues(orderFields, ',', order ?? null),
     ...storedLineValues(order?.lines ?? [], ','),
@@ -54,7 +54,7 @@ function openForm(shop: ShopFixture, id?: string) {
     remove: (key: string) => Object.assign(values, removeLine(values, key)),
     invalid: () => parse().error?.issues.map(({ path }) => path.join()) ?? [],
     command: () =>
-      orderCommand(parse().data!, (name) => values[name] !== defaults[name], shop.orders.get(id ?? '')),
+      orderCommand(parse().data!, (name) => values[name] !== defaults[name], shop.orders.get(id)),
   };
 }
 

@@ -21,7 +21,7 @@ export function Substitutes({ order, item }: Readonly<{ order: Order; item: Orde
   const runCommand = useRunCommand();
   const required = requiredBy(useCatalogue(), item);
   const prints = [...useTable('prints').values()].filter(
-    (print) => print.substitute && item.jobs.includes(print.job ?? '') && partsOn(print) > 0,
+    (print) => print.substitute && item.jobs.some((id) => id === print.job) && partsOn(print) > 0,
   );
   if (neededParts(order, item) <= 0) return null;
   return [...Map.groupBy(prints, ({ outcome, madeOf }) => outcome + stockKey(madeOf ?? required))].map(

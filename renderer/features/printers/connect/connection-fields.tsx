@@ -69,7 +69,7 @@ function AddressFields({ form, tester, printer, kind, onSearch }: AddressFieldsP
   const hasMoved = saved?.kind !== kind || saved.url !== normaliseAddress(address, url);
   // The workstation checks the pinned certificate before it sends the key.
   const losesKey = hasMoved && (saved?.kind !== kind || saved.fingerprint === null);
-  const liveProblem = useLive(({ statuses }) => statuses.get(printer?.id ?? '')?.problem?.code);
+  const liveProblem = useLive(({ statuses }) => printer && statuses.get(printer.id)?.problem?.code);
   const isReplaced = [liveProblem, lastProblem].some(
     (code) => code === 'identityChanged' || code === 'certificateChanged',
   );

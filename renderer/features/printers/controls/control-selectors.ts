@@ -83,7 +83,7 @@ export type Preset = Readonly<{ name: string; nozzleC: number; bedC: number }>;
 /** The materials that the printer can heat for, the loaded one first and with its filament's own temperatures. */
 export function presetsOf({ printer }: LivePrinter, { spools, filaments }: Shop, limits: Limits): Preset[] {
   const loaded = printer.loaded.flatMap((id): Preset | [] => {
-    const filament = filaments.get(spools.get(id ?? '')?.filament ?? '');
+    const filament = filaments.get(spools.get(id)?.filament);
     const usual = usualFor(filament?.material ?? '');
     const nozzleC = filament?.nozzleC ?? usual?.nozzleC;
     const bedC = filament?.bedC ?? usual?.bedC;

@@ -42,7 +42,7 @@ export function sortPrinters(
 
 function timeLeftMs(shop: LiveShop, printer: Printer, now: number): number | null {
   const live = livePrinter(shop, printer);
-  const job = shop.tables.jobs.get(live.print?.job ?? '');
+  const job = shop.tables.jobs.get(live.print?.job);
   const estimated = job && live.print?.attempt === null ? progressOf(live.print, job, now) : null;
   return reportedProgressOf(live) ? reportedLeftMs(live, now) : (estimated?.leftMs ?? null);
 }

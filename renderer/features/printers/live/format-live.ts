@@ -111,7 +111,7 @@ export function formatTrayDetails({ t }: Translator, tray: Tray, all: readonly N
 /** The name of what is printing, or null if nothing is. */
 export function formatRunName({ t }: Translator, live: LivePrinter, shop: Shop): string | null {
   const external = live.printer.connection?.external;
-  const print = live.print ?? shop.prints.get(external?.print ?? '');
+  const print = live.print ?? shop.prints.get(external?.print);
   if (print) return nameOfPrint(shop, print) || t('printers.now.unknown');
   const run = external ?? runStatusOf(live);
   if (!run) return null;

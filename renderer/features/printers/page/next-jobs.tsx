@@ -36,7 +36,7 @@ export function NextJobs({ printer: record }: Readonly<{ printer: Printer }>) {
     () => nextOn(translator, shop, printer, planned),
     [translator, shop, printer, planned],
   );
-  const job = useRecord('jobs', start?.job ?? '');
+  const job = useRecord('jobs', start?.job);
   const others = jobsFor(shop, printer).filter((id) => id !== start?.job);
   const delay = useDelay(printer);
   const isNext = start === null || start.job === planned?.job;

@@ -18,7 +18,7 @@ export function PrinterPicture({ printer, camera }: Readonly<{ printer: string; 
   const next = useNextJob(printer);
   const print = useReplica(({ tables: { printers, prints } }) => {
     const { print: id, connection, state } = printers.get(printer) ?? {};
-    const running = prints.get(id ?? connection?.external?.print ?? '');
+    const running = prints.get(id ?? connection?.external?.print);
     return running ?? (state === 'plate' ? lastPrintOn(prints, printer) : undefined);
   });
   return (
