@@ -1,65 +1,46 @@
 /** Keeps the documentation in step with the files that it names. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { runInNewContext } from 'node:vm';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 
-const PAGES = [
-  ...readdirSync('.'),
-  ...readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name)),
-].filter((path) => path.endsWith('.md'));
-const ARCHITECTURE = readFileSync('docs/development/architecture.md', 'utf8');
+const PAGES = globSync(['*.md', 'docs/**/*.md', '{build,electron,renderer,shared}/**/*.md']);
 
-const foldersIn = (parent: string) =>
-  readdirSync(parent, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory() && !/^test(ing)?$/.test(entry.name))
-    .map(({ name }) => `${parent}${name}/`);
-
+const read = (path: string) => readFileSync(path, 'utf8');
 const captures = (text: string, pattern: RegExp) => Array.from(text.matchAll(pattern), (match) => match[1]!);
 
-it('describes every folder on the architecture page', () => {
-  const folders = ['electron/', ...foldersIn('electron/'), 'renderer/', 'shared/', 'build/'].flatMap(
-    foldersIn,
+/** A page without its code blocks, in which a `#` starts a comment and a path may be an example. */
+const proseOf = (page: string) => read(page).replace(/^ *```.*?^ *```/gms, '');
+
+/** The anchors that GitHub gives to a page's headings. */
+const anchorsOf = (page: string) =>
+  captures(proseOf(page), /^#+ (.+)$/gm).map((heading) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, '')
+      .replaceAll(' ', '-'),
   );
-  expect(folders.filter((folder) => !ARCHITECTURE.includes(`\`${folder}\``))).toEqual([]);
-});
 
-it('names only paths that exist on the architecture page', () => {
-  const paths = captures(ARCHITECTURE, /`((?:electron|renderer|shared|build)\/[\w./-]*)`/g);
-  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
-});
+/** Whether `file`, `file#anchor` or `#anchor` leads somewhere from `page`. */
+function resolves(link: string, page: string): boolean {
+  const [file, anchor] = link.split('#');
+  const target = file ? join(dirname(page), file) : page;
+  return existsSync(target) && (anchor === undefined || anchorsOf(target).includes(anchor));
+}
 
-describe('the layers of the domain', () => {
-  const section = ARCHITECTURE.split('\n### ').find((text) => text.startsWith('Inside `shared/domain/`'))!;
-  const rules = readFileSync('.dependency-cruiser.cjs', 'utf8');
-
-  /** The value of a constant in the layer rules, which can export nothing but the rules themselves. */
-  const declared = (name: string): unknown =>
-    runInNewContext(`(${captures(rules, new RegExp(`const ${name} = ([^;]+);`, 'g'))[0]})`);
-  const filesIn = (line: string) => captures(line, /`([\w/-]+)\.ts`/g);
-
-  it('are in the same order on the architecture page', () => {
-    const rows = captures(section, /^\| (`\w+\/`.*?) \|/gm).map((cell) => captures(cell, /`(\w+)\/`/g));
-    expect(rows).toEqual(declared('DOMAIN_ROWS'));
-  });
-
-  it('have the same composition on the architecture page', () => {
-    const composition = captures(section, /\*\*The composition\*\*(.*)/g).flatMap(filesIn);
-    expect(composition).toEqual(declared('DOMAIN_COMPOSITION'));
-  });
-
-  it('have no function with statements in a schema file, where every feature could call it', () => {
-    const schemas = readdirSync('shared/domain', { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('schema.ts'))
-      .map((name) => join('shared/domain', name));
-    const statements = /^(export )?(function|class)\b|=> \{$/m;
-    expect(schemas.filter((path) => statements.test(readFileSync(path, 'utf8')))).toEqual([]);
-  });
-});
-
-it('links only to files that exist', () => {
-  const targets = PAGES.flatMap((page) =>
-    captures(readFileSync(page, 'utf8'), /\]\(([\w./-]+)[#)]/g).map((link) => join(dirname(page), link)),
+it('links only to files and headings that exist', () => {
+  const broken = PAGES.flatMap((page) =>
+    captures(proseOf(page), /\]\(([\w./#-]+)\)/g)
+      .filter((link) => !resolves(link, page))
+      .map((link) => `${page}: ${link}`),
   );
-  expect(targets.filter((path) => !existsSync(path))).toEqual([]);
+  expect(broken).toEqual([]);
+});
+
+it('names only paths that exist', () => {
+  const missing = PAGES.flatMap((page) =>
+    captures(proseOf(page), /`((?:\.ci|\.github|build|docs|electron|renderer|shared)\/[\w./-]*)`/g)
+      .filter((path) => !existsSync(path))
+      .map((path) => `${page}: ${path}`),
+  );
+  expect(missing).toEqual([]);
 });

@@ -1,4 +1,4 @@
-# See docs/development/packaging.md. A manual run on a branch builds and starts the packages without publishing them.
+# See docs/development/releasing.md. A manual run on a branch builds and starts the packages without publishing them.
 name: Release
 
 on:

@@ -1,4 +1,4 @@
-/** Writes the signed manifest of an update feed. See docs/development/updates.md. */
+/** Writes the signed manifest of an update feed. See docs/development/releasing.md#the-update-feed. */
 import { createHash, type KeyObject } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readdir, stat, writeFile } from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** `npm run dist`: packages the built app with electron-builder. See docs/development/packaging.md. */
+/** `npm run dist`: packages the built app with electron-builder. See docs/development/releasing.md. */
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';

@@ -1,4 +1,7 @@
-/** `npm run release -- sign`: signs an update feed with the key in UPDATE_SIGNING_KEY. See docs/development/updates.md. */
+/**
+ * `npm run release -- sign`: signs an update feed with the key in UPDATE_SIGNING_KEY.
+ * See docs/development/releasing.md#the-update-feed.
+ */
 import { createPrivateKey, type KeyObject } from 'node:crypto';
 import { Command, InvalidArgumentError } from 'commander';
 import { formatPublicKey } from '#electron/desktop/updates/manifest.ts';

@@ -1,4 +1,7 @@
-/** Watches for alarms on every workstation, and shares what has been sent. See docs/development/notifications.md. */
+/**
+ * Watches for alarms on every workstation, and shares what has been sent.
+ * See docs/development/architecture.md#notifications.
+ */
 import { z } from 'zod';
 import type { AttentionItem } from '#shared/attention/item.ts';
 import { findTrouble } from '#shared/attention/trouble.ts';

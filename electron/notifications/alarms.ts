@@ -1,6 +1,6 @@
 /**
- * Turns trouble into alarms, with their keys, ranks and delays. It has no side effects. See
- * docs/development/notifications.md.
+ * Turns trouble into alarms, with their keys, ranks and delays. It has no side effects.
+ * See docs/development/architecture.md#notifications.
  */
 import { createHash } from 'node:crypto';
 import { about, type AttentionItem } from '#shared/attention/item.ts';

@@ -1,4 +1,7 @@
-/** Connects to the printers that this workstation owns, and serves all printers to its clients. See docs/development/printers.md. */
+/**
+ * Connects to the printers that this workstation owns, and serves all printers to its clients.
+ * See docs/development/printing.md.
+ */
 import { setMaxListeners } from 'node:events';
 import { uptime } from 'node:os';
 import { z } from 'zod';

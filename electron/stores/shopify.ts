@@ -22,7 +22,12 @@ const orderFields = (lines: number) => `
     }
   }`;
 
-/** A query may cost 1,000 points, and a line costs four. A longer order is therefore read on its own. */
+/**
+ * A query may cost 1,000 points, and a line costs four. A longer order is therefore read on its own.
+ *
+ * After a change, check the operations with `validate` from `graphql`, against `dist/data/admin_2026-10.json.gz` in
+ * Shopify's `@shopify/dev-mcp`.
+ */
 const OPERATIONS = {
   list: `query ($query: String!, $after: String) {
     result: orders(first: 15, after: $after, query: $query, sortKey: UPDATED_AT) {

@@ -1,4 +1,15 @@
-/** WooCommerce's REST API, version 3. docs/development/stores.md lists what the real one was seen to do. */
+/**
+ * WooCommerce's REST API, version 3. WooCommerce 10.9.1 was seen to do the following:
+ *
+ * - A variation without a SKU has its parent's. Its attributes and the buyer's text are both in `meta_data`.
+ * - A line's quantity includes refunded units, so refunds are read and subtracted.
+ * - Deleting a refund does not change an order's modification time, and with the older order storage a new quantity may
+ *   not either. Only the poller's hourly comparison finds those.
+ * - Cash on delivery is `processing` without a date of payment, so that status counts as paid.
+ * - `completed` e-mails the buyer, even after `cancelled`, so only a note is written back. Repeating it would add a
+ *   second.
+ * - Over plain HTTP or with `?rest_route=`, a right key gets the 401 of a wrong one, so neither is used.
+ */
 import { z } from 'zod';
 import { customerName, parseValues, splitName, withoutBuyersText } from '#shared/domain/stores/options.ts';
 import { hostOf, type StoreLine, type StoreOrder } from '#shared/domain/stores/schema.ts';

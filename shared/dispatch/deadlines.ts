@@ -1,4 +1,11 @@
-/** How much time each job with a due date can spare. See docs/development/dispatch.md. */
+/**
+ * How much time each job with a due date can spare. See docs/development/printing.md#dispatch.
+ *
+ * A job's own slack is the time until its first round of copies must start. Its shared slack is what remains if all
+ * jobs that are due print on these printers in queue order. Two long jobs on one printer may each have time, and
+ * together have none. Orders are judged within each group of equal printers, so a part that is late on one model does
+ * not make the others less urgent on another.
+ */
 import { sum, sumBy } from '../lib/arrays.ts';
 import { addTo } from '../lib/maps.ts';
 import { HOUR_MS } from '../lib/time.ts';

@@ -1,4 +1,4 @@
-/** Decides what starts now, and says why everything else waits. See docs/development/dispatch.md. */
+/** Decides what starts now, and says why everything else waits. See docs/development/printing.md#dispatch. */
 import { failureHold, jobBlock } from '../domain/preflight/automatic.ts';
 import { isAutomatic } from '../domain/machines/confirmation.ts';
 import type { Decision } from '../domain/dispatch/schema.ts';

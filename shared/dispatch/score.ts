@@ -1,6 +1,6 @@
 /**
- * Scores how well a job suits a printer now. A point is worth about an hour of printing. See
- * docs/development/dispatch.md.
+ * Scores how well a job suits a printer now. A point is worth about an hour of printing.
+ * See docs/development/printing.md#dispatch.
  */
 import type { Decision } from '../domain/dispatch/schema.ts';
 import { clamp } from '../lib/numbers.ts';

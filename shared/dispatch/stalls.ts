@@ -1,4 +1,7 @@
-/** Finds the printers that stand still although a job waits for them, and why. See docs/development/dispatch.md. */
+/**
+ * Finds the printers that stand still although a job waits for them, and why.
+ * See docs/development/printing.md#dispatch.
+ */
 import { inQueueOrder } from '../domain/jobs/queue.ts';
 import { holdsStock, waitingCopies, waitingParts } from '../domain/jobs/schema.ts';
 import type { Job, Printer } from '../domain/model.ts';

@@ -130,7 +130,24 @@ const SLICE: Rule = { ...JOB, fixes: ['addFile'] };
 const INSPECT: Rule = { cure: 'listed', fixes: ['openPrinter'] };
 const MACHINE: Rule = { cure: 'openPrinter', isOpenEnded: true };
 
-/** Every wait and every blocker must be listed, so that a new one cannot be silent. */
+/**
+ * Every wait and every blocker must be listed, so that a new one cannot be silent.
+ *
+ * A wait that protects nothing is a fault, so say here what a new one protects:
+ * - `plate`, `unconfirmed`, `historyUnread`: the head, from a part on the plate.
+ * - `fault`, `faultReported`, `notReady`: the machine and the building.
+ * - `busy`, `inUse`, `prompt`, `heaters`, `maintenance`: work in progress, and a hand in the printer.
+ * - `identityInDoubt`, `superseded`, `clock`: the right machine, and one start for each confirmation.
+ * - `offline`, `switchedOff`, `noStorage`, `settling`: a start, which could not arrive or would be judged by old facts.
+ * - The mismatches, `unknownModel`, `noFilament`, `unlinked`: the printer and the part.
+ * - `unscanned`, `mayBeCut`: the head, the spool and the count of parts, from a file that is not what its summary says.
+ * - `grams`, `shortfall`, `runsOut`, `neededLater`, `slotInDoubt`, `changeByHand`: a print that nobody is there to
+ *   refill, and filament that other jobs were promised.
+ * - `failures`, `failedStarts`: filament and the queue, from a printer or a file that keeps failing.
+ * - `onTrial`: an unattended print, from a driver that has never worked on this machine.
+ * - `spoolChange`: urgent work and the night, from a printer that never stands still.
+ * - Approval, holds, pauses, quiet hours and staggering: what the shop has chosen.
+ */
 const RULES: Readonly<Record<Wait['code'] | BlockerCode, Rule>> = {
   manual: EXPECTED,
   // Until its trial print, a printer is asked about like a manual one: first its plate, and then the start.

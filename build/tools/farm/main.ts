@@ -1,4 +1,4 @@
-/** `npm run sim:farm`: compares dispatch policies. See docs/development/dispatch.md. */
+/** `npm run sim:farm`: compares dispatch policies. See docs/development/performance.md#dispatch. */
 import { Command, Option } from 'commander';
 import { sumBy } from '#shared/lib/arrays.ts';
 import { countOption } from '#electron/cli/options.ts';

@@ -1,4 +1,4 @@
-/** Encrypts and decrypts secrets, and exchanges the shop key with peers. See docs/development/secrets.md. */
+/** Encrypts and decrypts secrets, and exchanges the shop key with peers. See docs/development/security.md#secrets. */
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
 import type { Author } from '#shared/domain/access/permissions.ts';

@@ -1,4 +1,7 @@
-/** Lets workstations restart one at a time, using a lock in the roster. See docs/development/updates.md. */
+/**
+ * Lets workstations restart one at a time, using a lock in the roster.
+ * See docs/development/releasing.md.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Health } from '#shared/contract/health.ts';
 import type { RestartBlocker } from '#shared/contract/updates.ts';

@@ -1,4 +1,8 @@
-/** Reads a watched folder, and never writes to it. Anyone may have put anything there. */
+/**
+ * Reads a watched folder, and never writes to it. Anyone may have put anything there.
+ *
+ * On Windows, a link that replaces a file between listing and opening it is followed.
+ */
 import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { lstat, open, readdir } from 'node:fs/promises';

@@ -1,4 +1,7 @@
-/** Polls this workstation's watched folder, which also works on network shares. See docs/development/watched-folder.md. */
+/**
+ * Polls this workstation's watched folder, which also works on network shares.
+ * See docs/development/orders-and-parts.md#the-watched-folder.
+ */
 import { isAbsolute, resolve } from 'node:path';
 import type { WatchRequest } from '#shared/contract/folder.ts';
 import type { Author } from '#shared/domain/access/permissions.ts';

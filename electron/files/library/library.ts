@@ -1,6 +1,6 @@
 /**
  * One workstation's copies of the library's files. A copy is on disk before the log lists it, and the log stops listing
- * it before it is deleted. See docs/development/library.md.
+ * it before it is deleted. See docs/development/orders-and-parts.md#the-library.
  */
 import { open, stat } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';

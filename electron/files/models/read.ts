@@ -1,4 +1,4 @@
-/** What the worker does with a model. See docs/development/slicer-files.md. */
+/** What the worker does with a model. See docs/development/orders-and-parts.md#slicing. */
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { FileMetadata, Mesh } from '#shared/domain/files/schema.ts';

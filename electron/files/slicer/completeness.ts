@@ -1,6 +1,11 @@
 /**
  * Checks whether a file has been written to its end. This is stricter than parsing, for files that may still be
  * growing.
+ *
+ * A 3MF or a UFP needs its ZIP directory and every checksum, and binary G-code every checksum and the end of its
+ * program. Text G-code must have no NUL bytes, and a footer, `M73 P100` or end code after the last layer. If a writer
+ * stalls for 30 s between the end of the program and the end of its comments, the file is taken as it is, and the
+ * finished one counts as another export.
  */
 import { open } from 'node:fs/promises';
 import type { FileMetadata } from '#shared/domain/files/schema.ts';

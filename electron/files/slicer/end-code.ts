@@ -1,4 +1,11 @@
-/** Fits ejection G-code into a program's end code. See docs/development/ejection.md. */
+/**
+ * Fits ejection G-code into a program's end code. See docs/development/printing.md#ejection.
+ *
+ * The snippet goes before the first command after the last extrusion that may lose the position: turning motors off or
+ * down, homing Z, setting a position, or a macro that is not known to do none of these. It is preceded by a lift to 5
+ * mm above the print. If the rest of the end code moves, the head returns to where it was, and the snippet's own `M84`
+ * moves to the very end. If the rest may extrude, the nozzle is heated again for it.
+ */
 import {
   effectsOf,
   type GcodeCommand,

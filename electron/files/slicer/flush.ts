@@ -1,6 +1,12 @@
 /**
- * Filament that a printer flushes by itself at each change, and that its slicer leaves out of the file's totals.
- * With a change in every layer, it can outweigh the print. See docs/development/slicer-files.md.
+ * Filament that a printer flushes by itself at each change, and that its slicer leaves out of the file's totals. With a
+ * change in every layer, it can outweigh the print.
+ *
+ * - Creality: `flush_volumes_matrix` times `flush_multiplier` at each `T`, unless the file flushes with its own moves.
+ * - FlashForge AD5X: a fixed length at each `T`. No source shows that it uses the matrix.
+ * - Elegoo: the length in `M6211 T<tool> L<mm>`, which only recent slicers count.
+ *
+ * What a changer flushes before the first layer is not counted, nor is a minimum that the firmware applies.
  */
 import { MAX_TOOLS } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY } from '#shared/domain/files/weight.ts';

@@ -1,4 +1,8 @@
-/** Counts a plate's parts by the names of its objects. Every pattern here must run in linear time. */
+/**
+ * Counts a plate's parts by the names of its objects. Every pattern here must run in linear time.
+ *
+ * Objects with the same name count as copies, even if one was scaled or mirrored.
+ */
 import { distinctBy } from '#shared/lib/arrays.ts';
 
 /** The ways to label an object. Each match is unique to one copy, and captures its name. */

@@ -1,4 +1,10 @@
-/** Reads what a slicer wrote into a file. See docs/development/slicer-files.md. */
+/**
+ * Reads what a slicer wrote into a file. See docs/development/orders-and-parts.md#the-library.
+ *
+ * Only the two ends of large G-code are read here, and the scan reads the rest later. Until then, the object count may
+ * be null, and a tool that only the commands in the middle name is missed. The end of a 3MF's large G-code is not
+ * judged, because the archive's directory and checksum stand for it.
+ */
 import { open } from 'node:fs/promises';
 import type { FileMetadata } from '#shared/domain/files/schema.ts';
 import { Archive } from './archive.ts';

@@ -1,4 +1,7 @@
-/** Slices models on this workstation, one at a time, if it has PrusaSlicer. See docs/development/slicing.md. */
+/**
+ * Slices models on this workstation, one at a time, if it has PrusaSlicer.
+ * See docs/development/orders-and-parts.md#slicing.
+ */
 import { isSameValue } from '#shared/domain/canonical.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { isModel } from '#shared/domain/files/schema.ts';

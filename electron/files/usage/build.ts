@@ -1,4 +1,9 @@
-/** Makes a profile from what the G-code does and what the slicer states. Pure. */
+/**
+ * Makes a profile from what the G-code does and what the slicer states. Pure.
+ *
+ * If the slicer states less than the moves take, the moves stand, because slicers leave out the start code. If it
+ * states more, the difference is added at the tool changes, where macros purge.
+ */
 import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, FALLBACK_DENSITY, typicalDensity } from '#shared/domain/files/weight.ts';
 import { sumBy } from '#shared/lib/arrays.ts';

@@ -1,4 +1,13 @@
-/** Confirms or replaces a slicer's summary by what the moves say. Pure. See docs/development/usage.md. */
+/**
+ * Confirms or replaces a slicer's summary by what the moves say. Pure. See docs/development/filament.md.
+ *
+ * - Moves that take over 10% and 400 mm more than the summary replace its length, and the weight in proportion. If it
+ *   states 10 m and 30 g, and the moves take 15 m, the plate weighs 45 g.
+ * - Moves that take less replace it only for one filament and a print without missing layers, since macros may purge
+ *   any amount.
+ * - For a looped plate, the filament, time, objects and parts are multiplied. If the summary already has the whole
+ *   length, only the objects and parts are.
+ */
 import { createHash } from 'node:crypto';
 import { Plate, type PlateFilament } from '#shared/domain/files/schema.ts';
 import { crossSection, weightOf } from '#shared/domain/files/weight.ts';

@@ -1,4 +1,9 @@
-/** What a plate's moves leave on the build plate. See docs/development/usage.md. */
+/**
+ * What a plate's moves leave on the build plate.
+ *
+ * Moves before the first layer, in custom G-code or in a filament change print no part. A wipe tower counts for the
+ * height, but not for the end of the last layer.
+ */
 import type { PlateScan } from '#shared/domain/files/schema.ts';
 import type { Head } from './head.ts';
 

@@ -1,4 +1,9 @@
-/** Draws the picture of a plate from its moves. See docs/development/library.md. */
+/**
+ * Draws the picture of a plate from its moves.
+ *
+ * Skirts, brims, supports and towers are left out by the slicer's comments. Without such comments, the first 0.4 mm of
+ * a taller print is left out.
+ */
 import type { PlateFilament } from '#shared/domain/files/schema.ts';
 import type { Thumbnail } from '../slicer/thumbnails.ts';
 import type { Section } from './deposits.ts';

@@ -1,4 +1,4 @@
-/** A three-quarter view of lines of filament, in fixed memory. See docs/development/library.md. */
+/** A three-quarter view of lines of filament, in fixed memory. */
 import { clamp } from '#shared/lib/numbers.ts';
 import { lightOn, type Surface, TILT, TURN } from './picture.ts';
 

@@ -1,4 +1,4 @@
-/** What a usage profile says about a position in a print. Pure. See docs/development/usage.md. */
+/** What a usage profile says about a position in a print. Pure. See docs/development/filament.md. */
 import { partitionPoint } from '#shared/lib/arrays.ts';
 import { clamp } from '#shared/lib/numbers.ts';
 import type { Curve, Series, UsageProfile } from '../../api/usage-profile.ts';

@@ -1,4 +1,6 @@
-/** Decides which workstations' clocks can be believed. Pure. See docs/development/clocks.md. Times are epoch ms. */
+/**
+ * Decides which workstations' clocks can be believed. Pure. See docs/development/cluster.md#clocks. Times are epoch ms.
+ */
 import type { ClockProblem } from '#shared/contract/health.ts';
 import { DAY_MS, MINUTE_MS } from '#shared/lib/time.ts';
 

@@ -1,4 +1,4 @@
-/** Lets a running member continue without a lost majority. See docs/development/recovery.md. */
+/** Lets a running member continue without a lost majority. See docs/development/cluster.md#recovery. */
 import type { HealthWarning } from '#shared/contract/health.ts';
 import {
   DONE,

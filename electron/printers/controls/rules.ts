@@ -1,4 +1,4 @@
-/** When a control may be sent, and when it has worked. Pure. See docs/development/printers.md. */
+/** When a control may be sent, and when it has worked. Pure. See docs/development/printing.md. */
 import { CONTROLS } from '#shared/contract/controls.ts';
 import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';
 import type { ControlRequest, PlateObject } from '#shared/contract/printer-control.ts';

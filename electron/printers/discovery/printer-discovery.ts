@@ -1,4 +1,9 @@
-/** Finds printers on the local network. Its sockets are open only during a search. */
+/**
+ * Finds printers on the local network. Its sockets are open only during a search.
+ *
+ * It searches on each interface, and only on loopback under `--no-auth`. An answer counts only if it comes from a local
+ * subnet and leads to its sender.
+ */
 import { networkInterfaces } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';

@@ -1,6 +1,6 @@
 /**
  * Tells a printer's readings, which can wait, from its events, which cannot. A reading changes nothing but the
- * `FIGURES`. See docs/development/printers.md.
+ * `FIGURES`. See docs/development/printing.md.
  */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';

@@ -1,4 +1,6 @@
-/** Notices when no workstation has watched a printer for long enough to miss a print. See docs/development/usage.md. */
+/**
+ * Notices when no workstation has watched a printer for long enough to miss a print. See docs/development/filament.md.
+ */
 import { z } from 'zod';
 import type { PrinterStatus } from '#shared/contract/printer-status.ts';
 import { isObserved } from '#shared/dispatch/planner.ts';

@@ -1,6 +1,8 @@
 /**
- * Takes a photo of each print as it ends, or before its part is ejected. The workstation that reads the camera stores it,
- * and notes in the log that it exists; the others then fetch a copy. Nothing waits for any of this.
+ * Takes a photo of each print as it ends, or before its part is ejected. The workstation that reads the camera stores
+ * it, and notes in the log that it exists; the others then fetch a copy. Nothing waits for any of this.
+ *
+ * If no shot certainly shows an ejected part, the print has no photo, rather than one of the empty plate.
  */
 import { z } from 'zod';
 import type { Picture } from '#shared/contract/print-files.ts';

@@ -1,4 +1,4 @@
-/** Decides when a printer's power is switched. Pure. See docs/development/power.md. */
+/** Decides when a printer's power is switched. Pure. See docs/development/printing.md#smart-plugs. */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { shopWait } from '#shared/dispatch/planner.ts';
 import { jobBlock, printerBlock } from '#shared/domain/preflight/automatic.ts';

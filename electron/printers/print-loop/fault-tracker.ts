@@ -1,4 +1,7 @@
-/** Posts a printer's faults to the outbox, and detects which known faults have ended. See docs/development/dispatch.md. */
+/**
+ * Posts a printer's faults to the outbox, and detects which known faults have ended.
+ * See docs/development/printing.md#holds.
+ */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { isDueToShutdown } from '#shared/domain/machines/power.ts';
 import type { ConnectedPrinter } from '#shared/domain/machines/connected.ts';

@@ -1,6 +1,6 @@
 /**
  * Decides what a printer's owner does next. It is pure: `PrintLoop` supplies the facts and performs the action.
- * See docs/development/printers.md.
+ * See docs/development/printing.md.
  */
 import { faultDetail, type PrinterProblem, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { isShown, mayBeSameRun } from '#shared/domain/journal/align.ts';

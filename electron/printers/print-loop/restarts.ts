@@ -1,4 +1,15 @@
-/** Tells a printer's restarts from mere reconnects. Times are monotonic ms. */
+/**
+ * Tells a printer's restarts from mere reconnects. Times are monotonic ms.
+ *
+ * A host that answers while its firmware is off or away shows a restart on any printer. Otherwise the evidence is:
+ * - Moonraker: Klipper's `eventtime`, and restarts in the stored console.
+ * - OctoPrint: the `Connected` event and the firmware's `start` line. A restart while nobody is connected is missed.
+ * - PrusaLink: the uptime in Buddy's digest nonce. On a Pi, a restart while nobody is connected is missed.
+ * - Bambu Lab: the status number drops across a reconnect. A restart during a change of owner is missed, as is any on
+ *   an H2D.
+ *
+ * A missed restart still voids the plate confirmation if it leaves the printer unobserved for 60 s.
+ */
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
 import { MAX_UNOBSERVED_MS } from '#shared/domain/machines/confirmation.ts';
 import type { Connection } from '#shared/domain/printers/connection-schema.ts';

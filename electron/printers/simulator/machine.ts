@@ -2,7 +2,14 @@
  * What G-code changes in a simulated printer, apart from filament: its axes, its heaters and its console.
  *
  * A print's own moves are not carried out, and its start code is taken to home and heat the printer, so that a test can
- * print a file of two lines. Its ending, which is everything after the last move that adds to a part, runs line by line.
+ * print a file of two lines. Its ending, which is everything after the last move that adds to a part, runs line by
+ * line.
+ *
+ * In an ending, Klipper and Marlin differ as the real ones do. The other simulators behave like Marlin.
+ * - Klipper fails the print on a move after `M84`, a move beyond the axes or a cold extrusion. Marlin runs the first,
+ *   limits the second and leaves out the third.
+ * - `M190 R25` turns Klipper's bed off without a wait. Marlin waits, and its bed stays on.
+ * - A cancel during a wait takes effect after it on Klipper, and at once on Marlin.
  */
 import type { BusyWith, PrinterFault } from '#shared/contract/printer-status.ts';
 import type { Axis, Cue, Position } from './program.ts';

@@ -1,4 +1,4 @@
-/** Tells whether the printer has complained about an ejection. Pure. See docs/development/ejection.md. */
+/** Tells whether the printer has complained about an ejection. Pure. See docs/development/printing.md#ejection. */
 import { MAX_COMPLAINTS, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { commandsIn } from '#shared/domain/ejection/gcode.ts';
 import type { Track } from '#shared/domain/prints/usage-schema.ts';

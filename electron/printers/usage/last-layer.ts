@@ -1,4 +1,13 @@
-/** Tells whether a run has finished its last layer, after which its parts are made. Pure. See docs/development/ejection.md. */
+/**
+ * Tells whether a run has finished its last layer, after which its parts are made. Pure.
+ * See docs/development/printing.md#ejection.
+ *
+ * The proof depends on what the printer reports:
+ * - A position in bytes must be at or beyond the last move, without the bytes that a snippet has added.
+ * - Layers or progress must mean a place beyond it, or else possibly the end with a nozzle that has been off for a
+ *   while.
+ * - A filament count must have reached what the file uses since the last known position.
+ */
 import type { Mark, Track } from '#shared/domain/prints/usage-schema.ts';
 import { sum } from '#shared/lib/arrays.ts';
 import { extrudedMm, flowAt, rangeOf, type UsageProfile } from '../../files/usage/profile.ts';

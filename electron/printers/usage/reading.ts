@@ -1,4 +1,4 @@
-/** Turns the track of a run and the plan of its file into figures. Pure. See docs/development/usage.md. */
+/** Turns the track of a run and the plan of its file into figures. Pure. See docs/development/filament.md. */
 import { OFFLINE_REPORT } from '#shared/contract/printer-status.ts';
 import type { LiveState, Printer } from '#shared/domain/model.ts';
 import {

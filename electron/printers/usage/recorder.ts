@@ -1,6 +1,6 @@
 /**
- * Meters one printer's runs for its print loop. Checkpoints, files and the history are handled in the background, so they
- * never delay the loop. See docs/development/usage.md.
+ * Meters one printer's runs for its print loop. Checkpoints, files and the history are handled in the background, so
+ * they never delay the loop. See docs/development/filament.md.
  */
 import { OFFLINE_REPORT, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { mayEject } from '#shared/domain/ejection/rules.ts';

@@ -1,4 +1,4 @@
-/** Adds a printer's reports to the track of a run. Pure. See docs/development/usage.md. */
+/** Adds a printer's reports to the track of a run. Pure. See docs/development/filament.md. */
 import { MAX_SKIPPED, type PrinterReport } from '#shared/contract/printer-status.ts';
 import { type Mark, MAX_STRETCHES, type Stretch, type Track } from '#shared/domain/prints/usage-schema.ts';
 import { isSameValue } from '#shared/domain/canonical.ts';

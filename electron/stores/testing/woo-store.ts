@@ -1,4 +1,7 @@
-/** A stand-in for WooCommerce 10.9, compared with the real one as docs/development/stores.md describes. */
+/**
+ * A stand-in for WooCommerce. It was compared with the real 10.9.1, with both kinds of order storage and New York time.
+ * Repeat that when you change either it or the connector.
+ */
 import { KeyObject } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';

@@ -80,7 +80,7 @@ it(`keeps true books through ${PRINTS} prints (seed ${SEED})`, options, async ()
   expect.soft(checkParts(farm, books, [...sales.all.values()])).toEqual([]);
   expect.soft(grams.problems).toEqual([]);
   expect.soft(printedUploads()).toEqual([]);
-  // A frozen workstation can finish an upload after its successor has deleted the file (docs/development/printers.md).
+  // A frozen workstation can finish an upload after its successor has deleted the file (docs/development/printing.md).
   const freezes = (faults.counts.get('freeze') ?? 0) + (faults.counts.get('freeze leader') ?? 0);
   expect.soft(leftoverUploads(farm).length, 'late uploads').toBeLessThanOrEqual(freezes);
   for (const { name, value, limit } of levels) expect.soft(value, name).toBeLessThanOrEqual(limit);

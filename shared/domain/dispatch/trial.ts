@@ -1,4 +1,7 @@
-/** Records whether a print has succeeded on a printer with an experimental driver. See docs/development/dispatch.md. */
+/**
+ * Records whether a print has succeeded on a printer with an experimental driver.
+ * See docs/development/printing.md#drivers.
+ */
 import { editConnection } from '../machines/connected.ts';
 import { changedOutcomes } from '../prints/lookup.ts';
 import type { Draft } from '../state/draft.ts';

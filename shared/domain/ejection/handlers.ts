@@ -1,4 +1,7 @@
-/** Turns a print's ending into a plate confirmation, and counts cycles and plates. See docs/development/ejection.md. */
+/**
+ * Turns a print's ending into a plate confirmation, and counts cycles and plates.
+ * See docs/development/printing.md#ejection.
+ */
 import { z } from 'zod';
 import { can, usesV1 } from '../access/permissions.ts';
 import { isAutomatic, plateState } from '../machines/confirmation.ts';

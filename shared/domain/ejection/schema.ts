@@ -1,4 +1,4 @@
-/** The stored values of printers that clear their own plate. See docs/development/ejection.md. */
+/** The stored values of printers that clear their own plate. See docs/development/printing.md#ejection. */
 import { z } from 'zod';
 import { input, managed } from '../fields.ts';
 import { Count, Interval, Length } from '../quantities.ts';

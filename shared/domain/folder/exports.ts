@@ -1,4 +1,10 @@
-/** Decides, plate by plate, whether a file in a watched folder is new work, a correction or the same again. */
+/**
+ * Decides, plate by plate, whether a file in a watched folder is new work, a correction or the same again.
+ *
+ * A plate with the digest of an earlier one makes no job. One that differs from the earlier plate with its number, for
+ * the same printer model, is that plate's revision, and gets a job only if no copy waits. So if a project loses a plate
+ * and the next one changes in the same export, that one is taken for the lost plate's revision.
+ */
 import { markQueued } from '../files/handlers.ts';
 import type { LibraryFile } from '../files/schema.ts';
 import { edit } from '../handler.ts';

@@ -1,4 +1,4 @@
-/** Folders that workstations watch for exported plates. See docs/development/watched-folder.md. */
+/** Folders that workstations watch for exported plates. See docs/development/orders-and-parts.md#the-watched-folder. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { Sha256 } from '../files/schema.ts';

@@ -1,4 +1,4 @@
-/** Records the times in which a printer may have printed without a record. See docs/development/usage.md. */
+/** Records the times in which a printer may have printed without a record. See docs/development/filament.md. */
 import { z } from 'zod';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../lib/time.ts';
 import { accept, command } from '../handler.ts';

@@ -1,6 +1,6 @@
 /**
  * What happened to a printer (its journal) and to a spool (its ledger), in physical order. A row that names both is in
- * both. See docs/development/usage.md.
+ * both. See docs/development/filament.md.
  */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';

@@ -1,6 +1,6 @@
 /**
- * Which heaters may be on at an automatic start. Any other means that someone may be working on the printer. The planner,
- * preflight and the owner all use these rules. See docs/development/preflight.md.
+ * Which heaters may be on at an automatic start. Any other means that someone may be working on the printer. The
+ * planner, preflight and the owner all use these rules. See docs/development/printing.md#preflight.
  */
 import type { Connection, Consent, Preheat } from '../printers/connection-schema.ts';
 import type { MachineStatus } from './status.ts';

@@ -1,4 +1,4 @@
-/** Notification channels and the events that wait for them. See docs/development/notifications.md. */
+/** Notification channels and the events that wait for them. See docs/development/architecture.md#notifications. */
 import { z } from 'zod';
 import { Obstacle } from '../ejection/schema.ts';
 import { managed, type RecordOf } from '../fields.ts';

@@ -112,7 +112,12 @@ function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
 const kindOf = ({ job, part, substitute, entry }: Output) =>
   [job.id, part, substitute, stockKey(entry)].join();
 
-/** Books the difference in what each changed print has made. Returns the good parts that this gave each job. */
+/**
+ * Books the difference in what each changed print has made. Returns the good parts that this gave each job.
+ *
+ * If a print of 4 good parts has 1 rejected, 3 are kept and 1 is taken back. If its colour is corrected instead, 4
+ * parts of the new colour are added, and then the 4 of the old one are taken back.
+ */
 function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map<Id, number> {
   const counted = new Map<Id, number>();
   const book = (output: Output, quantity: number) => {
@@ -184,7 +189,13 @@ function bookParts(draft: Draft, output: Output, quantity: number, filter: Filte
   return 0;
 }
 
-/** Takes back parts that turn out not to exist: the job's spares first, then its order's own, then those of other orders. */
+/**
+ * Takes back parts that turn out not to exist: the job's spares first, then its order's own, then those of other
+ * orders.
+ *
+ * An order for 10 has printed 12, and its 2 spares are in stock. Rejecting 3 removes both spares and 1 of the order's
+ * own, which is printed again.
+ */
 function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): number {
   const { order, item } = itemOf(draft, output) ?? {};
   if (order === undefined || item === undefined) return withdrawStock(draft, output.part, lost, filter, meta);
@@ -203,7 +214,11 @@ function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, m
   return withdrawStock(draft, item.part, lost - spares - own, filter, meta);
 }
 
-/** Replaces the parts that an item has just lost, but not those that a person had cancelled before. */
+/**
+ * Replaces the parts that an item has just lost, but not those that a person had cancelled before.
+ *
+ * If a person has cancelled 3 of its parts and 2 others are rejected, 2 are queued and 3 stay missing.
+ */
 const replaceLoss = (draft: Draft, order: Order, before: OrderItem, item: OrderItem, meta: Meta) =>
   trySupplyItem(draft, order, item, asShop(meta), { except: missingParts(order, before) });
 
@@ -215,8 +230,11 @@ const byUrgency = (a: Order, b: Order) =>
   byId(a.id, b.id);
 
 /**
- * Removes parts that went to stock but turn out not to exist. If the stock has too few, the least urgent orders that took
- * some give them up. Delivered orders are left alone.
+ * Removes parts that went to stock but turn out not to exist. If the stock has too few, the least urgent orders that
+ * took some give them up. Delivered orders are left alone.
+ *
+ * If 5 are withdrawn and 2 are in stock, the least urgent order gives up 3 of those that it took, and prints them
+ * instead.
  * @returns how many could not be found
  */
 export function withdrawStock(
@@ -242,7 +260,11 @@ export function withdrawStock(
   return left;
 }
 
-/** Lets orders that are waiting for plates of a part take it from stock instead. */
+/**
+ * Lets orders that are waiting for plates of a part take it from stock instead.
+ *
+ * If an order waits for 2 plates of 4 and the stock rises by 5, it takes them, and drops 1 plate.
+ */
 function offerStock(draft: Draft, part: Id, meta: Meta): void {
   if (stockOf(draft, part).length === 0) return;
   for (const { id } of draft.find('orders', byAwaitedPart(part)).sort(byUrgency))

@@ -164,6 +164,9 @@ type Work = {
 
 /**
  * Returns a refusal if open work needs a plate of the file and no other plate can do it, otherwise null.
+ *
+ * Another plate will do if it has the same material and number of colours, and fits the model and nozzle of a printer
+ * of the shop, or of the job's assigned one.
  * @param others the files that are to be deleted along with it
  */
 export function checkDeletable(

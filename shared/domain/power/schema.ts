@@ -1,4 +1,4 @@
-/** The smart plug that feeds a connected printer. See docs/development/power.md. */
+/** The smart plug that feeds a connected printer. See docs/development/printing.md#smart-plugs. */
 import { z } from 'zod';
 import { Count } from '../quantities.ts';
 

@@ -1,6 +1,6 @@
 /**
  * Decides whether a job's plate can print on a printer, and from which slots. The screens, the planner, `job.start` and
- * the owner's last check all ask here, and nothing else decides what fits. See docs/development/preflight.md.
+ * the owner's last check all ask here, and nothing else decides what fits. See docs/development/printing.md#preflight.
  */
 import { filamentSuits } from '../jobs/suitability.ts';
 import { variantWithFile } from '../jobs/variants.ts';

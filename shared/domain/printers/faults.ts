@@ -1,4 +1,6 @@
-/** Holds a printer after a heater or firmware fault, until a person releases it. See docs/development/dispatch.md. */
+/**
+ * Holds a printer after a heater or firmware fault, until a person releases it. See docs/development/printing.md#holds.
+ */
 import { z } from 'zod';
 import { distinct } from '../../lib/arrays.ts';
 import { accept, ById, command, edit, notFound, refuse } from '../handler.ts';

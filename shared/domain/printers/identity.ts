@@ -1,4 +1,9 @@
-/** Tells printers apart. An address is no evidence, and a cloned SD card copies a server's id. */
+/**
+ * Tells printers apart. An address is no evidence, and a cloned SD card copies a server's id.
+ *
+ * Moonraker's marks are its host name, processor serial number, MAC addresses and Klipper's configuration path, and
+ * OctoPrint's is its title. PrusaLink and Bambu Lab printers have a serial number, so their marks are not compared.
+ */
 import { distinct } from '../../lib/arrays.ts';
 import { type Marks, MAX_MACS, NO_MARKS } from '../machines/schema.ts';
 import { isSameValue } from '../canonical.ts';

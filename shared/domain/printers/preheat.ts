@@ -1,4 +1,7 @@
-/** Records the heat that PrintRaft knows of, so that any workstation can judge or end it. See docs/development/printers.md. */
+/**
+ * Records the heat that PrintRaft knows of, so that any workstation can judge or end it.
+ * See docs/development/printing.md.
+ */
 import { z } from 'zod';
 import { accept, command, edit } from '../handler.ts';
 import { Id } from '../text.ts';

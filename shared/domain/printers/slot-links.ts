@@ -1,4 +1,11 @@
-/** Keeps the links between spools and slots in step with what a printer reports. See docs/development/preflight.md. */
+/**
+ * Keeps the links between spools and slots in step with what a printer reports.
+ * See docs/development/printing.md#preflight.
+ *
+ * A link follows its tray's label to another slot number, and a tray that gains a spool's tag gets that spool. A tray
+ * that is emptied, or reports another tag or filament, puts its spool in doubt, unless that is the arrival of a load
+ * that was recorded first.
+ */
 import { familyOf } from '../filaments/materials.ts';
 import { edit } from '../handler.ts';
 import type { Spool } from '../model.ts';

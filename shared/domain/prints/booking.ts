@@ -1,4 +1,7 @@
-/** The only place that sets an ended print's figures, and adds it to its printer's hours. See docs/development/usage.md. */
+/**
+ * The only place that sets an ended print's figures, and adds it to its printer's hours.
+ * See docs/development/filament.md.
+ */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { skipLaterIntervals, updatePrintTime } from '../maintenance/print-time.ts';
 import type { Print, PrintMaterial } from '../model.ts';

@@ -1,4 +1,4 @@
-/** Keeps journals and ledgers in step with prints. See docs/development/usage.md. */
+/** Keeps journals and ledgers in step with prints. See docs/development/filament.md. */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { journalOf, ledgerOf, nextPosition, putRow, runIn } from '../journal/rows.ts';
 import type { Journal, Ledger, Row, RunRow, Share } from '../journal/schema.ts';

@@ -1,6 +1,6 @@
 /**
- * Weighs what Spoolman clients have reported for a print against the print's own figures, which come from its reading, a
- * person or the plan. See docs/development/usage.md.
+ * Weighs what Spoolman clients have reported for a print against the print's own figures, which come from its reading,
+ * a person or the plan. See docs/development/filament.md.
  */
 import { distinct, sumBy } from '../../lib/arrays.ts';
 import { addTo } from '../../lib/maps.ts';

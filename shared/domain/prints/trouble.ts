@@ -1,6 +1,6 @@
 /**
  * Decides what failures put on hold: a printer that has had several in a row, and a job that has failed on several
- * printers. A cancellation holds neither. See docs/development/dispatch.md.
+ * printers. A cancellation holds neither. See docs/development/printing.md#holds.
  */
 import { edit } from '../handler.ts';
 import { editConnection, isConnected } from '../machines/connected.ts';

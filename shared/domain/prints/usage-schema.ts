@@ -1,4 +1,4 @@
-/** What a print used and how well that is known. See docs/development/usage.md. */
+/** What a print used and how well that is known. See docs/development/filament.md. */
 import { z } from 'zod';
 import { MAX_TOOLS } from '../files/schema.ts';
 import { Count, Mg } from '../quantities.ts';

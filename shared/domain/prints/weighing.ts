@@ -1,4 +1,4 @@
-/** Records a weighing, and how much of each running print it includes. See docs/development/usage.md. */
+/** Records a weighing, and how much of each running print it includes. See docs/development/filament.md. */
 import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { clamp } from '../../lib/numbers.ts';
 import { edit } from '../handler.ts';

@@ -1,4 +1,4 @@
-/** Slicing on the shop's own workstations. See docs/development/slicing.md. */
+/** Slicing on the shop's own workstations. See docs/development/orders-and-parts.md#slicing. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { MESH_LOSSES } from '../files/schema.ts';

@@ -1,4 +1,11 @@
-/** Decides which prints each Spoolman report is about. Pure. See docs/development/usage.md. */
+/**
+ * Decides which prints each Spoolman report is about. Pure. See docs/development/filament.md.
+ *
+ * A report during a print goes to that print, unless it is as large as what an earlier one lacks. One after prints that
+ * lack reports goes to those, newest first. So if a 40 g print ended with only 10 g reported, and 30 g arrive early in
+ * the next print, they complete the first. Moonraker sends all that it has kept in one request for each spool, so an
+ * ended print expects nothing more a minute after the printer's next report.
+ */
 import { sum, sumBy } from '../../lib/arrays.ts';
 import { DAY_MS, MINUTE_MS } from '../../lib/time.ts';
 import type { Report, UseRow } from '../journal/schema.ts';

@@ -1,6 +1,7 @@
 /**
  * Divides the Spoolman reports in a printer's journal between its prints. It starts afresh whenever either has changed,
- * so the order in which they arrived does not matter. What no print takes is other use. See docs/development/usage.md.
+ * so the order in which they arrived does not matter. What no print takes is other use.
+ * See docs/development/filament.md.
  */
 import { distinct, sum, sumBy } from '../../lib/arrays.ts';
 import { isSameValue } from '../canonical.ts';

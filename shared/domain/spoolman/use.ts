@@ -1,4 +1,4 @@
-/** Filament that a Spoolman client reports as used. See docs/development/usage.md. */
+/** Filament that a Spoolman client reports as used. See docs/development/filament.md. */
 import { z } from 'zod';
 import { MINUTE_MS } from '../../lib/time.ts';
 import { printerOfToken } from '../access/actor.ts';

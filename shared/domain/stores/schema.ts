@@ -1,4 +1,4 @@
-/** Online stores, and what they say about their orders. See docs/development/stores.md. */
+/** Online stores, and what they say about their orders. See docs/development/orders-and-parts.md#online-stores. */
 import { z } from 'zod';
 import { managed, type RecordOf } from '../fields.ts';
 import { DeliveryProblem } from '../notifications/schema.ts';

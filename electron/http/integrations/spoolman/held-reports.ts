@@ -1,6 +1,6 @@
 /**
- * Keeps Moonraker's reports out of the log while the printer's owner meters the same print. They come every five seconds,
- * for hours. See docs/development/usage.md.
+ * Keeps Moonraker's reports out of the log while the printer's owner meters the same print. They come every five
+ * seconds, for hours. See docs/development/filament.md.
  */
 import { randomUUID } from 'node:crypto';
 import { principalId } from '#shared/domain/access/permissions.ts';

@@ -1,4 +1,4 @@
-/** Tells by its source address which printer a usage report is from. See docs/development/usage.md. */
+/** Tells by its source address which printer a usage report is from. See docs/development/filament.md. */
 import { lookup } from 'node:dns/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { principalId } from '#shared/domain/access/permissions.ts';

@@ -1,7 +1,11 @@
 /**
  * Decodes one H.264 keyframe of the Baseline, Main or High profile: progressive, 8 bits, 4:2:0. Section and table
  * numbers in this folder are those of ITU-T H.264. The deblocking filter is left out, which a keyframe can do without.
- * docs/development/cameras.md says why this is our own code.
+ *
+ * This is our own code because a picture every few seconds needs only a small part of the standard, and nothing else
+ * fits: a headless workstation has no WebCodecs, `ffmpeg` would have to be installed on every workstation, and the
+ * packages on npm either decode only Baseline or contain GPL code. Replace it if a well-kept one appears. The
+ * real-program test requires the same samples as FFmpeg gives without its deblocking filter.
  */
 import { BitReader, H264Error } from './bit-reader.ts';
 import {

@@ -1,4 +1,9 @@
-/** Turns PrusaLink's answers into reports. It remembers the last job, because the printer has none once a print ends. */
+/**
+ * Turns PrusaLink's answers into reports. It remembers the last job, because the printer has none once a print ends.
+ *
+ * PrusaLink has no history, filament counter or position in the file, and names neither the active MMU slot nor the
+ * tool.
+ */
 import {
   type BusyWith,
   OFFLINE_REPORT,

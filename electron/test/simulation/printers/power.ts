@@ -1,4 +1,7 @@
-/** Puts some machines on smart plugs, and plays the network and the people around them. See docs/development/power.md. */
+/**
+ * Puts some machines on smart plugs, and plays the network and the people around them.
+ * See docs/development/printing.md#smart-plugs.
+ */
 import type { InternalCommand } from '#shared/domain/commands.ts';
 import { plateState } from '#shared/domain/machines/confirmation.ts';
 import type { LiveState } from '#shared/domain/model.ts';
