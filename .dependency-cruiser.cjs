@@ -24,6 +24,7 @@ const COMPOSITION = [
   'node/config',
   'node/backup',
   'node/recovery',
+  'node/upgrade',
   'node/data-dir',
   'cluster/service',
 ];
@@ -32,6 +33,7 @@ const COMPOSITION = [
 const MODULES = {
   cli: [
     'node/backup/checksum',
+    'node/upgrade/folder-format',
     'printers/simulator',
     'files/models',
     'files/slicer',

@@ -26,6 +26,7 @@ files:
   - package.json
   - dist/node/{main,main-*,preload,scheme}.cjs
   - dist/node/packaged.mjs
+  - dist/node/readers/*
   - dist/desktop/icons/tray-*.png
   - dist/desktop/icons/app/*.png
   - dist/renderer/**

@@ -34,7 +34,7 @@ async function main(): Promise<void> {
   const startupMode = await resolveStartupMode(options, askPassphrase);
   const noAuth = options.auth === false;
   const running = await runProcess({
-    ...resolveDataDir(options),
+    directory: resolveDataDir(options),
     http,
     peerAddress,
     lanHttp,

@@ -9,7 +9,7 @@ import { runDesktop } from './desktop/app.ts';
 import { systemKeychain } from './desktop/keychain.ts';
 import { createLogFile } from './desktop/logs/log-file.ts';
 import { temporaryProfileRoot } from './desktop/profile.ts';
-import { hasObsoleteFormat } from './node/data-dir/shop-file.ts';
+import { isRefused } from './node/upgrade/folder-format.ts';
 import type { StartupMode } from './node/config/startup-mode.ts';
 import { listenToLauncher, notifyLauncher } from './desktop/launch/launcher-channel.ts';
 import { resolveLanAddress } from './node/config/lan-address.ts';
@@ -21,8 +21,8 @@ const siblingPath = (file: string) => fileURLToPath(new URL(file, import.meta.ur
 function main(onStarted: () => void): void {
   // In an unpackaged app, argv also contains the app directory.
   const options = parseDesktopArguments(process.argv.slice(process.defaultApp ? 2 : 1));
-  const { directory, oldDirectory } = resolveDataDir(options);
-  const profileRoot = hasObsoleteFormat(directory) ? temporaryProfileRoot(directory) : directory;
+  const directory = resolveDataDir(options);
+  const profileRoot = isRefused(directory) ? temporaryProfileRoot(directory) : directory;
   const logs = createLogFile(join(profileRoot, 'desktop', 'logs'));
   const log = createLogger([writeToStderr, logs.write]);
   // A closed terminal must not stop the workstation.
@@ -47,7 +47,7 @@ function main(onStarted: () => void): void {
     icons: siblingPath('../desktop/icons'),
     hidden: options.hidden,
     slicer: options.slicer,
-    start: async (onFatal, startOver, desktopWarnings, slicer) => {
+    start: async (onFatal, startOver, desktopWarnings, slicer, onUpgradeStep) => {
       const { http, link: peerAddress, name } = options;
       const lanHttp = resolveLanAddress(options.lanHttp);
       // Ignore the flags after starting over: `--create` would create a second shop with the same name.
@@ -56,7 +56,6 @@ function main(onStarted: () => void): void {
         : await resolveStartupMode(options);
       const nodeOptions = {
         directory,
-        oldDirectory,
         http,
         peerAddress,
         lanHttp,
@@ -67,6 +66,7 @@ function main(onStarted: () => void): void {
         httpOptional: true,
         keychain: systemKeychain,
         desktopWarnings,
+        onUpgradeStep,
       };
       // Most of the code is loaded here, while the window's own process starts.
       const { startNode } = await import('./node/run-node.ts');

@@ -37,7 +37,7 @@ async function main(): Promise<void> {
     userArgs,
     platform: process.platform,
     env: process.env,
-    directory: resolveDataDir(options).directory,
+    directory: resolveDataDir(options),
     signals,
     print,
     warn: printError,
@@ -60,11 +60,10 @@ function forwardCommands(app: AppProcess): void {
 async function runHeadless(options: Options): Promise<void> {
   const { http, link: peerAddress } = options;
   const lanHttp = resolveLanAddress(options.lanHttp);
-  const { directory, oldDirectory } = resolveDataDir(options);
+  const directory = resolveDataDir(options);
   const noAuth = options.auth === false;
   const running = await runProcess({
     directory,
-    oldDirectory,
     http,
     peerAddress,
     lanHttp,

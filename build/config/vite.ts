@@ -49,6 +49,16 @@ await createRequire(import.meta.url)('./main.cjs').command;
   },
 };
 
+/** The frozen readers stay files, so that only a start that finds old data reads them. */
+const frozenReaders: Plugin = {
+  name: 'frozen-readers',
+  generateBundle() {
+    const folder = join(root, 'electron', 'node', 'upgrade', 'readers');
+    for (const name of readdirSync(folder).filter((file) => file.endsWith('.br')))
+      this.emitFile({ type: 'asset', fileName: `readers/${name}`, source: readFileSync(join(folder, name)) });
+  },
+};
+
 const notices = noticePlugins();
 
 const common: InlineConfig = {
@@ -94,7 +104,7 @@ const inlineWorkers: Plugin = {
 /** The entry points that run under plain Node. Dependencies are bundled, so dist/ is self-contained. */
 export const node: InlineConfig = {
   ...common,
-  plugins: [commonJsManifest, inlineWorkers, notices.collect],
+  plugins: [commonJsManifest, inlineWorkers, frozenReaders, notices.collect],
   ssr: { noExternal: true },
   build: {
     ...forNode,
@@ -124,7 +134,7 @@ export const node: InlineConfig = {
  */
 export const main: InlineConfig = {
   ...common,
-  plugins: [packagedEntry, inlineWorkers, notices.collect],
+  plugins: [packagedEntry, inlineWorkers, frozenReaders, notices.collect],
   ssr: { noExternal: true, external: ['electron'] },
   build: {
     ...forNode,

@@ -5,6 +5,7 @@ import { parseAddress, UsageError } from '../platform/flags.ts';
 import { readAddress, readOwnerToken, registeredDirectories } from '../platform/local-workstations.ts';
 import type { Environment } from '../platform/runtime-directory.ts';
 import { dataDirectory } from '../cluster/storage/data-directory.ts';
+import { isUnreleased } from '../node/upgrade/folder-format.ts';
 import type { Address } from '../cluster/transport/types.ts';
 import { CliError } from './errors.ts';
 import type { Credentials } from './credentials.ts';
@@ -18,7 +19,10 @@ export function resolveTarget(
   { http, data }: TargetFlags,
   env: Environment,
 ): Readonly<{ address: Address; credentials: Credentials }> {
-  const directory = dataDirectory({ platform: process.platform, env, home: homedir(), flag: data });
+  const directory = dataDirectory(
+    { platform: process.platform, env, home: homedir(), flag: data },
+    isUnreleased,
+  );
   const running = readAddress(directory);
   const chooseAddress = () => {
     if (http !== undefined) return parseTarget('--http', http);

@@ -8,6 +8,7 @@ import { errorMessage } from '#shared/contract/error-message.ts';
 import type { HealthWarning } from '#shared/contract/health.ts';
 import { ENGLISH, type Translator } from '#shared/i18n/translator.ts';
 import type { Logger } from '../platform/logging/logger.ts';
+import type { UpgradeStep } from '#shared/contract/format.ts';
 import { longWaits } from '../platform/retry-locked-file.ts';
 import type { Workstation } from '../api/workstation-interface.ts';
 import { listAssets } from './assets.ts';
@@ -31,7 +32,12 @@ import { createTranslatorStore } from './settings/translator-store.ts';
 import { createSaveAs } from './save-as.ts';
 import { registerScheme } from './scheme.ts';
 import { renderErrorPage } from './error-page.ts';
-import { describeLockedFile, describeStartupError, type ErrorDescription } from './startup-error.ts';
+import {
+  describeLockedFile,
+  describeUpgrade,
+  describeStartupError,
+  type ErrorDescription,
+} from './startup-error.ts';
 import { type RendererConnection, connectRenderer } from './ipc/renderer-connection.ts';
 import { type AppWindow, openWindow } from './window.ts';
 import type { WindowSession } from '../api/client-session.ts';
@@ -74,12 +80,14 @@ export type DesktopOptions = Readonly<{
    * @param startOver archive the existing data first and start without a shop
    * @param warnings returns what the app has to add to the workstation's health
    * @param slicer returns the path of PrusaSlicer, if a person has chosen one
+   * @param onUpgradeStep called while the data of an earlier release is converted
    */
   start: (
     onFatal: (cause: unknown) => void,
     startOver: boolean,
     warnings: () => readonly HealthWarning[],
     slicer: () => string | undefined,
+    onUpgradeStep: (step: UpgradeStep) => void,
   ) => Promise<DesktopNode>;
   log: Logger;
   /** The file that `log` writes to. */
@@ -351,15 +359,17 @@ async function open(options: DesktopOptions, quitState: QuitState, linkInbox: Li
     appWindow.show();
   };
   const failWith = (cause: unknown) => fail((translator) => describeStartupError(translator, cause));
-  const showLockedFile = (cause: unknown) => {
+  const showWait = (describe: ErrorFormatter) => {
     if (quitState.quitting) return;
-    startupError = (translator) => describeLockedFile(translator, cause);
+    startupError = describe;
     show();
   };
+  const showLockedFile = (cause: unknown) => showWait((translator) => describeLockedFile(translator, cause));
+  const showUpgrade = (step: UpgradeStep) => showWait((translator) => describeUpgrade(translator, step));
   const start = (startOver = false) => {
     startupError = null;
     const starting = stopNode().then(() =>
-      options.start(failWith, startOver, () => keepAwake.warnings, chosenSlicer),
+      options.start(failWith, startOver, () => keepAwake.warnings, chosenSlicer, showUpgrade),
     );
     running = starting;
     indicators.starting();

@@ -20,13 +20,16 @@ function escapeHtml(text: string): string {
 
 export function renderErrorPage(
   { t, locale }: Pick<Translator, 't' | 'locale'>,
-  { message, help, canStartOver, isWaiting }: ErrorDescription,
+  { message, help, canStartOver, isWaiting, progress, ...page }: ErrorDescription,
 ): string {
   const isOffered = { again: !isWaiting, startOver: canStartOver, quit: true };
   const links = RECOVERY_ACTIONS.filter((action) => isOffered[action]).map(
     (action) => `<a href="${ERROR_PAGE_URL}${action}">${escapeHtml(t(`desktop.error.${action}`))}</a>`,
   );
-  const title = escapeHtml(t(isWaiting ? 'desktop.error.waiting' : 'desktop.error.title'));
+  const title = escapeHtml(page.title ?? t(isWaiting ? 'desktop.error.waiting' : 'desktop.error.title'));
+  const bar = progress
+    ? `\n<progress aria-label="${title}" value="${progress.step - 0.5}" max="${progress.steps}"></progress>`
+    : '';
   return `<!doctype html>
 <html lang="${escapeHtml(locale)}">
 <meta charset="utf-8">
@@ -34,7 +37,7 @@ export function renderErrorPage(
 <title>${title}</title>
 <style>${STYLE}</style>
 <main>
-<h1>${title}</h1>
+<h1>${title}</h1>${bar}
 <p role="alert">${escapeHtml(message)}</p>${help === '' ? '' : `\n<p class="help">${escapeHtml(help)}</p>`}
 <p>${escapeHtml(t(canStartOver ? 'desktop.error.onlyWorkstation' : 'desktop.error.safe'))}</p>
 <nav>${links.join(' ')}</nav>
@@ -55,6 +58,7 @@ h1 { font-size: 1.4rem; margin: 0 0 .75rem; }
 p { margin: 0 0 .75rem; overflow-wrap: anywhere; }
 p + p { color: var(--muted); }
 p.help { color: var(--text); }
+progress { width: 100%; margin: 0 0 .75rem; accent-color: var(--strong); }
 nav { display: flex; gap: .75rem; margin-top: 1.5rem; }
 a { padding: .45rem 1rem; border: 1px solid var(--line); border-radius: 6px; color: inherit; text-decoration: none; }
 a:first-child { background: var(--strong); border-color: var(--strong); color: var(--on-strong); }

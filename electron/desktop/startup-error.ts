@@ -1,5 +1,6 @@
 /** Translates a startup error into a message and a suggested fix. */
 import { errorMessage } from '#shared/contract/error-message.ts';
+import { upgradeProgress, type UpgradeStep } from '#shared/contract/format.ts';
 import { thrownToReport, formatThrown, type SystemErrorCode } from '#shared/contract/system-errors.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
 
@@ -11,6 +12,9 @@ export type ErrorDescription = Readonly<{
   canStartOver?: true;
   /** The start has not failed, and continues by itself once the cause is gone. */
   isWaiting?: true;
+  /** Replaces the page's heading. */
+  title?: string;
+  progress?: Readonly<{ step: number; steps: number }>;
 }>;
 
 type HelpKey = 'diskFullHelp' | 'notWritableHelp' | 'folderLockedHelp' | 'newerHelp' | 'startOverHelp';
@@ -36,9 +40,23 @@ export const describeLockedFile = ({ t }: Translator, cause: unknown): ErrorDesc
   isWaiting: true,
 });
 
+export function describeUpgrade({ t }: Translator, step: UpgradeStep): ErrorDescription {
+  const progress = upgradeProgress(step);
+  return {
+    title: t('desktop.upgrade.title'),
+    message: t(`desktop.upgrade.${step}`, progress),
+    help: t('desktop.upgrade.help'),
+    isWaiting: true,
+    progress,
+  };
+}
+
 /** @param cause the error that stopped the workstation */
 export function describeStartupError(translator: Translator, cause: unknown): ErrorDescription {
-  const code = thrownToReport(cause).reason?.code;
+  const { reason } = thrownToReport(cause);
+  // What helps with a failed update of the data depends on why it failed.
+  const inner = reason?.code.startsWith('upgrade') ? reason.params['detail'] : undefined;
+  const code = typeof inner === 'object' ? inner.code : reason?.code;
   const help = code && HELP_KEYS[code];
   const description = {
     message: formatThrown(translator, cause),

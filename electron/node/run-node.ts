@@ -64,17 +64,21 @@ import { loadOwnerToken } from '../http/auth/owner-token.ts';
 import { openSessionStore } from '../http/auth/session-store.ts';
 import { NetworkWatch } from './network-watch.ts';
 import type { Discovery } from '../cluster/discovery/types.ts';
-import { checkOldData } from './old-data.ts';
+import {
+  assertOpenable,
+  finishUpgrade,
+  upgradeFolder,
+  type UpgradeOptions,
+} from './upgrade/upgrade-folder.ts';
 import { planRestore, restoreBackup, type RestorePlan } from './backup/restore.ts';
 import { type BackupService, createBackupService } from './backup/service.ts';
 import { longWaits, retryWhileLocked } from '../platform/retry-locked-file.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
 
 export type NodeOptions = RequestedAddresses &
+  Pick<UpgradeOptions, 'onUpgradeStep'> &
   Readonly<{
     directory: string;
-    /** The default data directory, if it is in an older format and `directory` has taken its place. */
-    oldDirectory?: string | undefined;
     startupMode: StartupMode;
     /** Archive the directory's existing member data first. */
     startOver?: boolean;
@@ -133,7 +137,7 @@ export async function runNode(options: NodeOptions): Promise<RunningNode> {
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
   const { directory, startupMode, noAuth = false, log } = options;
-  const oldData = await checkOldData(options);
+  assertOpenable(directory);
   const quotas = resolveQuotas();
   // Checked first, so that a refused backup does not even create the directory.
   const plan =
@@ -149,10 +153,12 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   try {
     await acquireDirectory(directory, cleanups);
     await restrictDataDir(directory, log);
+    await finishUpgrade(directory);
     await withStorageErrors(directory, () => resumeEpoch(directory));
     const move = options.startOver === true ? archiveMemberData : resumeArchive;
     const archive = await withStorageErrors<string | null>(directory, () => move(directory));
     if (archive !== null) log.info(movedMessage(archive));
+    await upgradeFolder(options);
     const stored = await readShopFile(directory);
     if (stored === null) await assertNoOrphanedRecords(directory);
     const requested = resolveMembership(directory, stored, startupMode);
@@ -182,7 +188,6 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
 
     const backups: BackupService = createBackupService({
       directory,
-      oldData,
       source: () => lifecycle.backupSource,
       restore: (from, name) => lifecycle.restore(() => restore(from, name)),
       log,

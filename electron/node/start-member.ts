@@ -2,17 +2,16 @@
  * Starts a shop member from its data directory: opens storage, extends the boot chain and runs the
  * workstation.
  */
-import { errorDetail } from '#shared/contract/system-errors.ts';
 import { watchFreeSpace } from './data-dir/free-space.ts';
 import { DivergenceReporter } from './data-dir/diverged-exports.ts';
 import { openKnownBoots } from './data-dir/known-boots.ts';
-import { type MembershipRecord, ShopFileError, writeShopFile } from './data-dir/shop-file.ts';
+import { type MembershipRecord, writeShopFile } from './data-dir/shop-file.ts';
 import { withStorageErrors, recordsDir, retryWithReserve, shopKeysDir } from './data-dir/access.ts';
 import { createKeyStore, startBoot } from '../cluster/membership/identity/key-store.ts';
 import { RevocationCache } from '../cluster/membership/identity/revocations.ts';
-import { writeOwner, type Owner, readOwner } from './data-dir/owner-file.ts';
+import { writeOwner, readOwner } from './data-dir/owner-file.ts';
 import { readNotices } from './recovery/notice.ts';
-import { readBootstrapRecord } from '../cluster/replica/read-bootstrap.ts';
+import { assertNotLost, assertOwner, assertOwnRecords } from './data-dir/own-records.ts';
 import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
 import { openContacts, openControlOutbox, openOutbox } from '../printers/outbox/outbox-file.ts';
@@ -20,7 +19,6 @@ import { KeyFiles } from '../cluster/secrets/key-files.ts';
 import { storagePaths } from '../cluster/storage/paths.ts';
 import { openStorage, restoreReserve } from '../cluster/storage/open.ts';
 import { freeBytes } from '../cluster/storage/reserve.ts';
-import type { Storage } from '../cluster/storage/types.ts';
 import { SyncTracker } from './sync-tracker.ts';
 import { type RunningWorkstation, startWorkstation } from './workstation/workstation.ts';
 import type { MemberSettings } from './workstation/options.ts';
@@ -94,13 +92,6 @@ export async function startMember(
   return workstation;
 }
 
-/** A node that has lost acknowledged entries must not vote under its old ID. */
-function assertNotLost({ opened }: Storage, { started }: MembershipRecord, directory: string): void {
-  const { snapshot, entries, damaged } = opened;
-  if (!started || snapshot !== null || entries.length > 0 || damaged) return;
-  throw new ShopFileError(errorDetail('recordsMissing', { directory }));
-}
-
 /**
  * Sets `started` in shop.json once the log has entries. For a joiner that happens after startup.
  * @param onDeferred receives the write if it is deferred
@@ -120,32 +111,4 @@ async function markStarted(
     stop();
     onDeferred(write());
   });
-}
-
-/** Another member's records contain that member's votes. */
-function assertOwner(owner: Owner | null, { node, bootstrap }: MembershipRecord, directory: string): void {
-  if (owner === null) return;
-  if (owner.clusterId !== bootstrap.clusterId) throw foreignShopError(directory, owner.shop, bootstrap.shop);
-  if (owner.node === node) return;
-  throw new ShopFileError(
-    errorDetail('recordsNodeMismatch', { directory: recordsDir(directory), theirs: owner.node, own: node }),
-  );
-}
-
-/** Rejects if the log was bootstrapped by a different shop. */
-async function assertOwnRecords(
-  storage: Storage,
-  { bootstrap, node, joined }: MembershipRecord,
-  directory: string,
-) {
-  const stored = await readBootstrapRecord(storage);
-  if (stored === null) return;
-  const { clusterId, epoch, shop, members } = stored;
-  const isOwn = clusterId === bootstrap.clusterId && epoch === bootstrap.epoch;
-  if (isOwn && (joined !== null || members.some(({ id }) => id === node))) return;
-  throw foreignShopError(directory, shop, bootstrap.shop);
-}
-
-function foreignShopError(directory: string, theirs: string, own: string): ShopFileError {
-  return new ShopFileError(errorDetail('recordsShopMismatch', { directory, theirs, own }));
 }

@@ -50,10 +50,6 @@ export const BackupSettings = z.strictObject({
 });
 export type BackupSettings = z.infer<typeof BackupSettings>;
 
-/** A data folder in an older format, and its newest automatic backup that can be restored. */
-export const OldData = z.object({ folder: z.string(), backup: BackupFile.nullable() });
-export type OldData = z.infer<typeof OldData>;
-
 /** The state of automatic backups. */
 export const BackupStatus = z.object({
   ...BackupSettings.shape,
@@ -61,9 +57,6 @@ export const BackupStatus = z.object({
   isDefaultFolder: z.boolean().meta({ description: 'The default is inside the data folder.' }),
   running: z.boolean(),
   lastSuccess: BackupFile.nullable().meta({ description: 'Without a shop, that of the previous one.' }),
-  oldData: OldData.optional().meta({
-    description: 'Without a shop, if the default data folder is from a version before the first release.',
-  }),
   error: z
     .object({
       message: z.string(),

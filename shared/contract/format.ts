@@ -5,4 +5,13 @@
  * The first change to the stored form or to a rule after a release raises it. Every such change extends
  * `electron/node/upgrade/migrate.ts` in the same commit.
  */
-export const FORMAT = 12;
+export const FORMAT = 13;
+
+/** The steps of converting an earlier release's data folder, in order. */
+const UPGRADE_STEPS = ['reading', 'converting', 'saving', 'checking'] as const;
+export type UpgradeStep = (typeof UPGRADE_STEPS)[number];
+
+export const upgradeProgress = (step: UpgradeStep) => ({
+  step: UPGRADE_STEPS.indexOf(step) + 1,
+  steps: UPGRADE_STEPS.length,
+});

@@ -22,6 +22,7 @@ async function stageProgram(program: string): Promise<void> {
     (name) => name.endsWith('.js') && !UNUSED_ENTRIES.includes(name),
   );
   for (const name of [...scripts, 'package.json']) await cp(join(bundles, name), join(program, 'node', name));
+  await cp(join(bundles, 'readers'), join(program, 'node', 'readers'), { recursive: true });
   await cp(join(ROOT, 'dist', 'renderer'), join(program, 'renderer'), { recursive: true });
   await cp(join(ROOT, 'LICENSE'), join(program, 'LICENSE'));
   for (const name of ['bin', 'systemd']) await cp(join(HERE, name), join(program, name), { recursive: true });

@@ -3,10 +3,10 @@ import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type ClusterFile, readClusterFile } from '../../node/config/cluster-file.ts';
-import { readShopFile, writeShopFile } from '../../node/data-dir/shop-file.ts';
+import { writeShopFile } from '../../node/data-dir/shop-file.ts';
 import type { DemoOptions } from './demo-options.ts';
 import { provisionShop } from './provision.ts';
-import { writeAtomically } from '../../platform/files.ts';
+import { pathExists, writeAtomically } from '../../platform/files.ts';
 import { LockedError } from '../../cluster/storage/errors.ts';
 import { lockDirectory } from '../../cluster/storage/lock.ts';
 
@@ -132,7 +132,7 @@ export class DemoShop {
    * old ID.
    */
   async assertPresent(number: number): Promise<void> {
-    if ((await readShopFile(this.directory(number))) !== null) return;
+    if (await pathExists(join(this.directory(number), 'shop.json'))) return;
     throw new DemoError(
       `The data for workstation ${number} is missing from ${this.directory(number)}. Use --fresh to create a new demo shop.`,
     );

@@ -38,5 +38,5 @@ it.each([
     '/home/eva/.local/share/printraft',
   ],
 ] as const)('dataDirectory: %s', (_name, options, expected) => {
-  expect(dataDirectory(options)).toBe(expected);
+  expect(dataDirectory(options, () => false)).toBe(expected);
 });

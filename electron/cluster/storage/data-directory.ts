@@ -1,5 +1,5 @@
 /** Locates the data directory, for both the desktop app and headless nodes. */
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { posix, win32 } from 'node:path';
 import { enteredPath } from '../../platform/paths.ts';
 
@@ -10,37 +10,36 @@ type Location = Readonly<{
   flag?: string | undefined;
 }>;
 
-/** Far more than the number of times that a computer will see the data format change. */
-const MAX_SIBLINGS = 20;
+/** The releases up to format 12 moved on to a sibling of the usual directory, `-v1` to `-v20`, if it had an older format. */
+const SIBLINGS = 20;
+
+/** A shop, or what is left when one has been moved aside or is being replaced. */
+const SHOP_ENTRY = /^(shop\.json$|former[-.]|epoch\.new$)/;
 
 /**
- * Uses the flag, then `PRINTRAFT_DATA`, then the platform's application data directory. Relative paths are
- * returned unchanged.
- * @param isObsolete whether a default directory must be left alone. The next sibling then takes its place for good.
+ * Uses the flag, then `PRINTRAFT_DATA`, then the platform's application data directory or the sibling that was last in use.
+ * Relative paths are returned unchanged.
+ * @param isUnreleased whether no release can open a directory. A newer sibling is then used even without a shop.
  */
-export function dataDirectory(location: Location, isObsolete?: (directory: string) => boolean): string {
+export function dataDirectory(location: Location, isUnreleased: (directory: string) => boolean): string {
   const chosen = chosenDirectory(location);
   if (chosen !== undefined) return enteredPath(chosen, location.platform);
-  const directories = defaultDirectories(location);
-  const newest = directories.findLast((directory) => existsSync(directory)) ?? usualDirectory(location);
-  if (!isObsolete?.(newest)) return newest;
-  return directories[directories.indexOf(newest) + 1] ?? newest;
-}
-
-/** The newest default directory that must be left alone, unless someone has chosen another. */
-export function obsoleteDirectory(
-  location: Location,
-  isObsolete: (directory: string) => boolean,
-): string | undefined {
-  return chosenDirectory(location) === undefined
-    ? defaultDirectories(location).findLast(isObsolete)
-    : undefined;
-}
-
-/** The usual directory, then its siblings that end in `-v1`, `-v2` and so on. */
-function defaultDirectories(location: Location): string[] {
   const usual = usualDirectory(location);
-  return [usual, ...Array.from({ length: MAX_SIBLINGS }, (_, n) => `${usual}-v${n + 1}`)];
+  const siblings = Array.from({ length: SIBLINGS }, (_, n) => `${usual}-v${n + 1}`).filter(existsSync);
+  const newest = siblings.at(-1);
+  if (newest === undefined) return usual;
+  // Merely starting such a release created a sibling, so one that has never had a shop was not in use.
+  const used = [usual, ...siblings].findLast(hasHadShop);
+  return used === undefined || isUnreleased(used) ? newest : used;
+}
+
+function hasHadShop(directory: string): boolean {
+  try {
+    return readdirSync(directory).some((name) => SHOP_ENTRY.test(name));
+  } catch {
+    // A directory that cannot be read may hold the shop, and opening it reports the problem.
+    return existsSync(directory);
+  }
 }
 
 const chosenDirectory = ({ flag, env }: Location) => [flag, env.PRINTRAFT_DATA].find(Boolean);

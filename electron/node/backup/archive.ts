@@ -1,10 +1,11 @@
-/** The backup file: a ZIP with a manifest, the snapshot records and the library. See docs/development/backups.md. */
+/** The backup file: a ZIP with a manifest, the snapshot records and the library. See docs/development/cluster.md#backups. */
 import { PassThrough, Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import type { Entry } from 'yauzl';
 import { ZipFile } from 'yazl';
 import { z } from 'zod';
 import { BackupSummary } from '#shared/contract/backups.ts';
+import { FORMAT } from '#shared/contract/format.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { BackupError } from '../../api/backups-interface.ts';
@@ -13,12 +14,10 @@ import { BlobName, type BlobRef } from '../../files/library/blobs.ts';
 import { openAtomicFile } from '../../platform/atomic-write.ts';
 import { SECRET_MODE } from '../../platform/files.ts';
 import { openZip } from '../../platform/zip.ts';
+import { releaseOfBackup } from '../upgrade/releases.ts';
 import { CHECKSUM_BYTES, matchesChecksum, withChecksum } from './checksum.ts';
 import { WrappedKey } from './passphrase.ts';
 
-export const FORMAT = 10;
-/** The format that commit d0cef8e5 wrote. It must stay restorable when `FORMAT` is raised. */
-export const BASELINE_FORMAT = 6;
 /** The folder of blobs, inside the archive or next to it. */
 export const FILES = 'files';
 const MANIFEST = 'manifest.json';
@@ -121,7 +120,8 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
     const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
     const { format, rulesVersion } = Versions.parse(value);
     if (format > FORMAT) throw new BackupError(errorDetail('backupNewer'));
-    if (format !== FORMAT && format !== BASELINE_FORMAT) throw new BackupError(errorDetail('backupOlder'));
+    if (format !== FORMAT && releaseOfBackup(format) === undefined)
+      throw new BackupError(errorDetail('backupOlder'));
     if (rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
     return Manifest.parse(value);
   };

@@ -1,4 +1,5 @@
 /** Decides what goes into a backup, starting from the state at one log index. */
+import { FORMAT } from '#shared/contract/format.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import type { LibraryFile } from '#shared/domain/model.ts';
 import { shopKeyId } from '#shared/domain/secrets/handlers.ts';
@@ -7,7 +8,7 @@ import { LibraryError } from '../../api/library-interface.ts';
 import { type BlobRef, contentBlob, fileIdOf, thumbnailBlob } from '../../files/library/blobs.ts';
 import type { FileLibrary } from '../../files/library/library.ts';
 import type { StateMachine } from '../../cluster/replica/state-machine/state-machine.ts';
-import { encodeArchive, FORMAT, type Manifest } from './archive.ts';
+import { encodeArchive, type Manifest } from './archive.ts';
 import { wrapKey } from './passphrase.ts';
 
 /** What a running member provides for backups. */

@@ -1,5 +1,4 @@
 /** Verifies a backup and turns it into a data directory. Every function rejects with BackupError. */
-import { randomBytes } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { BackupFile, RestoreRequest } from '#shared/contract/backups.ts';
@@ -16,12 +15,12 @@ import type { MemberRow } from '../../cluster/membership/roster/types.ts';
 import type { Keychain } from '../../platform/keychain.ts';
 import { saveOriginals } from '../recovery/notice.ts';
 import { NewerSnapshotError, StateError } from '../../cluster/replica/errors.ts';
-import { KeyFiles, sealSecret } from '../../cluster/secrets/key-files.ts';
-import { KEY_BYTES } from '../../platform/aes-gcm.ts';
+import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { fileSize, listDirectory } from '../../platform/files.ts';
-import { BASELINE_FORMAT, FILES, type Manifest, withArchive } from './archive.ts';
+import { releaseOfBackup } from '../upgrade/releases.ts';
+import { upgradeBackup } from '../upgrade/upgrade-backup.ts';
+import { FILES, type Manifest, withArchive } from './archive.ts';
 import { matchesChecksum } from './checksum.ts';
-import { convertRecords } from './convert/records.ts';
 import { withBackupErrors } from './errors.ts';
 import { unwrapKey } from './passphrase.ts';
 
@@ -91,15 +90,10 @@ export async function restoreBackup(
   const restore = () =>
     withArchive(backup.path, async (archive) => {
       const { external, format } = archive.manifest;
-      const isOld = format === BASELINE_FORMAT;
-      let shopKey = key;
-      // A conversion may add secrets even if the backup's own are left out. They then get a new key.
-      const seal = (name: string, value: string) => {
-        shopKey ??= randomBytes(KEY_BYTES);
-        return sealSecret(shopKey, name, value);
-      };
-      const conversion = { createdAt: backup.createdAt, keepsSecrets: key !== null, seal };
-      const records = isOld ? convertRecords(archive.records(), conversion) : archive.records();
+      const release = releaseOfBackup(format);
+      const { records, key: shopKey } = release
+        ? await upgradeBackup(release, archive.records(), backup.createdAt, key)
+        : { records: archive.records(), key };
       const pathOf = ({ name }: BlobRef) => join(dirname(backup.path), FILES, name);
       const read = (blob: BlobRef) => (external ? readFile(pathOf(blob)) : archive.readBlob(blob));
       const fill = async (staging: string, formerMembers: readonly MemberRow[]) => {
@@ -115,7 +109,7 @@ export async function restoreBackup(
         }
         if (shopKey !== null) await new KeyFiles(shopKeysDir(staging), keychain, log).add(shopKey);
       };
-      return startNewEpoch(directory, records, member, fill, { withoutSecrets: key === null && !isOld });
+      return startNewEpoch(directory, records, member, fill, { withoutSecrets: shopKey === null });
     });
   const membership = await withBackupErrors(directory, () => restore().catch(rethrowStateError));
   log.info(

@@ -1,7 +1,7 @@
 /** Implements `Backups` for a data directory, whether or not it holds a shop. */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { BackupOptions, OldData } from '#shared/contract/backups.ts';
+import type { BackupOptions } from '#shared/contract/backups.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { BackupError, type Backups } from '../../api/backups-interface.ts';
 import { BlobStore } from '../../files/library/blob-store.ts';
@@ -14,8 +14,6 @@ import { enteredPath } from '../../platform/paths.ts';
 
 export type BackupServiceOptions = AutomaticOptions &
   Readonly<{
-    /** Offered while there is no shop. */
-    oldData: OldData | null;
     /** Restores the backup and starts its shop. */
     restore: (plan: RestorePlan, name: string | undefined) => Promise<void>;
   }>;
@@ -23,7 +21,7 @@ export type BackupServiceOptions = AutomaticOptions &
 export type BackupService = Backups & Pick<AutomaticBackups, 'start' | 'stop' | 'warnings'>;
 
 export function createBackupService(options: BackupServiceOptions): BackupService {
-  const { directory, oldData } = options;
+  const { directory } = options;
   const automatic = new AutomaticBackups(options);
   const uploads = join(directory, 'restore.tmp');
   const discardUploads = () => rm(uploads, { recursive: true, force: true }).catch(() => undefined);
@@ -38,8 +36,7 @@ export function createBackupService(options: BackupServiceOptions): BackupServic
     start: () => discardUploads().then(() => automatic.start()),
     stop: () => automatic.stop(),
     warnings: () => automatic.warnings(),
-    status: () =>
-      Promise.resolve({ ...automatic.status(), ...(oldData && !options.source() && { oldData }) }),
+    status: () => Promise.resolve(automatic.status()),
     configure: (change) => automatic.configure(change),
     run: () => automatic.run(),
     prepare,

@@ -6,16 +6,13 @@ import { computerName } from '../../platform/computer-name.ts';
 import type { Options } from './headless-options.ts';
 import type { StartupMode } from './startup-mode.ts';
 import { readKeyFile } from '../../cluster/membership/joining/key-file.ts';
-import { dataDirectory, obsoleteDirectory } from '../../cluster/storage/data-directory.ts';
-import { hasObsoleteFormat } from '../data-dir/shop-file.ts';
+import { dataDirectory } from '../../cluster/storage/data-directory.ts';
+import { isUnreleased } from '../upgrade/folder-format.ts';
 
-/** Returns the absolute path of the data directory, and of the older one whose place it has taken, if any. */
-export function resolveDataDir({ data }: Pick<Options, 'data'>) {
+/** Returns the absolute path of the data directory. */
+export function resolveDataDir({ data }: Pick<Options, 'data'>): string {
   const location = { platform: process.platform, env: process.env, home: homedir(), flag: data };
-  return {
-    directory: resolve(dataDirectory(location, hasObsoleteFormat)),
-    oldDirectory: obsoleteDirectory(location, hasObsoleteFormat),
-  };
+  return resolve(dataDirectory(location, isUnreleased));
 }
 
 /** Derives the startup mode from the flags. Rejects if the cluster file or key file is invalid. */

@@ -20,16 +20,15 @@ import {
   removeDirectory,
   renamePath,
 } from '../../platform/files.ts';
-import { openStorage } from '../../cluster/storage/open.ts';
 import { recordsDir, withStorageErrors } from './access.ts';
 import { archivePath, MEMBER_PARTS } from './archive.ts';
 import { type MembershipRecord, writeShopFile } from './shop-file.ts';
+import { writeState } from './write-state.ts';
 
 const STAGED = 'epoch.tmp';
 const COMMITTED = 'epoch.new';
 /** The subdirectory of `COMMITTED` that holds the parts that have been replaced so far. */
 const REPLACED = 'former';
-const RECORDS_PER_WRITE = 500;
 
 /** Fills a directory that has the layout of a data directory. Its writes must be durable. */
 type Fill = (staging: string) => Promise<void>;
@@ -84,7 +83,8 @@ export async function stageEpoch(
     await withStorageErrors(directory, async () => {
       await discardEpoch(directory);
       await makeDirectory(recordsDir(staging));
-      if (state !== null) await writeState(recordsDir(staging), state);
+      if (state !== null)
+        await writeState(recordsDir(staging), { term: state.meta.term, vote: null, commit: 0 }, state);
       await writeShopFile(staging, membership);
     });
     await fill(staging);
@@ -132,23 +132,4 @@ async function move(name: string, from: string, to: string): Promise<void> {
   await renamePath(join(from, name), join(to, name));
   await fsyncDirectory(to);
   await fsyncDirectory(from);
-}
-
-async function writeState(directory: string, { meta, records }: FrozenState): Promise<void> {
-  const storage = await openStorage(directory);
-  try {
-    await storage.append({
-      hardState: { term: meta.term, vote: null, commit: 0 },
-      firstIndex: 1,
-      entries: [],
-    });
-    const writer = await storage.createSnapshot(meta);
-    const slice: string[] = [];
-    for (const record of records)
-      if (slice.push(record) === RECORDS_PER_WRITE) await writer.write(slice.splice(0));
-    await writer.write(slice);
-    await writer.commit();
-  } finally {
-    await storage.close();
-  }
 }

@@ -2,6 +2,7 @@ import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { ShopFileError, createSingleNodeShop, readShopFile, writeShopFile } from './shop-file.ts';
 import { saveIdentity } from '../../cluster/service/bootstrap.ts';
 import { fingerprintOf } from '../../cluster/membership/identity/fingerprint.ts';
@@ -30,25 +31,25 @@ describe('readShopFile', () => {
     const { membership } = await shop();
     await writeShopFile(directory, membership);
     await writeShopFile(directory, { ...membership, started: true });
-    expect(await readShopFile(directory)).toEqual({ format: 12, ...membership, started: true });
+    expect(await readShopFile(directory)).toEqual({ format: FORMAT, ...membership, started: true });
     expect(await readdir(directory)).toEqual(['shop.json']);
   });
 
   it.each([
-    ['half a file', '{"format":12,"node":"n-1"', /is damaged: it is not JSON\.$/],
+    ['half a file', `{"format":${FORMAT},"node":"n-1"`, /is damaged: it is not JSON\.$/],
     ['nothing', '', /is damaged: it is not JSON\.$/],
     ['no object', '7', /is damaged: /],
-    ['a missing part', '{"format":12,"node":"n-1","started":true}', /is damaged at bootstrap: /],
-    ['an empty id', '{"format":12,"node":"","started":true,"bootstrap":{}}', /is damaged at node: /],
+    ['a missing part', `{"format":${FORMAT},"node":"n-1","started":true}`, /is damaged at bootstrap: /],
+    ['an empty id', `{"format":${FORMAT},"node":"","started":true,"bootstrap":{}}`, /is damaged at node: /],
     [
       'a newer format',
-      '{"format":13,"whatever":true}',
+      `{"format":${FORMAT + 1},"whatever":true}`,
       /was written by a newer version of PrintRaft: please update this computer\.$/,
     ],
     [
       'an earlier format',
       '{"format":11,"whatever":true}',
-      /is from an earlier version of PrintRaft, .* Save a backup with that version/,
+      /is from an earlier version of PrintRaft that was never released/,
     ],
   ])('rejects a file that contains %s with a one-line error that names it', async (_label, text, pattern) => {
     await writeFile(join(directory, 'shop.json'), text);

@@ -1,6 +1,6 @@
 /** `shop.json`, which records the shop that a data directory belongs to. */
 import { SystemError, errorDetail } from '#shared/contract/system-errors.ts';
-import { readFileSync } from 'node:fs';
+import { FORMAT } from '#shared/contract/format.ts';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -14,12 +14,6 @@ import { newNodeId } from '../../cluster/service/node-id.ts';
 import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { writeAtomically } from '../../platform/files.ts';
 import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
-
-/**
- * Format of the data directory as a whole. Until the first release, raise it whenever the stored form changes. A
- * directory in an older format is left untouched, and its newest backup is offered (docs/development/backups.md).
- */
-export const FORMAT = 12;
 
 const Header = z.object({ format: z.number() });
 
@@ -55,19 +49,6 @@ export class ShopFileError extends SystemError {
   override readonly name = 'ShopFileError';
 }
 
-/**
- * Whether the directory has a format that is no longer supported. Nothing may be written to it then, not even a lock.
- * Synchronous, because the desktop app must choose its profile folder before Electron is ready.
- */
-export function hasObsoleteFormat(directory: string): boolean {
-  try {
-    return Header.parse(JSON.parse(readFileSync(join(directory, 'shop.json'), 'utf8'))).format < FORMAT;
-  } catch {
-    // `readShopFile` reports a missing or damaged file.
-    return false;
-  }
-}
-
 /** Returns null if the directory has no shop yet. Rejects with ShopFileError. */
 export async function readShopFile(directory: string): Promise<MembershipRecord | null> {
   const path = join(directory, 'shop.json');
@@ -84,6 +65,11 @@ export async function readShopFile(directory: string): Promise<MembershipRecord 
   } catch (cause) {
     throw new ShopFileError(errorDetail('notJson', { path }), { cause });
   }
+  return parseShopFile(path, value);
+}
+
+/** @throws ShopFileError, which names `path` */
+export function parseShopFile(path: string, value: unknown): MembershipRecord {
   const format = Header.safeParse(value);
   if (format.success && format.data.format > FORMAT) {
     throw new ShopFileError(errorDetail('newerOwnFile', { path }));

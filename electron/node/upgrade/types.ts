@@ -1,3 +1,4 @@
+import type { ErrorReport } from '#shared/contract/system-errors.ts';
 import type { HardState, SnapshotMeta } from '../../cluster/raft/types.ts';
 
 /** A state machine's snapshot records, one JSON line each, as a snapshot or a backup holds them. */
@@ -6,10 +7,38 @@ export type Records = Iterable<string> | AsyncIterable<string>;
 /** What a release's frozen reader finds in a data folder. */
 export type StoredState = Readonly<{
   /** The state after the whole log, including entries that may never have been committed. */
-  records: Records;
-  /** The index and term of the log's last entry, with the latest configuration. */
+  records: readonly string[];
+  /** The index and term of the log's last entry, with the latest configuration. The index is 0 if the log is empty. */
   meta: SnapshotMeta;
   hardState: HardState;
   /** Whether the log had lost entries. A repaired log must not vote as a whole one. */
   damaged: boolean;
+  /** Describes the damage. */
+  warnings: readonly ErrorReport[];
+}>;
+
+/** The parsed JSON files at the top of a data folder, by name. */
+export type SideFiles = Readonly<Record<string, unknown>>;
+
+export type MigrationContext = Readonly<{
+  /** The time of the conversion, or of the backup, in epoch ms. */
+  at: number;
+  /** Seals any secret that the migration creates. */
+  key: Uint8Array;
+}>;
+
+/** What each release leaves to later ones. Released bundles implement it, so it can only gain optional parts. */
+export type Reader = Readonly<{
+  format: number;
+  /** Repairs and replays the log of a data folder, which must therefore be a copy. */
+  readFolder: (directory: string) => Promise<StoredState>;
+  /** Checks a backup's records against their digest. */
+  readBackup: (
+    records: Records,
+    options: Readonly<{ withoutSecrets: boolean }>,
+  ) => Promise<readonly string[]>;
+  /** Converts the records of the release before this one. */
+  migrate: (records: Records, context: MigrationContext) => Promise<readonly string[]>;
+  /** Converts the side files of the release before this one. */
+  migrateFiles: (files: SideFiles) => SideFiles;
 }>;

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import { provisionShop } from '../../cli/demo/provision.ts';
 import { withChecksum } from '../../cluster/storage/checksum.ts';
-import { FORMAT } from '../../node/data-dir/shop-file.ts';
+import { FORMAT } from '#shared/contract/format.ts';
 import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { addPrinter } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';

@@ -19,19 +19,17 @@ const PassphraseForm = z.object({ passphrase: RestoreRequest.shape.passphrase })
 type RestoreDialogProps = Readonly<{
   /** This workstation's name in the restored shop. */
   name: string;
-  /** A backup that was offered, so that the person need not choose one. */
-  offered?: BackupFile | null;
   onClose: () => void;
 }>;
 
 /** Restores a backup on a workstation that has no shop, after showing what it contains. */
-export function RestoreDialog({ name, offered = null, onClose }: RestoreDialogProps) {
+export function RestoreDialog({ name, onClose }: RestoreDialogProps) {
   const { t } = useTranslator();
-  const [backup, setBackup] = useState(offered);
+  const [backup, setBackup] = useState<BackupFile | null>(null);
   return (
     <Modal
       title={t('backups.restore.title')}
-      description={t(offered ? 'backups.oldData.others' : 'backups.restore.description')}
+      description={t('backups.restore.description')}
       onClose={onClose}
     >
       {backup === null ? (

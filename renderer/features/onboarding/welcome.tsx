@@ -1,13 +1,11 @@
 import { CircleAlert, LogIn, Plus } from 'lucide-react';
 import { useCallback, useEffect, useState } from 'react';
-import type { BackupFile } from '#shared/contract/backups.ts';
 import type { MembershipAction, UnjoinedState } from '#shared/contract/membership.ts';
 import { localCurrency } from '#shared/i18n/currency.ts';
 import { useClients } from '../../store/clients.ts';
 import { newKey } from '../../store/commands/command-client.ts';
 import type { MembershipActionState } from '../../store/membership/membership-context.ts';
 import { useLanguage, useTranslator } from '../../store/preferences/language-store.ts';
-import { OldDataOffer } from '../backups/old-data-offer.tsx';
 import { RestoreDialog } from '../backups/restore-dialog.tsx';
 import { DiscoveredShops } from './discovered-shops.tsx';
 import { extractInvitation } from './extract-invitation.ts';
@@ -30,7 +28,7 @@ export function Welcome({ unjoined, membershipAction }: WelcomeProps) {
   // A draft may be restored after the first render.
   if (isJoining === undefined && values.address !== '') setJoining(true);
   const [link, setLink] = useState<LinkResult>(null);
-  const [restoring, setRestoring] = useState<Readonly<{ offered: BackupFile | null }> | null>(null);
+  const [isRestoring, setRestoring] = useState(false);
   useJoinLink(
     useCallback(
       (text: string) => {
@@ -62,7 +60,6 @@ export function Welcome({ unjoined, membershipAction }: WelcomeProps) {
   );
   return (
     <>
-      <OldDataOffer onRestore={(offered) => setRestoring({ offered })} />
       {errorMessage !== null && (
         <p className="onboarding-message" role="alert">
           <CircleAlert size={16} />
@@ -115,12 +112,12 @@ export function Welcome({ unjoined, membershipAction }: WelcomeProps) {
         <button
           type="button"
           className="button quiet"
-          onClick={() => (isJoining ? setJoining(false) : setRestoring({ offered: null }))}
+          onClick={() => (isJoining ? setJoining(false) : setRestoring(true))}
         >
           {t(isJoining ? 'onboarding.joining.back' : 'backups.restore.open')}
         </button>
       </div>
-      {restoring !== null && <RestoreDialog name={name} {...restoring} onClose={() => setRestoring(null)} />}
+      {isRestoring && <RestoreDialog name={name} onClose={() => setRestoring(false)} />}
     </>
   );
 }

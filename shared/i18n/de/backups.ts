@@ -48,17 +48,6 @@ export const backups: Translation<typeof english> = {
     submit: 'Sicherung speichern',
     done: 'Sicherung erstellt',
   },
-  oldData: {
-    title: 'Daten einer früheren Version',
-    kept: 'Diese Version kann den alten Datenordner nicht öffnen und lässt ihn unverändert:',
-    backup:
-      'Die neueste tägliche Sicherung von „{{shop}}“ entstand {{age}} ({{moment}}). Sollen auch spätere Änderungen und Druckerschlüssel erhalten bleiben, stattdessen in der früheren Version eine Sicherung mit Passphrase speichern und diese wiederherstellen.',
-    noBackup:
-      'Es wurde keine tägliche Sicherung gefunden, die diese Version wiederherstellen kann. Eine Sicherung in der früheren Version speichern oder von einem anderen Computer holen und unten wiederherstellen. Ist sie dafür zu alt, in der früheren Version alles exportieren und in eine neue Werkstatt importieren.',
-    others:
-      'Nur an einem Computer wiederherstellen. An den anderen der wiederhergestellten Werkstatt beitreten.',
-    restore: 'Diese Sicherung wiederherstellen…',
-  },
   restore: {
     open: 'Aus Sicherung wiederherstellen…',
     title: 'Aus Sicherung wiederherstellen',

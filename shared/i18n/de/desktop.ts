@@ -29,6 +29,14 @@ export const desktop: Translation<typeof english> = {
     both: '{{prints}}, {{spools}}.',
     only: '{{detail}}.',
   },
+  upgrade: {
+    title: 'PrintRaft stellt die Daten um',
+    reading: 'Schritt {{step}} von {{steps}}: Daten lesen.',
+    converting: 'Schritt {{step}} von {{steps}}: Daten umwandeln.',
+    saving: 'Schritt {{step}} von {{steps}}: Daten speichern.',
+    checking: 'Schritt {{step}} von {{steps}}: Daten prüfen.',
+    help: 'Das geschieht einmal nach einem Update. Danach öffnet sich PrintRaft von selbst.',
+  },
   error: {
     title: 'PrintRaft wurde angehalten',
     waiting: 'PrintRaft wartet auf eine Datei',

@@ -47,12 +47,12 @@ export const errors = {
   invalidContent: '{{path}} ist beschädigt: {{detail}}.',
   invalidContentAt: '{{path}} ist bei {{where}} beschädigt: {{detail}}.',
   obsoleteFormat:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Den Ordner aufbewahren. Mit jener Version eine Sicherung speichern und sie mit --data DIR --restore FILE in einem anderen Ordner wiederherstellen (die Demo mit --fresh starten). Ist diese Sicherung dafür zu alt, mit jener Version alles exportieren und in eine neue Werkstatt importieren. Hat ein anderer Computer die Werkstatt schon wiederhergestellt, stattdessen aus einem anderen Ordner dort beitreten.',
-  obsoleteWithBackup:
-    '{{path}} stammt von einer früheren PrintRaft-Version und bleibt unverändert. Die neueste tägliche Sicherung ist {{age}}. Zum Wiederherstellen mit --restore "{{backup}}" starten, bei --data mit einem anderen Ordner. Hat ein anderer Computer die Werkstatt schon wiederhergestellt, stattdessen dort beitreten.',
-  ageRecent: 'weniger als 2 Stunden alt',
-  ageHours: '{{hours}} Stunden alt',
-  ageDays: '{{days}} Tage alt',
+    '{{path}} stammt von einer früheren, nie veröffentlichten PrintRaft-Version und bleibt unverändert. Mit jener Version alles exportieren und in eine neue Werkstatt importieren. Dafür den Ordner umbenennen oder mit --data DIR einen anderen wählen (die Demo mit --fresh starten).',
+  upgradeFailed:
+    '{{detail}}. Die Daten ließen sich nicht auf diese PrintRaft-Version umstellen und bleiben für die vorige Version unverändert.',
+  upgradeUnfinished:
+    '{{detail}}. Die Daten sind umgestellt und lassen sich mit der vorigen PrintRaft-Version nicht mehr öffnen. Diese Version schließt die Umstellung beim nächsten Start ab.',
+  readerDamaged: '{{path}} fehlt oder ist beschädigt: PrintRaft neu installieren.',
   shopFileMissing:
     '{{directory}} enthält Werkstattdaten, aber shop.json fehlt: die Datei wiederherstellen oder ein anderes --data wählen.',
   recordsMissing:

@@ -42,16 +42,6 @@ export const backups = {
     submit: 'Save backup',
     done: 'Backup created',
   },
-  oldData: {
-    title: 'Data from an earlier version',
-    kept: 'This version cannot open the old data folder, and leaves it as it is:',
-    backup:
-      'The newest daily backup of “{{shop}}” was made {{age}} ({{moment}}). To keep later changes and printer keys too, save a backup with a passphrase in the earlier version, and restore that instead.',
-    noBackup:
-      'No daily backup was found that this version can restore. Save a backup in the earlier version or take one from another computer, and restore it below. If it is too old to restore, export everything in the earlier version and import it into a new shop.',
-    others: 'Restore on one computer only. On the others, join the restored shop.',
-    restore: 'Restore this backup…',
-  },
   restore: {
     open: 'Restore from a backup…',
     title: 'Restore from a backup',

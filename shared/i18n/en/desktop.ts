@@ -26,6 +26,14 @@ export const desktop = {
     both: '{{prints}}, {{spools}}.',
     only: '{{detail}}.',
   },
+  upgrade: {
+    title: 'PrintRaft is updating your data',
+    reading: 'Step {{step}} of {{steps}}: reading the records.',
+    converting: 'Step {{step}} of {{steps}}: converting the records.',
+    saving: 'Step {{step}} of {{steps}}: saving the records.',
+    checking: 'Step {{step}} of {{steps}}: checking the records.',
+    help: 'This happens once after an update. PrintRaft opens as soon as it is done.',
+  },
   error: {
     title: 'PrintRaft has stopped',
     waiting: 'PrintRaft is waiting for a file',

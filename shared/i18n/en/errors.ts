@@ -49,12 +49,12 @@ export const errors = {
   invalidContent: '{{path}} is damaged: {{detail}}.',
   invalidContentAt: '{{path}} is damaged at {{where}}: {{detail}}.',
   obsoleteFormat:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Keep it. Save a backup with that version, and restore it in another folder with --data DIR --restore FILE (for the demo, use --fresh). If that backup is too old to restore, export everything with that version and import it into a new shop. If another computer has restored the shop, join it from another folder instead.',
-  obsoleteWithBackup:
-    '{{path}} is from an earlier version of PrintRaft, and has been left as it is. Its newest daily backup is {{age}}. To restore that, start with --restore "{{backup}}" and, if you use --data, another folder. If another computer has restored the shop, join it instead.',
-  ageRecent: 'less than 2 hours old',
-  ageHours: '{{hours}} hours old',
-  ageDays: '{{days}} days old',
+    '{{path}} is from an earlier version of PrintRaft that was never released, and has been left as it is. Export everything with that version, and import it into a new shop. To start one, rename the folder or choose another with --data DIR (for the demo, use --fresh).',
+  upgradeFailed:
+    '{{detail}}. The data could not be updated for this version of PrintRaft, and has been left as it is for the previous version.',
+  upgradeUnfinished:
+    '{{detail}}. The data has been updated, and no longer opens in the previous version of PrintRaft. This version finishes the update when it next starts.',
+  readerDamaged: '{{path}} is missing or damaged: install PrintRaft again.',
   shopFileMissing:
     '{{directory}} contains shop data, but shop.json is missing: restore it, or choose another --data.',
   recordsMissing: 'The data in {{directory}} is missing: this computer must rejoin the shop as a new one.',

@@ -146,20 +146,6 @@ export const RECOVERY: readonly Scene[] = [
     },
   },
   { ...BACKUPS, name: 'backups-folder', before: withBackup, act: press('Change folder…') },
-  {
-    ...FIRST_RUN,
-    name: 'backups-old-data',
-    before: stubRequest('backup', {
-      ok: true,
-      status: {
-        ...FAILING,
-        oldData: { folder: 'C:\\Users\\Ada Lovelace\\AppData\\Local\\PrintRaft', backup: BACKUP },
-      },
-      backup: null,
-    }),
-    act: ({ see }) => see('.old-data'),
-    fullPage: true,
-  },
   { ...FIRST_RUN, name: 'backups-restore', before: withBackup, act: press('Restore from a backup…') },
   {
     ...FIRST_RUN,
