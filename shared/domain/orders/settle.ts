@@ -30,6 +30,9 @@ import {
 import { addStock, restock, shrinkStockJobs, stockOf, takeStock } from './stock.ts';
 
 /**
+ * Books what the command did to prints and jobs, and then rebalances the orders and the stock that this affects. If
+ * an order for 10 clips finishes a plate of 12, it keeps 10 and is ready. The 2 spares go to stock, and from there
+ * to the next order that waits for clips.
  * @param changed the parts whose plates the command has changed
  * @param isUndo whether the command was an undo
  */
@@ -72,7 +75,10 @@ function concernsOrders(draft: Draft, { table, id, before }: Touched): boolean {
   return table === 'orders' || table === 'products' || table === 'parts' || table === 'firstPrices';
 }
 
-/** The orders of those parts that have a model or had one, the most urgent first. */
+/**
+ * The orders for those of the parts that have or had a model, the most urgent first. They may be waiting for it to
+ * be sliced.
+ */
 const ordersOfModels = (draft: Draft, parts: ReadonlySet<Id>): Id[] =>
   [...parts]
     .filter((id) => draft.get('parts', id)?.model ?? draft.original('parts', id)?.model)
@@ -85,10 +91,13 @@ function touchedIds(draft: Draft, table: 'orders' | 'parts', ids: Set<Id>): Set<
   return ids;
 }
 
+/**
+ * Books the cost of each changed print. A first price also applies to earlier prints: once PLA is priced at 20.00 a
+ * kg, last week's print of 100 g costs its order 2.00.
+ */
 function bookCosts(draft: Draft, touched: readonly Touched[]): void {
   for (const { table, id, before } of touched) if (table === 'prints') bookCost(draft, id, before);
   if (!touched.some(({ table }) => table === 'firstPrices')) return;
-  // A price that is set for the first time also applies to earlier prints.
   const booked = [...draft.all('prints')].filter(({ bookedCost }) => bookedCost !== null);
   for (const print of booked.sort(inIdOrder)) bookCost(draft, print.id, print);
 }
@@ -97,7 +106,10 @@ function replaceItem(draft: Draft, order: Order, old: OrderItem, item: OrderItem
   draft.put('orders', { ...order, items: order.items.map((one) => (one === old ? item : one)) });
 }
 
-/** The good parts of a print for an order or for stock. */
+/**
+ * The good parts of a print for an order or for stock. A substitute is not what the job asked for, so it goes to
+ * stock.
+ */
 type Output = Readonly<{ job: Job; part: Id | null; entry: StockEntry; substitute: boolean }>;
 
 function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
@@ -109,14 +121,15 @@ function outputOf(draft: Draft, print: Print | undefined): Output | undefined {
   return { job, part, entry, substitute };
 }
 
+/** Outputs of one kind differ only in their quantity. */
 const kindOf = ({ job, part, substitute, entry }: Output) =>
   [job.id, part, substitute, stockKey(entry)].join();
 
 /**
- * Books the difference in what each changed print has made. Returns the good parts that this gave each job.
- *
- * If a print of 4 good parts has 1 rejected, 3 are kept and 1 is taken back. If its colour is corrected instead, 4
- * parts of the new colour are added, and then the 4 of the old one are taken back.
+ * Books the difference between what each changed print had made and what it has made now. If a plate of 12 black
+ * clips is corrected to 9, 3 are taken back. If it is corrected to 12 red ones, 12 red clips are added and 12 black
+ * ones taken back.
+ * @returns the good parts that each job has gained, or lost if negative
  */
 function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map<Id, number> {
   const counted = new Map<Id, number>();
@@ -130,7 +143,7 @@ function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map
     const now = outputOf(draft, draft.getLiveOrArchived('prints', id));
     const kept =
       old && now && kindOf(old) === kindOf(now) ? Math.min(old.entry.quantity, now.entry.quantity) : 0;
-    // Gaining first keeps a corrected colour from reopening the order.
+    // The new parts come first. Otherwise a delivered order would be short for a moment, and be reopened.
     if (now) book(now, now.entry.quantity - kept);
     const gone = old ? book(old, kept - old.entry.quantity) : 0;
     if (now) dropExcess(draft, now, Math.min(gone, now.entry.quantity - kept), meta);
@@ -139,8 +152,10 @@ function countPrints(draft: Draft, touched: readonly Touched[], meta: Meta): Map
 }
 
 /**
- * Gives up the new parts that an order does not need, so that it keeps those that may be packed already.
- * @param gone how many of them had left the shop before their print was corrected or accepted
+ * Removes the newly booked parts that are too many, so that the order keeps those that may be packed already. If a
+ * plate of 12 black clips for stock is corrected to red after 5 have been delivered, the 12 red ones that were just
+ * booked become 7.
+ * @param gone how many of the print's parts had left the shop before it was corrected or accepted
  */
 function dropExcess(draft: Draft, output: Output, gone: number, meta: Meta): void {
   const filter = sameAs(output.entry);
@@ -153,8 +168,10 @@ function dropExcess(draft: Draft, output: Output, gone: number, meta: Meta): voi
 }
 
 /**
- * Books what no print explains, which is a rejection in an archived job, and replaces a plate of bad parts.
- * @param counted the good parts that its prints explain
+ * Books the change in a job's good parts that its prints do not explain. If 3 parts of an archived job are
+ * rejected, its good parts fall from 12 to 9 while no print changes, so 3 are taken back here. A plate whose 12
+ * parts are all bad adds no good parts, but its replacement is queued here too.
+ * @param counted the change that `countPrints` has booked for the job
  */
 function countJob(draft: Draft, before: Job, job: Job, counted: number, meta: Meta): void {
   const quantity = job.goodParts - before.goodParts - counted;
@@ -172,7 +189,11 @@ function itemOf(draft: Draft, { job, substitute }: Output) {
   return order && item && { order, item };
 }
 
-/** Adds parts, or takes back those that the filter accepts. Returns how many could not be found. */
+/**
+ * Adds parts to the job's order, or to stock if it has none. A negative quantity takes back parts that the filter
+ * accepts.
+ * @returns how many of those could not be found
+ */
 function bookParts(draft: Draft, output: Output, quantity: number, filter: Filter, meta: Meta): number {
   const part = getPart(draft, output.part);
   if (part !== undefined) edit(draft, 'parts', part.id, { printed: Math.max(0, part.printed + quantity) });
@@ -190,11 +211,10 @@ function bookParts(draft: Draft, output: Output, quantity: number, filter: Filte
 }
 
 /**
- * Takes back parts that turn out not to exist: the job's spares first, then its order's own, then those of other
- * orders.
- *
- * An order for 10 has printed 12, and its 2 spares are in stock. Rejecting 3 removes both spares and 1 of the order's
- * own, which is printed again.
+ * Takes back parts that turn out not to exist: first the job's spares in stock, then its order's own parts, then
+ * any others in stock, then those that other orders took from stock. An order for 10 has printed 12, and 5 are
+ * rejected: the 2 spares leave the stock, the order is left with 7, and 3 are supplied again.
+ * @returns how many could not be found
  */
 function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, meta: Meta): number {
   const { order, item } = itemOf(draft, output) ?? {};
@@ -202,11 +222,12 @@ function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, m
   const spares = countOf(takeStock(draft, item.part, Math.min(lost, item.spare), filter, meta));
   const { taken, item: rest } = withoutParts(item, Math.min(lost - spares, item.printed), 'printed', filter);
   const own = countOf(taken);
-  // Parts in another colour that counted as printed must have come from stock.
+  // The item cannot have printed more than is left of its output: 12 made less 5 lost is 7. Any more that it
+  // holds, such as parts in another colour, came from stock.
   const printed = clamp(item.printed + item.spare - lost, 0, rest.printed);
   const spare = Math.max(0, item.spare - (lost - own));
   const next = { ...rest, printed, spare, fromStock: goodPartsOf(rest) - printed };
-  // The customer is owed a replacement.
+  // A delivered order that now has 7 of its 10 parts is reopened, since the customer is owed 3.
   const isOwed = order.state === 'delivered' && neededParts(order, next) > 0;
   const reopened: Order = isOwed ? { ...order, state: 'open' } : order;
   const isReplaced = output.job.status !== 'Cancelled';
@@ -215,9 +236,8 @@ function loseParts(draft: Draft, output: Output, lost: number, filter: Filter, m
 }
 
 /**
- * Replaces the parts that an item has just lost, but not those that a person had cancelled before.
- *
- * If a person has cancelled 3 of its parts and 2 others are rejected, 2 are queued and 3 stay missing.
+ * Replaces the parts that an item has just lost, but not those that a person had cancelled before. If an order for
+ * 10 has 6 because a plate of 4 was cancelled, and then loses 2, only 2 are supplied again.
  */
 const replaceLoss = (draft: Draft, order: Order, before: OrderItem, item: OrderItem, meta: Meta) =>
   trySupplyItem(draft, order, item, asShop(meta), { except: missingParts(order, before) });
@@ -230,11 +250,9 @@ const byUrgency = (a: Order, b: Order) =>
   byId(a.id, b.id);
 
 /**
- * Removes parts that went to stock but turn out not to exist. If the stock has too few, the least urgent orders that
- * took some give them up. Delivered orders are left alone.
- *
- * If 5 are withdrawn and 2 are in stock, the least urgent order gives up 3 of those that it took, and prints them
- * instead.
+ * Removes parts that went to stock but turn out not to exist. If the stock has too few, the least urgent orders
+ * that took some give them up. Delivered orders are left alone. If 5 are rejected while 2 are in stock and an open
+ * order has taken 4, the stock is emptied, and the order gives up 3, which are printed again.
  * @returns how many could not be found
  */
 export function withdrawStock(
@@ -261,9 +279,9 @@ export function withdrawStock(
 }
 
 /**
- * Lets orders that are waiting for plates of a part take it from stock instead.
- *
- * If an order waits for 2 plates of 4 and the stock rises by 5, it takes them, and drops 1 plate.
+ * Lets the orders that are waiting for plates of a part take it from stock instead, the most urgent first. If 6
+ * clips reach the stock and two orders wait for 4 each, the first takes 4 and drops its plate, and the second takes
+ * 2.
  */
 function offerStock(draft: Draft, part: Id, meta: Meta): void {
   if (stockOf(draft, part).length === 0) return;
@@ -271,6 +289,10 @@ function offerStock(draft: Draft, part: Id, meta: Meta): void {
     if (stockOf(draft, part).length > 0) balanceOrder(draft, id, meta, false);
 }
 
+/**
+ * Makes an order's parts and jobs match what it wants, and updates its state. If it wants 10 and holds 12, 2 go to
+ * stock and its waiting plates are dropped.
+ */
 function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
   const order = draft.get('orders', id);
   if (order === undefined) return;
@@ -282,12 +304,17 @@ function balanceOrder(draft: Draft, id: Id, meta: Meta, isUndo: boolean): void {
   edit(draft, 'orders', id, { items, lines, ...progressOf({ ...order, items }, meta.at, isUndo) });
 }
 
+/**
+ * An order is ready once it has all its parts and every SKU is known: with 10 of 10 clips but 3 of 4 lids, it is
+ * open.
+ */
 function progressOf(order: Order, at: number, isUndo: boolean): Pick<Order, 'state' | 'readyAt'> {
   const { state, lines, items, readyAt, deliveredAt } = order;
   if (state === 'cancelled') return { state, readyAt: null };
   if (lines.some(hasUnknownSku) || items.some((item) => neededParts(order, item) > 0))
     return { state: 'open', readyAt: null };
-  // Undoing the rejection that reopened a delivered order leaves nothing to deliver.
+  // Rejecting 3 of 10 delivered parts reopens the order. If that is undone, the customer has all 10 again, so
+  // the order is delivered rather than ready.
   const isDelivered = state === 'delivered' || (isUndo && state === 'open' && deliveredAt !== null);
   return { state: isDelivered ? 'delivered' : 'ready', readyAt: readyAt ?? (isDelivered ? deliveredAt : at) };
 }
