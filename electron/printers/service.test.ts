@@ -521,7 +521,7 @@ it('uploads to one host at a time, across workstations', async () => {
   const names = [];
   for (const id of Object.keys(urls)) {
     await solo.execute({ type: 'job.start', id, printer: id, spool: id });
-    names.push(solo.shop.prints.get(solo.shop.printers.get(id)!.print!)!.attempt!.fileName);
+    names.push(solo.shop.prints.get(solo.shop.printers.get(id)!.print)!.attempt!.fileName);
   }
   await pass(4_900);
   expect(uploaded()).toEqual([names[0], names[2]].sort());

@@ -12,7 +12,7 @@ it('adds the ejection to the time left, and counts only the ejection after the l
     ejectSnippet: 'G4 S1200',
   });
   const printer = shop.do(dispatch(shop, 'A')).printer('P1');
-  const print = shop.prints.get(printer.print!)!;
+  const print = shop.prints.get(printer.print)!;
   expect(ejectingSince(print)).toBeNull();
   expect(timeLeftMs(printer, print, MINUTE_MS, 0)).toBe(21 * MINUTE_MS);
 

@@ -89,7 +89,7 @@ describe('a scan', () => {
     queue();
     expect(start()).toBe(true);
     shop.do(scan());
-    expect(shop.prints.get(shop.printer('P1').print!)).toMatchObject({
+    expect(shop.prints.get(shop.printer('P1').print)).toMatchObject({
       parts: 5,
       materials: [{ weightMg: 10_000, plannedMg: 10_000 }],
       attempt: { ejection: { obstacle: 'heightUnknown', addedText: '' } },
