@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { CommandType } from '#shared/domain/commands.ts';
 import { createProgram } from '../platform/flags.ts';
 import { addCommand } from './declare.ts';
-import { aliasOf, argument } from './options.ts';
+import { argument } from './options.ts';
 
 type Params = NonNullable<Parameters<typeof addCommand>[2]['params']>;
 
@@ -42,10 +42,9 @@ it('passes on what was given, under the keys of the parameters', async () => {
   const params: Params = {
     id: argument('<printer>'),
     maker: ['--brand <name>', 'help'],
-    company: aliasOf('brand', '--company <name>'),
     slots: 'help',
   };
-  expect(await parse('printer.edit', params, 'XL --company Prusa')).toStrictEqual({
+  expect(await parse('printer.edit', params, 'XL --brand Prusa')).toStrictEqual({
     id: 'XL',
     maker: 'Prusa',
   });

@@ -50,8 +50,7 @@ export function addCommand<const P extends Params, T extends CommandType = never
     const param = isWording(given) ? fieldOption(key, fields[key], given) : given;
     if (param instanceof Option) {
       command.addOption(param);
-      // A hidden option is an alias, which sets the value of another.
-      if (!param.hidden) readers.set(key, () => command.getOptionValue(param.attributeName()));
+      readers.set(key, () => command.getOptionValue(param.attributeName()));
     } else {
       const position = command.registeredArguments.length;
       command.addArgument(param);

@@ -96,10 +96,3 @@ export function parseDue(text: string, timeZone: string): number {
   if (dueAt === null) throw new UsageError('--due must be a date such as 2031-03-18 or 2031-03-18T14:00.');
   return dueAt;
 }
-
-/** Another name for the option `target`, left out of the help. */
-export function aliasOf(target: string, option: Option | string): Option {
-  const alias = typeof option === 'string' ? new Option(option) : option;
-  alias.attributeName = () => target;
-  return alias.hideHelp();
-}

@@ -59,7 +59,7 @@ export class RecordsApi {
     return this.#read(`/api/v2/${name}/${encodeURIComponent(id)}`, record);
   }
 
-  /** The jobs that are not archived, oldest first. They also have the fields of `/api/v1`, which scripts read. */
+  /** The jobs that are not archived, oldest first. `/api/v1` lists just those, each with its last printer. */
   async jobs(status?: string): Promise<(z.output<typeof Job> & JobRow)[]> {
     const rows = await this.#read('/api/v1/jobs', JobList, { status });
     if (rows.length === 0) return [];

@@ -77,7 +77,7 @@ describe('arguments', () => {
     ['import f.csv --key --dry-run', "'--key <key>' argument missing"],
     ['status --http 5100', '--http must be HOST:PORT'],
     ['status --http localhost:0', '--http needs a port'],
-    ['filaments add --id S --type PLA --color red --total 1kg', '--total must be a number of grams'],
+    ['spools add --id S --material PLA --colour red --total 1kg', '--total must be a number of grams'],
     ['spools weigh S1', 'either --gross or --remaining'],
     ['jobs add', 'Specify a sliced file'],
     ['jobs add --name a --material PLA --grams 12,5', 'one value per material'],
@@ -119,17 +119,16 @@ describe('arguments', () => {
 
 describe('records', () => {
   it('adds, lists and updates records', async () => {
-    expect(await cli('printers add --id P1 --company Prusa --model', 'MK4S 印')).toEqual({
+    expect(await cli('printers add --id P1 --maker Prusa --model', 'MK4S 印')).toEqual({
       code: 0,
       stdout: 'Added printer P1.\n',
       stderr: '',
     });
     expect((await cli('printers list')).stdout).toMatch(/\nP1 +P1 +Prusa MK4S 印 +Idle /);
-    expect((await cli('filaments add --id S1 --type pla --color Black --total 1000')).code).toBe(0);
-    expect(await json('filaments add --id S2 --type TPU --color Red --total 500 --remaining 12.5')).toEqual([
-      0,
-      { success: true, id: 'S2', ids: ['S2'] },
-    ]);
+    expect((await cli('spools add --id S1 --material pla --colour Black --total 1000')).code).toBe(0);
+    expect(await json('spools add --id S2 --material TPU --colour Red --total 500 --remaining 12.5')).toEqual(
+      [0, { success: true, id: 'S2', ids: ['S2'] }],
+    );
     expect(await json('spools list')).toMatchObject([
       0,
       [
@@ -138,12 +137,12 @@ describe('records', () => {
       ],
     ]);
     for (const id of ['J1', 'J2', 'J/3 ü']) {
-      const add = await cli('jobs add --printer P1 --filament S1 --file a.gcode --weight 100 --id', id);
+      const add = await cli('jobs add --printer P1 --spool S1 --name a.gcode --grams 100 --id', id);
       expect(add).toMatchObject({ code: 0, stdout: `Queued job ${id}.\n` });
     }
     expect((await cli('jobs start J1')).stdout).toBe('Job J1 is now Printing.\n');
-    expect((await cli('jobs done J1')).stdout).toBe('Job J1 is now Done.\n');
-    expect((await cli('jobs set-status J2 rUNNING')).stdout).toBe('Job J2 is now Printing.\n');
+    expect((await cli('jobs finish J1')).stdout).toBe('Job J1 is now Done.\n');
+    expect((await cli('jobs start J2 --cleared')).stdout).toBe('Job J2 is now Printing.\n');
     expect((await cli('jobs cancel', 'J/3 ü')).stdout).toBe('Job J/3 ü is now Cancelled.\n');
     expect(await json('jobs list --status running')).toMatchObject([0, [{ id: 'J2', status: 'Running' }]]);
     const jobs = await cli('jobs list');
@@ -163,11 +162,11 @@ describe('records', () => {
   });
 
   it.each([
-    ['printers add --id P1 --company a --model b', 'There is already a'],
-    ['filaments add --id S9 --type PLA --color a --total -5', 'must be more than 0'],
-    ['jobs add --id J9 --printer nope --filament S1 --file a --weight 1', 'There is no printer nope.'],
-    ['jobs add --id J9 --printer P1 --filament S2 --file a --weight 13', '12.5'],
-    ['jobs add --id J1 --printer P1 --filament S2 --file a --weight 1', 'There is already a'],
+    ['printers add --id P1 --maker a --model b', 'There is already a'],
+    ['spools add --id S9 --material PLA --colour a --total -5', 'must be more than 0'],
+    ['jobs add --id J9 --printer nope --spool S1 --name a --grams 1', 'There is no printer nope.'],
+    ['jobs add --id J9 --printer P1 --spool S2 --name a --grams 13', '12.5'],
+    ['jobs add --id J1 --printer P1 --spool S2 --name a --grams 1', 'There is already a'],
     ['jobs start nope', 'There is no job nope.'],
     ['jobs list --status open', 'status: must be one of Queued'],
   ])('exits with 1 and the reason for %s', async (line, reason) => {
@@ -181,17 +180,11 @@ describe('records', () => {
 
   it('says Printing in text and Running in JSON', async () => {
     expect(await json('jobs list --status printing')).toMatchObject([0, [{ id: 'J2', status: 'Running' }]]);
-    expect((await cli('jobs set-status J1 Printing')).stderr).toContain('transition: Done → Printing');
-    expect(await json('jobs set-status J2 Queued')).toMatchObject([
-      1,
-      { error: 'Invalid status transition: Running → Queued' },
-    ]);
+    expect((await cli('jobs list --status running')).stdout).toMatch(/\nJ2 +Printing /);
   });
 
   it('accepts --http, --json and --key before the command', async () => {
-    const argv = `--http ${address} --key once printers --json add --id Once --company a --model b`.split(
-      ' ',
-    );
+    const argv = `--http ${address} --key once printers --json add --id Once --maker a --model b`.split(' ');
     const first = await runCli('overridden:1', argv);
     expect(JSON.parse(first.stdout)).toEqual({ success: true, id: 'Once' });
     expect(await runCli('', argv)).toEqual(first);
@@ -376,7 +369,7 @@ describe('client', () => {
 });
 
 describe('without a workstation', () => {
-  const commands = ['status', 'printers list', 'printers add --id X --company a --model b'];
+  const commands = ['status', 'printers list', 'printers add --id X --maker a --model b'];
 
   it.each(commands)('%s exits with 3 if the port is closed', async (line) => {
     const [port = 0] = await freePorts(1);

@@ -27,7 +27,7 @@ import { ShortcutsDialog } from './shortcuts-dialog.tsx';
 import { useFocusRecovery } from './use-focus-recovery.ts';
 import { JoinRequests } from './join-requests.tsx';
 import { usePageFocus } from './use-page-focus.ts';
-import { movedTo, routeHref, type Screen, useHash, useRoute, useWallRoute } from './route.ts';
+import { routeHref, type Screen, useHash, useRoute, useWallRoute } from './route.ts';
 import { Sidebar } from './sidebar.tsx';
 import { Toasts } from './toasts.tsx';
 import { LoadingScreen } from './loading-screen.tsx';
@@ -60,10 +60,6 @@ export function App() {
   const address = useHash();
   useFocusRecovery();
   useReportUsable();
-  useEffect(() => {
-    const moved = movedTo(address);
-    if (moved !== undefined) location.replace(moved);
-  }, [address]);
   return (
     <PageBoundary address={address}>
       <Page />

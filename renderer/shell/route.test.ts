@@ -4,9 +4,6 @@ import { routeHref, parseRoute, SCREENS, wallHref, parseWallRoute } from './rout
 
 it.each([
   ['', 'today', null],
-  ['#/schedule', 'today', null],
-  ['#/schedule/timeline', 'jobs', 'timeline'],
-  ['#/shop', 'settings', 'computers'],
   ['#/prints/estimated', 'prints', 'estimated'],
   ['#/jobs', 'jobs', null],
   ['#jobs', 'jobs', null],

@@ -37,27 +37,12 @@ export type Screen = (typeof SCREENS)[number];
 export const sectionOf = (screen: Screen): Section =>
   SECTIONS.find((one) => one === screen) ?? (screen === 'products' ? 'orders' : 'reports');
 
-/** Addresses of earlier versions, which may be bookmarked. */
-const MOVED: ReadonlyMap<string, string> = new Map([
-  ['#/schedule', '#/today'],
-  ['#/schedule/timeline', '#/jobs/timeline'],
-  ['#/shop', '#/settings/computers'],
-  ['#/shop/backups', '#/settings/backups'],
-  ['#/settings/tablets', '#/settings/integrations'],
-  ['#/settings/api', '#/settings/integrations'],
-  ['#/settings/data', '#/settings/backups'],
-  ['#/settings/updates', '#/settings/about'],
-]);
-
-/** The present address of a page that has moved. */
-export const movedTo = (hash: string): string | undefined => MOVED.get(hash);
-
 /** `item` is the id of the record being viewed, or null for the screen itself. */
 export type Route = Readonly<{ screen: Screen; item: string | null }>;
 
 /** Falls back to Today for an unknown route. */
 export function parseRoute(hash: string): Route {
-  const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(movedTo(hash) ?? hash) ?? [];
+  const [, segment, item = ''] = /^#?\/?([^/]*)(?:\/(.*))?$/s.exec(hash) ?? [];
   const screen = SCREENS.find((candidate) => candidate === segment);
   if (screen === undefined) return { screen: 'today', item: null };
   return { screen, item: item === '' ? null : tryDecodeUri(item) };

@@ -64,7 +64,7 @@ export async function startStandalone(checkout: string, directory: string): Prom
     ...(await headlessProgram(checkout)),
     `--data=${directory}`,
     // Earlier checkouts have no `--create`.
-    '--found=Benchmark',
+    '--create=Benchmark',
     `--http=127.0.0.1:${http}`,
     `--link=127.0.0.1:${peer}`,
   ]);

@@ -7,7 +7,6 @@ import { addCommand, type Values } from '../declare.ts';
 import { withHint } from '../errors.ts';
 import { formatMaterials } from '../format.ts';
 import {
-  aliasOf,
   argument,
   countOption,
   dueOption,
@@ -24,19 +23,15 @@ const PARAMS = {
   library: textOption('--library <file>', 'use a file from the library, by name or ID'),
   part: ['--part <part>', 'make this part, by name or ID, on any printer that it has a plate for'],
   file: ['--name <name>', 'name of a job without a file'],
-  fileAlias: aliasOf('name', '--file <name>'),
   plateIndex: ['--plate <number>', 'plate in the file, counted from 1 (default: the first)'],
   copies: 'number of plates to print (default: 1)',
   parts: countOption('--parts <count>', 'number of good parts needed').conflicts('copies'),
   partsPerPlate: 'number of parts on one plate, if the file does not say',
   material: textOption('--material <name>', 'material, such as PLA'),
   grams: gramsListOption('--grams <grams>', 'filament for one plate'),
-  weight: aliasOf('grams', gramsListOption('--weight <grams>', '')),
   colour: textOption('--colour <name>', 'require this colour'),
-  color: aliasOf('colour', '--color <name>'),
   anyColour: "accept another colour than the file's",
   spool: textOption('--spool <id>', 'require this spool'),
-  filament: aliasOf('spool', '--filament <id>'),
   printer: textOption('--printer <printer>', 'require this printer'),
   priority: priorityOption(),
   due: dueOption(),

@@ -9,15 +9,13 @@ import { UsageError } from '../../platform/flags.ts';
 import type { CliContext } from '../context.ts';
 import { actionsOn, addCommand, byId, type Values } from '../declare.ts';
 import { formatGrams, NONE } from '../format.ts';
-import { aliasOf, argument, choiceOption, flagOption, gramsOption, textOption } from '../options.ts';
+import { argument, choiceOption, flagOption, gramsOption, textOption } from '../options.ts';
 
 const Stock = z.object({ filament: z.string(), remainingMg: z.int(), freeMg: z.int(), missingMg: z.int() });
 
 const PRODUCT_PARAMS = {
   material: textOption('--material <name>', 'material, such as PLA or PETG'),
-  typeAlias: aliasOf('material', '--type <name>'),
   colour: textOption('--colour <name>', 'colour name'),
-  color: aliasOf('colour', '--color <name>'),
   maker: textOption('--maker <name>', 'manufacturer'),
   hex: textOption('--hex <#rrggbb>', 'colour of the swatch'),
   emptyReelMg: ['--empty <grams>', 'weight of the empty spool'],
@@ -37,9 +35,9 @@ const SPOOL_PARAMS = {
   count: 'number of spools (default: 1)',
   location: ['--location <name>', 'storage location'],
 } as const;
-type SpoolValues = Partial<Values<'spool.create', typeof SPOOL_PARAMS>>;
+type SpoolValues = Values<'spool.create', typeof SPOOL_PARAMS>;
 
-function toProduct({ material, colour, maker, hex }: SpoolValues) {
+function toProduct({ material, colour, maker, hex }: Values<'filament.create', typeof PRODUCT_PARAMS>) {
   if (material === undefined || colour === undefined)
     throw new UsageError('Specify --material and --colour. See --help.');
   return { material, colour, maker, hex };
@@ -79,12 +77,9 @@ export function addFilamentCommands(program: Command, context: CliContext): void
     description: 'Add a filament product.',
     params: {
       ...PRODUCT_PARAMS,
-      netMg: gramsOption('--net <grams>', 'filament on a full spool').conflicts(['total', 'remaining']),
-      total: gramsOption('--total <grams>', 'add a spool of this weight instead, like "spools add"'),
-      remaining: gramsOption('--remaining <grams>', 'with --total: remaining weight'),
+      netMg: gramsOption('--net <grams>', 'filament on a full spool'),
     },
     run: async (values) => {
-      if (values.total !== undefined || values.remaining !== undefined) return addSpools(context, values);
       const { id, entity } = await writer().execute(
         { type: 'filament.create', ...values, ...toProduct(values) },
         Filament,

@@ -124,7 +124,7 @@ function describeJob(job: model.Job, status = formatStatus(job)): string {
 }
 
 function addJobActions(jobs: Command, context: CliContext): void {
-  const { api, writer, printSuccess } = context;
+  const { writer } = context;
   const action = actionsOn(jobs, context, {
     ...byId(Job),
     params: { key: keyOption() },
@@ -152,7 +152,7 @@ function addJobActions(jobs: Command, context: CliContext): void {
     },
     input: (values, { id }) => withUsage(writer(), id, values),
     message,
-  }).alias('done');
+  });
   action('job.fail', {
     description: 'Mark a print as failed and queue the copy again.',
     params: { ...usageParams('none'), retry: 'do not queue the copy again', reason: 'why it failed' },
@@ -216,22 +216,10 @@ function addJobActions(jobs: Command, context: CliContext): void {
     params: { reason: textOption('--reason <text>', 'shown to the submitter').makeOptionMandatory() },
     message: ({ id }) => `Declined job ${id}.`,
   });
-
-  addCommand(jobs, 'set-status', {
-    description: 'Set a job to Printing, Done or Cancelled, as the original Python client does.',
-    params: { id: argument('<id>'), status: argument('<status>'), key: keyOption() },
-    run: async ({ id, status }) => {
-      await api().setJobStatus(id, toApiStatus(status));
-      printSuccess(`Job ${id} is now ${statusLabel(status)}.`);
-    },
-  });
 }
 
 async function toStart(shop: RecordsApi, id: string, options: Values<'job.start', typeof START_PARAMS>) {
   const job = await shop.get('jobs', Job, id);
-  // Scripts written for the original client assign both printer and spool, and never clear a plate.
-  const isLegacy =
-    job.fileId === null && job.printer !== null && job.spool !== null && Object.keys(options).length === 0;
   const named = options.printer ?? job.printer;
   const printer = named === null ? undefined : await shop.findPrinter(named);
   // The printer's own plate decides which tools there are.
@@ -249,8 +237,8 @@ async function toStart(shop: RecordsApi, id: string, options: Values<'job.start'
   return {
     printer: printer?.id,
     spools: spools.length > 0 ? spools : undefined,
-    cleared: options.cleared ?? (isLegacy && !printer?.connection),
-    anyway: options.anyway ?? isLegacy,
+    cleared: options.cleared,
+    anyway: options.anyway,
     acceptParts: options.acceptParts,
   };
 }
@@ -319,9 +307,7 @@ function statusLabel(status: string): string {
   return name === 'Running' ? 'Printing' : name;
 }
 
-/** Replaces "Running" with "Printing" in the `/api/v1` errors that name job statuses. */
+/** Replaces "Running" with "Printing" in the `/api/v1` error that lists the job statuses. */
 export function withStatusLabels(message: string): string {
-  return /^(Invalid status transition|status):/.test(message)
-    ? message.replaceAll('Running', 'Printing')
-    : message;
+  return message.startsWith('status:') ? message.replaceAll('Running', 'Printing') : message;
 }

@@ -116,7 +116,7 @@ describe('not in a shop', () => {
     ['shops join pc:7200', { action: 'joinAt', name: 'PC', address: { host: 'pc', port: 7200 } }],
     ['shops join-with PR1-X', { action: 'joinWith', name: 'PC', invitation: 'PR1-X' }],
     ['shops create Southside --name Front', { action: 'create', name: 'Front', shop: 'Southside' }],
-    ['shops found Southside --name Front', { action: 'create', name: 'Front', shop: 'Southside' }],
+    ['shops create Southside --name Front', { action: 'create', name: 'Front', shop: 'Southside' }],
     ['shops confirm 012345', { action: 'confirm' }],
     ['shops cancel', { action: 'cancel' }],
     ['shops start-over', { action: 'startOver' }],

@@ -10,7 +10,6 @@ import { actionsOn, addCommand, PRINTER } from '../declare.ts';
 import { openUpload } from '../files.ts';
 import { formatList, NONE } from '../format.ts';
 import {
-  aliasOf,
   argument,
   choiceOption,
   countOption,
@@ -67,7 +66,6 @@ export function addPrinterCommands(program: Command, context: CliContext): void 
     description: 'Add a printer.',
     params: {
       maker: ['--maker <name>', 'manufacturer'],
-      company: aliasOf('maker', '--company <name>'),
       model: ['--model <name>', 'model'],
       name: ['--name <name>', 'name to show (default: the ID)'],
       id: ['--id <id>', 'permanent ID (default: generated)'],

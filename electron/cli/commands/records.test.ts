@@ -158,19 +158,13 @@ describe('jobs', () => {
     expect(await json('jobs list')).toMatchObject([{ dueAt: Date.parse('2031-04-04') - 1 }]);
   });
 
-  it("supports scripts that use the original client's fields and never clear a plate", async () => {
-    for (const id of ['A', 'B']) {
-      await ok(`jobs add --id ${id} --printer PR-0001 --filament S-0002 --file a.gcode --weight 12.5`);
-      await ok('jobs start', id);
-      await ok('jobs done', id);
-    }
-    const row = {
-      printer_id: 'PR-0001',
-      filament_id: 'S-0002',
-      filepath: 'a.gcode',
-      print_weight_in_grams: 12.5,
-    };
-    expect(await json('jobs list')).toMatchObject([row, row]);
+  it('checks a job that names its printer and spool like any other', async () => {
+    for (const id of ['A', 'B'])
+      await ok(`jobs add --id ${id} --printer PR-0001 --spool S-0002 --name Hook --grams 12.5`);
+    await ok('jobs start A');
+    await ok('jobs finish A');
+    expect(await cli('jobs start B')).toEqual(failure(1, /plate/));
+    await ok('jobs start B --cleared');
   });
 });
 

@@ -78,7 +78,6 @@ export function addShopCommands(program: Command, context: CliContext): void {
 
   shops
     .command('create <shop>')
-    .alias('found')
     .description('Create a shop on this workstation.')
     .addOption(nameOption())
     .action(async (shop: string, options: NameOptions) => {

@@ -34,8 +34,7 @@ const put = (...value: Parameters<typeof batch>) => {
 const dataOf = (frame: Frame | null | 'gone') => {
   if (frame === null || frame === 'gone') return frame;
   const [, data = ''] = /^id: \d+\nevent: change\ndata: (.*)\n\n$/.exec(frame.bytes.toString()) ?? [];
-  const { archived, filings, ...rest } = JSON.parse(data) as Record<string, unknown>;
-  expect(filings).toEqual(archived);
+  const { archived, ...rest } = JSON.parse(data) as Record<string, unknown>;
   return { ...rest, appends: archived };
 };
 
@@ -124,7 +123,7 @@ describe('ChangeBuffer', () => {
     expect(toJSON).toHaveBeenCalledTimes(4);
   });
 
-  it('serialises archived records once, but counts both of their keys towards the byte limit', () => {
+  it('counts archived records towards the byte limit', () => {
     const buffer = new ChangeBuffer(workstation, { changes: 10_000, bytes: 100_000 });
     const toJSON = vi.fn(() => 'x'.repeat(30_000));
     const append = { archive: 'jobs' as const, entity: { ...job('J1'), toJSON } };
@@ -132,9 +131,9 @@ describe('ChangeBuffer', () => {
     expect(dataOf(buffer.next(10))).toMatchObject({ appends: [{ archive: 'jobs' }] });
     expect(toJSON).toHaveBeenCalledOnce();
     toJSON.mockClear();
-    watcher.changes({ ...batch(11, 12), appends: [append, append, append] });
+    watcher.changes({ ...batch(11, 12), appends: Array.from({ length: 10 }, () => append) });
     expect(buffer.next(11)).toBe('gone');
-    expect(toJSON).toHaveBeenCalledTimes(2);
+    expect(toJSON).toHaveBeenCalledTimes(4);
   });
 
   it('counts empty batches towards the limit', () => {

@@ -50,9 +50,8 @@ function* serialiseBatch(
   maxLength: number,
 ): Generator<undefined, string> {
   const changes = yield* serialiseList(batch.changes, maxLength);
-  // `filings` is the old name of `archived`. Both copies count towards the limit.
-  const archived = yield* serialiseList(batch.appends, (maxLength - changes.length) / 2);
-  return `{"from":${from},"to":${to},"changes":${changes},"archived":${archived},"filings":${archived}}`;
+  const archived = yield* serialiseList(batch.appends, maxLength - changes.length);
+  return `{"from":${from},"to":${to},"changes":${changes},"archived":${archived}}`;
 }
 
 /** The array is compacted once this many entries have been evicted. */

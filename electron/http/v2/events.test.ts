@@ -42,7 +42,7 @@ describe('event stream', () => {
     await eventually(() => client.events.length).toBe(2);
     expect(resets(client)).toEqual([{ index: 1, shop: 'solo' }]);
     const archived = [{ archive: 'activity' }];
-    expect(changes(client)).toMatchObject([{ from: 1, to: 2, archived, filings: archived }]);
+    expect(changes(client)).toMatchObject([{ from: 1, to: 2, archived }]);
     const entity = served.solo.shop.printers.get(`P${created}`);
     expect(changes(client)[0]?.changes).toEqual([{ table: 'printers', id: entity?.id, entity }]);
     expect(client.lastId).toBe('2');

@@ -81,7 +81,6 @@ export function registerEvents(
       summary: 'Stream changes as server-sent events.',
       description: [
         'A `change` event carries `{from, to, changes, archived}` with complete records. Its ID is the new index.',
-        '`filings` is the old name of `archived`, and has the same value.',
         'A `reset` event carries `{index, shop}` and means that earlier changes are not available: reload your lists and',
         'continue from that index. A stream opened without an index starts with a reset.',
       ].join(' '),

@@ -16,10 +16,6 @@ it('ignores unknown switches, their values, deep links and --help', () => {
   expect(parseDesktopArguments(argv)).toEqual({ auth: true, data: 'd', hidden: false });
 });
 
-it('accepts --found as an alias of --create', () => {
-  expect(parseDesktopArguments(['--found', 'Northside'])).toMatchObject({ create: 'Northside' });
-});
-
 it('still validates its own options', () => {
   expect(() => parseDesktopArguments(['--no-sandbox', '--node', 'a'])).toThrow('must be used together');
   expect(() => parseDesktopArguments(['--data', '--', '--hidden'])).toThrow('argument missing');
@@ -36,7 +32,6 @@ it.each([
   '',
   '--hidden --disable-gpu',
   '--name status --create jobs',
-  '--found jobs',
   '-- status',
   'printraft://join/x recover --yes',
 ])('opens the app for "%s"', (line) => {

@@ -25,8 +25,7 @@ describe('valid arguments', () => {
     ['--lan-http=[::]:0', { lanHttp: { host: '::', port: 0 } }],
     ['--link [::1]:7200', { link: { host: '::1', port: 7200 } }],
     ['--create Northside --name Office', { create: 'Northside', name: 'Office' }],
-    ['--found Northside', { create: 'Northside' }],
-    ['--found=Northside', { create: 'Northside' }],
+    ['--create=Northside', { create: 'Northside' }],
     ['--no-auth', { auth: false }],
     ['--cluster shop.json --node a', { cluster: 'shop.json', node: 'a' }],
   ])('%s', (line, options) => {
@@ -42,9 +41,9 @@ describe('invalid arguments', () => {
   it.each([
     ['--colour red', "Unknown option '--colour'"],
     ['--data --create A', "'--data <dir>' argument missing"],
-    ['--found --name A', "'--create <shop>' argument missing"],
-    ['--create A --found B', "'--create <shop>' can only be used once"],
-    ['--found A --key f', "cannot be used with option '--key <file>'"],
+    ['--create --name A', "'--create <shop>' argument missing"],
+    ['--create A --create B', "'--create <shop>' can only be used once"],
+    ['--create A --key f', "cannot be used with option '--key <file>'"],
     ['records', 'Too many arguments'],
     ['--http 5100', '--http must be HOST:PORT with a port up to 65535, not "5100".'],
     ['--http localhost:65536', '--http must be HOST:PORT with a port up to 65535, not "localhost:65536".'],
@@ -85,8 +84,4 @@ it('any input either parses or gives a one-line error', async () => {
       expect(message).toMatch(/^[^\n]+$/);
     }),
   );
-});
-
-it('npm start accepts --found as an alias of --create', () => {
-  expect(parseStartOptions(['--found', 'Northside'])).toMatchObject({ create: 'Northside' });
 });

@@ -58,8 +58,7 @@ function workstationProgram(name: string): Command {
       'PrusaSlicer, for slicing models (default: on the PATH, or where it is installed)',
     )
     .addOption(
-      // Commander accepts `short` as a second name, and leaves it out of the help.
-      Object.assign(new Option('--create <shop>', 'create a shop with this name'), { short: '--found' })
+      new Option('--create <shop>', 'create a shop with this name')
         .argParser((text) => parseName('--create', text))
         .conflicts(['join', 'key']),
     )

@@ -108,7 +108,7 @@ describe('against a three-node shop', () => {
   });
 
   it('applies a key once, even through different workstations', async () => {
-    const line = 'printers add --id Once --company a --model b --key my-key';
+    const line = 'printers add --id Once --maker a --model b --key my-key';
     expect((await cli(1, line)).code).toBe(0);
     expect((await cli(2, line)).code).toBe(0);
     expect(await countPrinters(3, 'Once')).toBe(1);
@@ -167,7 +167,7 @@ describe('Ctrl-C', () => {
     const address = `127.0.0.1:${await listen(server)}`;
     for (const [args, code] of [
       [['status'], 130],
-      ['printers add --id X --company a --model b'.split(' '), 4],
+      ['printers add --id X --maker a --model b'.split(' '), 4],
     ] as const) {
       const connected = once(server, 'connection') as Promise<[Socket]>;
       const entry = printraft(address, args);
@@ -198,7 +198,7 @@ describe('cluster failures', () => {
       signalOthers('SIGSTOP');
       const result = runCli(
         addressOf(leader),
-        `printers add --json --id ${id} --company a --model b`.split(' '),
+        `printers add --json --id ${id} --maker a --model b`.split(' '),
       );
       const onDisk = until('the write on the disk of the leader', () => isOnDiskOf(leader, id), 30_000);
       const end = await Promise.race([onDisk, result]);
@@ -226,7 +226,7 @@ describe('cluster failures', () => {
     const document = JSON.parse((await result).stdout) as { reason: string; idempotency_key: string };
     expect(document.reason).toBe('unknown');
     await shop.waitForLeader();
-    const again = `printers add --id Away --company a --model b --key ${document.idempotency_key}`;
+    const again = `printers add --id Away --maker a --model b --key ${document.idempotency_key}`;
     expect((await cli(others[0]!, again)).code).toBe(0);
     await shop.start(leader);
     await shop.waitForLeader();
@@ -237,7 +237,7 @@ describe('cluster failures', () => {
     const leader = await shop.waitForLeader();
     const [other] = shop.numbers.filter((number) => number !== leader);
     shop.signal(leader, 'SIGSTOP');
-    const result = runCli(addressOf(other!), 'printers add --id Forwarded --company a --model b'.split(' '));
+    const result = runCli(addressOf(other!), 'printers add --id Forwarded --maker a --model b'.split(' '));
     await shop.kill(leader);
     expect(await result).toMatchObject({ code: 0, stdout: 'Added printer Forwarded.\n' });
     await shop.start(leader);
@@ -252,7 +252,7 @@ describe('cluster failures', () => {
       async () => (await cli(3, 'leader')).code === 3,
     );
     expect(await cli(3, 'leader')).toEqual({ code: 3, stdout: '', stderr: 'printraft: No leader found\n' });
-    const add = 'printers add --id Nobody --company a --model b';
+    const add = 'printers add --id Nobody --maker a --model b';
     const list = await cli(3, 'printers list');
     expect(list.code).toBe(0);
     expect(list.stdout).toContain('Once');

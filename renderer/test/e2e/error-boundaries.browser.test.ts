@@ -53,7 +53,7 @@ describe('error boundaries', () => {
     await page.getByRole('link', { name: 'Wall display' }).click();
     await corruptPrinters(page);
     await heading(page, BROKEN).waitFor();
-    await page.evaluate(() => (location.hash = '#/shop'));
+    await page.evaluate(() => (location.hash = '#/settings/computers'));
     await heading(page, 'Settings').waitFor();
     expectLogged();
   });

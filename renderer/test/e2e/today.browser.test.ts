@@ -43,10 +43,9 @@ it('keeps rows under the pointer in place, and sorts them once it has left', asy
   });
 });
 
-it('opens Today from the address of the to-do list, and shows a dead workstation', async () => {
+it('shows a dead workstation on Today', async () => {
   const page = await fixture().ui.open(1);
-  await page.evaluate(() => (location.hash = '#/schedule'));
-  await expect.poll(() => page.url()).toMatch(/#\/today$/);
+  await page.evaluate(() => (location.hash = '#/today'));
   await fixture().shop.kill(3);
   await todayRow(page, /Computer offline/).waitFor();
 });
