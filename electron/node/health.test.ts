@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import type { OtherVersion } from '#shared/contract/health.ts';
 import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { computeHealth, warningsToReport } from './health.ts';
 import type { HealthInputs } from './health.ts';
@@ -36,6 +37,7 @@ function inputs(
       leaving: null,
     })),
     membership: { requests: [], invitations: [], reasons: [] },
+    otherVersions: new Map(),
     addresses: [],
     handshakes: new Map(),
     digest: 'd',
@@ -105,25 +107,6 @@ describe('warnings from peer reports', () => {
     // The outlier reports its own clock.
     expect(warnings(0, 30 * MINUTES, 0)).toEqual([]);
     expect(warnings(1.9 * MINUTES, null)).toEqual([]);
-  });
-
-  it('warns about older and newer peer versions', () => {
-    expect(
-      computeHealth(
-        withPeerReports(3, [
-          [0, RULES_VERSION - 1],
-          [0, RULES_VERSION],
-        ]),
-      ).warnings,
-    ).toEqual([{ code: 'peerOutdated', names: ['N-2'] }]);
-    expect(
-      computeHealth(
-        withPeerReports(3, [
-          [0, RULES_VERSION],
-          [0, 99],
-        ]),
-      ).warnings,
-    ).toEqual([{ code: 'outdated', names: ['N-3'] }]);
   });
 
   it('names peers that hold changes this node has lost', () => {
@@ -246,5 +229,55 @@ describe('the warnings of other members', () => {
     expect(warningsToReport({ ...inputs(3, 2), warnings: [{ ...clock, aheadMs: null }, backup] })).toEqual([
       backup,
     ]);
+  });
+});
+
+describe('members with another version', () => {
+  /** n-1 has no leader, and reaches `reached` peers in its own version. The last members answer in `versions`. */
+  function during(size: number, reached: number, versions: OtherVersion[], core: object = {}) {
+    const base = inputs(size, reached, { leader: false, leaderlessMs: 5_000, settled: false });
+    return computeHealth({
+      ...base,
+      status: { ...base.status, core: { ...base.status.core, provisional: true, ...core } },
+      otherVersions: new Map(versions.map((version, n) => [`n-${size - n}`, version])),
+    });
+  }
+  const voters = (...ids: string[]) => ({ configuration: { voters: ids, outgoing: [], learners: [] } });
+  const update = (count: number, ...names: string[]) => ({
+    mode: 'readOnly',
+    waitingFor: { count, names, update: true },
+  });
+
+  it('are named as the ones to update next', () => {
+    expect(during(3, 0, ['older', 'older'])).toMatchObject(update(1, 'N-2', 'N-3'));
+    expect(during(5, 0, ['older', 'older', 'older'])).toMatchObject(update(2, 'N-3', 'N-4', 'N-5'));
+  });
+
+  it('are only the voters, unless none of those answers', () => {
+    expect(during(3, 0, ['older', 'older'], voters('n-2'))).toMatchObject(update(1, 'N-2'));
+    expect(during(3, 0, ['older'], voters('n-2'))).toMatchObject(update(1, 'N-3'));
+  });
+
+  it('are still awaited if the updated majority cannot elect a leader', () => {
+    expect(during(3, 1, ['older'])).toMatchObject(update(1, 'N-3'));
+  });
+
+  it('make this workstation the one to update if they are newer', () => {
+    expect(during(3, 0, ['newer', 'older'])).toMatchObject({
+      ...update(1, 'N-1'),
+      warnings: [
+        { code: 'outdated', names: ['N-3'] },
+        { code: 'peerOutdated', names: ['N-2'] },
+      ],
+    });
+  });
+
+  it('are only a warning once the majority carries on', () => {
+    expect(computeHealth({ ...inputs(3, 1), otherVersions: new Map([['n-3', 'older']]) })).toMatchObject({
+      mode: 'degraded',
+      waitingFor: null,
+      members: [{}, {}, { reachable: false, otherVersion: 'older' }],
+      warnings: [{ code: 'peerOutdated', names: ['N-3'] }],
+    });
   });
 });

@@ -1,7 +1,13 @@
 /** Computes shop health from this node's view. Pure. */
-import type { HealthWarning, Health, Member, Mode, WorkstationWarning } from '#shared/contract/health.ts';
+import type {
+  HealthWarning,
+  Health,
+  Member,
+  Mode,
+  OtherVersion,
+  WorkstationWarning,
+} from '#shared/contract/health.ts';
 import type { Shop } from '#shared/domain/model.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Membership } from '#shared/contract/membership.ts';
 import type { Divergence, MemberRow } from '../cluster/membership/roster/types.ts';
 import type { RecentLatencies } from './metrics/metrics.ts';
@@ -23,6 +29,8 @@ export type HealthInputs = Readonly<{
   shop: string;
   clusterId: string;
   members: readonly KnownMember[];
+  /** The members that are running but cannot connect because of their version, by id. */
+  otherVersions: ReadonlyMap<string, OtherVersion>;
   membership: Membership;
   /** The divergences in the roster, plus this node's own that may not have reached it. */
   divergences: readonly Divergence[];
@@ -49,7 +57,8 @@ export function computeHealth(inputs: HealthInputs): Health {
   const { self, status, shop, clusterId } = inputs;
   const { core, reachableVoters, majority } = status;
   const members = inputs.members.map((member) => memberHealth(inputs, member));
-  const mode = computeMode(status, members.length);
+  const update = awaitedUpdate(status, members);
+  const mode = update === null ? computeMode(status, members.length) : 'readOnly';
   const unreachable = members.filter((member) => member.voter && !member.self && !member.reachable);
   return {
     mode,
@@ -57,9 +66,10 @@ export function computeHealth(inputs: HealthInputs): Health {
     members,
     mayFail: mode === 'readOnly' && !isCatchingUp(status) ? 0 : Math.max(0, reachableVoters - majority),
     waitingFor:
-      reachableVoters < majority
+      update ??
+      (reachableVoters < majority
         ? { count: majority - reachableVoters, names: unreachable.map((member) => member.name) }
-        : null,
+        : null),
     conflict: status.split,
     staleMs: isCurrent(status)
       ? 0
@@ -89,6 +99,25 @@ export function computeHealth(inputs: HealthInputs): Health {
       backlogs: Object.fromEntries(status.backlogs),
     },
   };
+}
+
+/** The workstations to update next, if the shop cannot be written to from here until then. */
+function awaitedUpdate(status: ReplicaStatus, members: readonly Member[]): Health['waitingFor'] {
+  const { core, reachableVoters, majority, leaderlessMs } = status;
+  // Reaching a majority is not enough if one of its logs is damaged, or the voters have changed since the update.
+  const isStuck = !hasQuorum(status) || (core.provisional && core.leader === null);
+  if (!isStuck || leaderlessMs <= LEADERLESS_MS) return null;
+  const wait = (count: number, list: readonly Member[]) =>
+    list.length === 0 ? null : ({ count, names: list.map(({ name }) => name), update: true } as const);
+  if (members.some(({ otherVersion }) => otherVersion === 'newer'))
+    return wait(
+      1,
+      members.filter(({ self }) => self),
+    );
+  const older = members.filter(({ otherVersion }) => otherVersion === 'older');
+  const voters = older.filter(({ voter }) => voter);
+  const count = Math.max(1, Math.min(majority - reachableVoters, voters.length));
+  return wait(count, voters.length === 0 && core.provisional ? older : voters);
 }
 
 const isCurrent = (status: ReplicaStatus): boolean =>
@@ -140,7 +169,7 @@ export const channelWarnings = (channels: Shop['channels']): HealthWarning[] =>
     .filter(({ error }) => error !== null)
     .map(({ id, settings }) => ({ code: 'channelFailing', id, name: settings.name }));
 
-type WarningInputs = Pick<HealthInputs, 'status' | 'members' | 'divergences' | 'warnings'>;
+type WarningInputs = Pick<HealthInputs, 'status' | 'members' | 'otherVersions' | 'divergences' | 'warnings'>;
 
 /** The warnings that every member finds out by itself, from the log or from the replicas' statuses. */
 const SEEN_BY_ALL: readonly HealthWarning['code'][] = [
@@ -203,7 +232,12 @@ function shopWideKey(warning: HealthWarning, reporter?: string): string | null {
 }
 
 /** Derives warnings from the replica's status and peer reports. */
-function replicaWarnings({ status, members, divergences }: WarningInputs): readonly HealthWarning[] {
+function replicaWarnings({
+  status,
+  members,
+  otherVersions,
+  divergences,
+}: WarningInputs): readonly HealthWarning[] {
   const peers = [...status.peers].flatMap(([id, peer]) => {
     const member = members.find((row) => row.id === id);
     return member === undefined || !status.connected.has(id) ? [] : [{ id, name: member.name, ...peer }];
@@ -213,8 +247,8 @@ function replicaWarnings({ status, members, divergences }: WarningInputs): reado
   const forked = peers.filter((peer) => peer.forked || (status.diverged.includes(peer.id) && !status.forked));
   const rolledBack = members.filter(({ id }) => status.rolledBack.includes(id));
   const stalled = peers.filter((peer) => peer.stalled);
-  const newer = peers.filter(({ rules }) => rules > RULES_VERSION);
-  const older = peers.filter(({ rules }) => rules < RULES_VERSION);
+  const newer = members.filter(({ id }) => otherVersions.get(id) === 'newer');
+  const older = members.filter(({ id }) => otherVersions.get(id) === 'older');
   const names = (list: readonly Readonly<{ name: string }>[]) => list.map(({ name }) => name);
   return [
     ...new Map(divergences.map((one) => [one.id, { code: 'diverged', ...one } as const])).values(),
@@ -234,13 +268,14 @@ function replicaWarnings({ status, members, divergences }: WarningInputs): reado
 }
 
 function memberHealth(
-  { self, status, handshakes, addresses: ownAddresses }: HealthInputs,
+  { self, status, handshakes, otherVersions, addresses: ownAddresses }: HealthInputs,
   member: KnownMember,
 ): Member {
   const { id, name, http, addresses, pinned, leaving } = member;
   const isSelf = id === self;
   const peer = status.peers.get(id);
   const reachable = isSelf || status.connected.has(id);
+  const otherVersion = otherVersions.get(id);
   const handshake = handshakes.get(id);
   const lag = isSelf ? status.lag : (peer?.lag ?? null);
   return {
@@ -250,6 +285,7 @@ function memberHealth(
     voter: status.core.configuration.voters.includes(id),
     leader: status.core.leader === id,
     reachable,
+    ...(otherVersion && { otherVersion }),
     http: handshake?.http ?? http,
     peerAddress: (isSelf ? ownAddresses[0] : undefined) ?? addresses[0] ?? null,
     pinned,

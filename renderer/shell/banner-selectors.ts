@@ -6,6 +6,8 @@ import {
   hasWarning,
   impairedMembers,
   formatNeededWorkstations,
+  formatUpdateWait,
+  mayNeedRecovery,
   unwrapWarning,
 } from '#shared/contract/health-messages.ts';
 import type { Translator } from '#shared/i18n/translator.ts';
@@ -54,6 +56,7 @@ const URGENT: readonly HealthWarning['code'][] = [
   'unreachable',
   'clockSkew',
   'backupFailed',
+  'peerOutdated',
 ];
 
 /** Whether printer control is off in a shop that has connected printers. */
@@ -77,7 +80,8 @@ export function selectAlerts(
     .filter((one) => !clock || one === clock || !one.code.startsWith('clock'))
     .filter((one) => one.code !== 'member' || CRITICAL.includes(one.warning.code))
     // The alert about being read-only says so already.
-    .filter(({ code }) => code !== 'diskFull');
+    .filter(({ code }) => code !== 'diskFull')
+    .filter(({ code }) => !health?.waitingFor?.update || (code !== 'outdated' && code !== 'peerOutdated'));
   const warningAlerts = URGENT.flatMap((code) => shown.filter((one) => unwrapWarning(one).code === code)).map(
     (warning): BannerAlert => ({
       key: keyOf(warning),
@@ -127,7 +131,7 @@ function shopAlerts(
   const alert = { key: 'shop', tone: 'bad', message } as const;
   if (connection === 'outdated') return [{ ...alert, help: '', action: 'reload' }];
   if (connection !== 'connected' || health === null) return [{ ...alert, help: '', action: null }];
-  const action = health.waitingFor === null ? 'shop' : 'recover';
+  const action = mayNeedRecovery(health) ? 'recover' : 'shop';
   return [{ ...alert, help: formatAdvice(translator, health), action }];
 }
 
@@ -138,6 +142,8 @@ function formatAdvice(translator: Translator, health: Health): string {
   if (hasWarning(health, 'behind')) return translator.t('health.warnings.behindHelp');
   // The message already contains the advice.
   if (health.conflict || health.mode !== 'readOnly') return '';
+  const update = formatUpdateWait(translator, health);
+  if (update !== null) return update.help;
   const names = formatNeededWorkstations(translator, health);
   if (names !== null) return translator.t('health.help.switchOn', { names });
   return impairedMembers(health).length > 0 ? '' : translator.t('health.help.temporary');

@@ -1,6 +1,6 @@
 /** Something that needs a person. An item carries the names that it is shown with, so it can be worded anywhere. */
 import { z } from 'zod';
-import { WorkstationWarning } from '../contract/health.ts';
+import { WaitingFor, WorkstationWarning } from '../contract/health.ts';
 import { BusyWith, PrinterProblem } from '../contract/printer-status.ts';
 import { CURES, type Wait } from '../dispatch/waits.ts';
 import type { SingleInput } from '../domain/commands.ts';
@@ -72,7 +72,7 @@ export const ITEM_SCHEMAS = [
     print: print.meta({ description: 'The print that it interrupted or ended.' }),
   }),
   item('readOnly', ['openShop'], 'Changes cannot be saved on this workstation.', {
-    waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
+    waitingFor: WaitingFor,
   }),
   item('runout', ['replaceSpool'], 'A print waits for filament.', {
     fault: PrinterFault,

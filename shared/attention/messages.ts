@@ -128,7 +128,9 @@ function titleAndDetail(translator: Translator, item: AttentionItem): [title: st
       return [
         t('attention.titles.readOnly'),
         item.waitingFor?.names.length
-          ? t('health.help.switchOn', { names: formatAwaited(translator, item.waitingFor) })
+          ? t(item.waitingFor.update ? 'health.help.update' : 'health.help.switchOn', {
+              names: formatAwaited(translator, item.waitingFor),
+            })
           : '',
       ];
     case 'warning':

@@ -1,5 +1,5 @@
 /** The shop's own trouble. */
-import { isSerious, unwrapWarning } from '../contract/health-messages.ts';
+import { isOffline, isSerious, unwrapWarning } from '../contract/health-messages.ts';
 import type { Health } from '../contract/health.ts';
 import { about, type AttentionItem, SHOP } from './item.ts';
 
@@ -13,8 +13,8 @@ export function workstationItems({
   const items: AttentionItem[] = [];
   if (mode === 'readOnly')
     items.push({ ...about('readOnly', 'trouble', SHOP), action: 'openShop', waitingFor });
-  for (const { id, name, reachable, leaving, voter, pinned } of mode === 'starting' ? [] : members)
-    if (!reachable && !leaving)
+  for (const { id, name, leaving, voter, pinned } of mode === 'starting' ? [] : members.filter(isOffline))
+    if (!leaving)
       items.push({
         ...about('workstationDown', voter || pinned ? 'trouble' : 'task', { type: 'workstation', id, name }),
         action: 'openShop',

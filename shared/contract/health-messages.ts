@@ -1,6 +1,6 @@
 /** Formats shop health for every screen and the tray, without Raft jargon. */
 import type { Translator } from '../i18n/translator.ts';
-import type { HealthWarning, Health, WorkstationWarning } from './health.ts';
+import type { HealthWarning, Health, Member, WorkstationWarning } from './health.ts';
 import { formatNetworkAdvice } from './network.ts';
 import { spellNumber } from './spell-number.ts';
 import { formatErrorReport } from './system-errors.ts';
@@ -106,6 +106,29 @@ export const unwrapWarning = (warning: HealthWarning): WorkstationWarning =>
 
 export const isSerious = (warning: HealthWarning): boolean => !MILD.includes(unwrapWarning(warning).code);
 
+/** A member with another version is not reachable either, but it is running. */
+export const isOffline = ({ reachable, otherVersion }: Pick<Member, 'reachable' | 'otherVersion'>): boolean =>
+  !reachable && otherVersion === undefined;
+
+/** Whether to offer a recovery. While a member with another version is running, one would split the shop in two. */
+export const mayNeedRecovery = ({ waitingFor, members }: Pick<Health, 'waitingFor' | 'members'>): boolean =>
+  waitingFor !== null && members.every(({ otherVersion }) => otherVersion === undefined);
+
+/** Says which workstation to update next, if the shop is read-only until then. */
+export function formatUpdateWait(
+  translator: Translator,
+  { waitingFor, members }: Pick<Health, 'waitingFor' | 'members'>,
+): HealthWarningText | null {
+  const { t } = translator;
+  if (!waitingFor?.update) return null;
+  if (members.some(({ otherVersion }) => otherVersion === 'newer'))
+    return { message: t('health.needsUpdate'), help: t('health.warnings.outdatedHelp') };
+  return {
+    message: t('health.waitingForUpdate', { names: formatAwaited(translator, waitingFor) }),
+    help: t('health.help.restartAnyway'),
+  };
+}
+
 /** Every member's warnings, and `offline` for each that cannot be reached. `workstation` is a name. */
 export const listWarnings = (translator: Translator, health: Health) =>
   warningsByWorkstation(health).map(({ workstation, code, warning }) => ({
@@ -119,8 +142,7 @@ export const listWarnings = (translator: Translator, health: Health) =>
 /** Like `listWarnings`, without the text. `warning` is null for a workstation that is offline. */
 export function warningsByWorkstation({ mode, members, warnings }: Health) {
   const ownName = members.find(({ self }) => self)?.name ?? '';
-  const offline =
-    mode === 'starting' ? [] : members.filter(({ reachable, leaving }) => !reachable && !leaving);
+  const offline = mode === 'starting' ? [] : members.filter((member) => isOffline(member) && !member.leaving);
   return [
     ...offline.map(({ name }) => ({ workstation: name, code: 'offline', warning: null })),
     ...warnings.map((warning) => ({
@@ -213,6 +235,7 @@ export function formatHealthWarning(translator: Translator, warning: HealthWarni
  */
 export function formatNeededWorkstations(translator: Translator, health: Health): string | null {
   const { mode, waitingFor } = health;
+  if (waitingFor?.update) return null;
   if (mode === 'readOnly' && waitingFor !== null && waitingFor.names.length > 0)
     return formatAwaited(translator, waitingFor);
   const unreachable = unreachableVoters(health);
@@ -270,7 +293,7 @@ export const impairedMembers = ({ warnings }: Health): readonly string[] =>
 
 /** Names of the voters that this workstation cannot reach. */
 export function unreachableVoters({ members }: Health): readonly string[] {
-  return members.filter((member) => member.voter && !member.reachable).map((member) => member.name);
+  return members.filter((member) => member.voter && isOffline(member)).map((member) => member.name);
 }
 
 /** Formats the workstations needed before writes can resume: `Laser-PC`, `two of A, B and C`. */
@@ -317,6 +340,8 @@ function formatReadOnly(translator: Translator, health: Health): string {
   if (hasWarning(health, 'behind')) return translator.t('health.behind');
   if (health.conflict)
     return translator.t('health.conflict', { advice: formatTieBreakers(translator, health) });
+  const update = formatUpdateWait(translator, health);
+  if (update !== null) return update.message;
   if (waitingFor !== null && waitingFor.names.length > 0)
     return translator.t('health.waitingFor', { names: formatAwaited(translator, waitingFor) });
   // A majority is reachable, but may be following a leader that this workstation cannot reach.

@@ -15,6 +15,10 @@ import { UnjoinedState, Membership } from './membership.ts';
 export const Mode = z.enum(['healthy', 'degraded', 'standalone', 'readOnly', 'starting', 'noShop']);
 export type Mode = z.infer<typeof Mode>;
 
+/** How another workstation's data format compares with this one's. The two cannot work together. */
+export const OtherVersion = z.enum(['older', 'newer']);
+export type OtherVersion = z.infer<typeof OtherVersion>;
+
 export const Member = z.object({
   id: z.string(),
   name: z.string(),
@@ -22,6 +26,8 @@ export const Member = z.object({
   voter: z.boolean(),
   leader: z.boolean(),
   reachable: z.boolean(),
+  /** Set if the member is running, but is not reachable because of its version. */
+  otherVersion: z.exactOptional(OtherVersion),
   /** Address of its web UI and REST API, or null if unknown. */
   http: z.object({ host: z.string(), port: z.number() }).nullable(),
   peerAddress: z.object({ host: z.string(), port: z.number() }).nullable(),
@@ -125,14 +131,18 @@ export type HealthWarning = z.infer<typeof HealthWarning>;
 export const Latency = z.object({ medianMs: z.number(), worstMs: z.number() }).nullable();
 export type Latency = z.infer<typeof Latency>;
 
+/** Writes resume once `count` of the named workstations are back or, with `update`, have been updated. */
+export const WaitingFor = z
+  .object({ count: z.number(), names: z.array(z.string()), update: z.exactOptional(z.literal(true)) })
+  .nullable();
+
 export const Health = z.object({
   mode: Mode,
   shop: z.string(),
   members: z.array(Member),
   /** How many more workstations can fail before writes stop. */
   mayFail: z.number(),
-  /** Writes resume once `count` of the named workstations are back. */
-  waitingFor: z.object({ count: z.number(), names: z.array(z.string()) }).nullable(),
+  waitingFor: WaitingFor,
   /** States have diverged and no majority shows which is correct. Writes are blocked until one does. */
   conflict: z.boolean(),
   /** Milliseconds since this workstation was last known to be up to date; 0 while it is. */

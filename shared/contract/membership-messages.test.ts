@@ -21,6 +21,7 @@ const shop = { shop: 'Nordseite' };
 const EXAMPLES: { readonly [C in MembershipDetailCode]: Extract<MembershipDetail, { code: C }> } = {
   noRequest: { code: 'noRequest', params: {} },
   majorityReachable: { code: 'majorityReachable', params: {} },
+  otherVersion: { code: 'otherVersion', params: {} },
   stillLooking: { code: 'stillLooking', params: {} },
   recovering: { code: 'recovering', params: {} },
   noRecords: { code: 'noRecords', params: {} },

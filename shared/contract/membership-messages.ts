@@ -55,6 +55,7 @@ type SimpleMessages = Readonly<{
   staleAuthority: NoParams;
   /* Recovery. */
   majorityReachable: NoParams;
+  otherVersion: NoParams;
   stillLooking: NoParams;
   recovering: NoParams;
   noRecords: NoParams;

@@ -124,7 +124,10 @@ export const MembershipAction = z.discriminatedUnion('action', [
   z.object({ action: z.literal('leave') }),
   /** Archives a former member's data so that it can join again. */
   z.object({ action: z.literal('startOver') }),
-  /** Returns what `recover` would do, or its refusal: `majorityReachable`, `stillLooking`, `recovering` or `noRecords`. */
+  /**
+   * Returns what `recover` would do, or its refusal: `majorityReachable`, `otherVersion`, `stillLooking`, `recovering`
+   * or `noRecords`.
+   */
   z.object({ action: z.literal('previewRecovery') }),
   /** Continues without the unreachable workstations. Resolves once the shop is writable. */
   z.object({ action: z.literal('recover') }),

@@ -294,10 +294,11 @@ function formatMembers(members: readonly Member[]): string {
   });
 }
 
-function memberState({ self, reachable, leaving, lag, diskStalled }: Member): string {
+function memberState({ self, reachable, otherVersion, leaving, lag, diskStalled }: Member): string {
   if (leaving) return 'leaving';
   if (diskStalled) return self ? 'this computer, disk full or not responding' : 'disk full or not responding';
   if (self) return 'this computer';
+  if (otherVersion) return `${otherVersion} version`;
   if (!reachable) return 'offline';
   return lag === null || lag === 0 ? 'up to date' : `${lag} behind`;
 }

@@ -1,8 +1,15 @@
 /** `status`, `warnings`, `leader` and `peers`. */
 import type { Command } from 'commander';
 import { formatAddress } from '#shared/contract/address.ts';
-import type { HealthWarning } from '#shared/contract/health.ts';
-import { formatAwaited, canConfirmClock, formatHealthWarning } from '#shared/contract/health-messages.ts';
+import type { HealthWarning, Member } from '#shared/contract/health.ts';
+import {
+  formatAwaited,
+  canConfirmClock,
+  formatHealthWarning,
+  formatUpdateWait,
+  isOffline,
+  mayNeedRecovery,
+} from '#shared/contract/health-messages.ts';
 import type { MembershipResponse } from '#shared/contract/membership-rest.ts';
 import type { Leader, NodeStatusResponse, Peer } from '#shared/contract/v1.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
@@ -11,7 +18,7 @@ import { formatTable, escapeText } from '../format.ts';
 
 /** Null if the server has no membership endpoint, like the original Python system. */
 type Details = Pick<MembershipResponse, 'mode' | 'members' | 'waitingFor'> | null;
-type Row = Readonly<{ name: string; reachable: boolean; leader: boolean }>;
+type Row = Pick<Member, 'name' | 'reachable' | 'otherVersion' | 'leader'>;
 
 export function addStatusCommands(program: Command, { api, print, printSuccess }: CliContext): void {
   const fetchDetails = () =>
@@ -102,7 +109,10 @@ function formatRows(rows: readonly Row[]): string {
   if (rows.length === 0) return 'This workstation is not in a shop yet.\n';
   return formatTable(rows, {
     WORKSTATION: 'name',
-    STATUS: ({ reachable, leader }) => (reachable ? 'online' : 'offline') + (leader ? ', leader' : ''),
+    STATUS: ({ reachable, otherVersion, leader }) =>
+      otherVersion
+        ? `${otherVersion} version`
+        : (reachable ? 'online' : 'offline') + (leader ? ', leader' : ''),
   });
 }
 
@@ -114,7 +124,7 @@ function formatLeader(leader: Leader, details: Details): string {
 export function formatStatus({ leader, peers }: NodeStatusResponse, details: Details = null): string {
   const rows = toRows(peers, leader, details);
   if (rows.length === 0) return formatRows(rows);
-  const online = rows.filter((row) => row.reachable).length;
+  const online = rows.filter((row) => !isOffline(row)).length;
   const count = `${online} of ${rows.length} ${rows.length === 1 ? 'workstation' : 'workstations'} online.`;
   const leaderName = details === null ? leader?.node_id : rows.find((row) => row.leader)?.name;
   // A shop with a leader can still be read-only, for example while a disk is stalled.
@@ -126,7 +136,10 @@ export function formatStatus({ leader, peers }: NodeStatusResponse, details: Det
 
 function explainNoLeader(details: Details): string {
   if (details === null) return 'No leader: read-only until a majority is back online.';
+  const update = formatUpdateWait(ENGLISH, details);
+  if (update !== null) return `${update.message} ${update.help}`;
   // A majority may be reachable and still follow a leader that is not.
   if (details.waitingFor === null) return 'Cannot reach a leader. If this continues, check the network.';
-  return `No leader: read-only, waiting for ${formatAwaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network. If they are gone for good, run "printraft recover".`;
+  const recover = mayNeedRecovery(details) ? ' If they are gone for good, run "printraft recover".' : '';
+  return `No leader: read-only, waiting for ${formatAwaited(ENGLISH, details.waitingFor)}. If they are switched on, check the network.${recover}`;
 }

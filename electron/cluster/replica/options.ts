@@ -100,8 +100,8 @@ export type ReplicaOptions = Readonly<{
     up: (peer: NodeId, hello: Hello, remoteAddress: string) => void;
     /** A peer rejected this node's connection. */
     refused: (peer: NodeId | null, code: RejectionCode) => void;
-    /** The roster changed. Also called once after startup. */
-    roster: (roster: Roster) => void;
+    /** The roster changed, or is no longer provisional. Also called once after startup. */
+    roster: (roster: Roster, isProvisional: boolean) => void;
     /** A stalled write (`timing.stalledDisk`) has finished after `ms`. */
     stalled: (ms: number) => void;
     /** The replica has stopped because its disk or state machine failed, or it diverged (`DivergedError`, `ForkedError`). */

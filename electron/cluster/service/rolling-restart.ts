@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Health } from '#shared/contract/health.ts';
 import type { RestartBlocker } from '#shared/contract/updates.ts';
 import type { RestartOptions } from '../../api/restart-interface.ts';
+import { isUpdated, isWritable, restartBlocker } from './restart-blocker.ts';
 import { restartingMember } from '../membership/roster/roster.ts';
 import type { Roster, RosterCommand } from '../membership/roster/types.ts';
 
@@ -42,12 +43,19 @@ export class RollingRestart {
     this.#ports = ports;
   }
 
-  /** Releases the lock after a restart or a cancellation, once this node is up to date. */
+  /**
+   * Releases the lock after a restart or a cancellation, once this node is up to date. Also releases it for a member
+   * that has come back with a newer data format, and cannot do so itself.
+   */
   periodicTick(): void {
     const { self, roster, health, submit } = this.#ports;
-    if (this.#stopped || this.#wantsLock || roster().restartLock?.id !== self || health().staleMs > 0) return;
+    const id = roster().restartLock?.id;
+    if (this.#stopped || id === undefined) return;
+    const now = health();
+    const isFinished = id === self ? !this.#wantsLock : isUpdated(now, id);
+    if (!isFinished || now.staleMs > 0) return;
     const done = () => (this.#unlocking = null);
-    this.#unlocking ??= submit({ type: 'roster.unlockRestart', id: self }).then(done, done);
+    this.#unlocking ??= submit({ type: 'roster.unlockRestart', id }).then(done, done);
   }
 
   stop(): void {
@@ -62,6 +70,8 @@ export class RollingRestart {
     while (isActive()) {
       const blocker = this.#blocker();
       if (blocker !== null) onProgress(blocker);
+      // Only an update ends this wait, and a read-only shop can neither grant the lock nor take over anything.
+      else if (!isWritable(this.#ports.health())) return true;
       else if ((await this.#lock()) && mayProceed()) {
         onProgress(null);
         await this.#handOver();
@@ -80,17 +90,8 @@ export class RollingRestart {
   }
 
   #blocker(): RestartBlocker | null {
-    const { self, roster, age, health } = this.#ports;
-    const holder = restartingMember(roster(), age());
-    if (holder !== null && holder.id !== self) return { reason: 'turn', names: [holder.name] };
-    const { mode, members, mayFail } = health();
-    const isWritable = mode !== 'readOnly' && mode !== 'starting';
-    // A shop of one or two has no vote to spare, so it may pause.
-    const isNeeded =
-      members.length > 2 && mayFail === 0 && members.some((member) => member.self && member.voter);
-    if (isWritable && !isNeeded) return null;
-    const names = members.filter(({ reachable }) => !reachable).map(({ name }) => name);
-    return { reason: names.length > 0 ? 'offline' : 'unsettled', names };
+    const { roster, age, health } = this.#ports;
+    return restartBlocker(health(), restartingMember(roster(), age()));
   }
 
   async #lock(): Promise<boolean> {

@@ -1,12 +1,12 @@
 /** The hello is the first frame in each direction. It identifies the sender, the recipient and the shop. */
 import { z } from 'zod';
+import { FORMAT } from '#shared/contract/format.ts';
 import { BootId } from './boot.ts';
 import { type DropReason, quoteUntrusted } from './drops.ts';
 import type { Hello, PeerVerifier, RejectionCode } from './types.ts';
 import type { NodeId } from '../raft/types.ts';
 
 const MAGIC = 'printraft';
-const VERSION = 9;
 /** Bounds the memory that an unauthenticated peer can make this node use. */
 export const MAX_HELLO_BYTES = 64 * 1024;
 
@@ -15,14 +15,14 @@ const MAX_CHAIN = 64;
 const MAX_CERTIFICATE = 4_096;
 const MAX_CHAIN_SENT = 48 * 1024;
 
-/** Fields common to all protocol versions. The rest is parsed only if the version matches. */
-const Preface = z.object({ magic: z.literal(MAGIC), version: z.int() });
-
 const Id = z.string().min(1).max(64);
 const Port = z.int().min(0).max(65_535);
 
 /** CA certificates as base64 DER, oldest first. */
 export const Chain = z.array(z.string().max(MAX_CERTIFICATE)).max(MAX_CHAIN);
+
+/** The fields that every format keeps. The rest is parsed only if `version` is this build's `FORMAT`. */
+const Preface = z.object({ magic: z.literal(MAGIC), version: z.int(), chain: Chain.catch([]) });
 
 const Frame = z.object({
   to: Id,
@@ -41,7 +41,7 @@ const Frame = z.object({
 export function helloFrame(self: Hello, chain: readonly string[], to: NodeId): unknown {
   const { clusterId, epoch, node, name, http, boot, peerAddress, quitting } = self;
   const fields = { to, clusterId, epoch, node, name, http, boot, peerAddress, quitting };
-  return { magic: MAGIC, version: VERSION, ...fields, chain: recentChain(chain) };
+  return { magic: MAGIC, version: FORMAT, ...fields, chain: recentChain(chain) };
 }
 
 /** Returns as many of the newest CA certificates as fit in a hello. */
@@ -57,6 +57,8 @@ type HelloRejection = Readonly<{
   code: RejectionCode;
   claimed: string;
   message: string;
+  /** Set if the peer is a member with another format. */
+  otherFormat?: Readonly<{ member: NodeId; format: number }>;
 }>;
 export type HelloResult =
   Readonly<{ ok: true; hello: Hello }> | Readonly<{ ok: false; rejection: HelloRejection }>;
@@ -74,11 +76,7 @@ export type HelloContext = Readonly<{
 export function checkHello(value: unknown, context: HelloContext): HelloResult {
   const preface = Preface.safeParse(value);
   if (!preface.success) return reject('not printraft', '', 'unknown protocol');
-  const { version } = preface.data;
-  if (version !== VERSION) {
-    const message = `protocol version ${version}, expected ${VERSION}`;
-    return reject('other version', '', message, 'update');
-  }
+  if (preface.data.version !== FORMAT) return rejectFormat(preface.data, context);
   const frame = Frame.safeParse(value);
   if (!frame.success) return reject('malformed hello', '', 'its hello is malformed');
 
@@ -107,6 +105,19 @@ export function checkHello(value: unknown, context: HelloContext): HelloResult {
   if (expected !== null && node !== expected)
     return reject('unknown node', node, `${quoteUntrusted(node)} is not the expected node`);
   return { ok: true, hello };
+}
+
+function rejectFormat(
+  { version: format, chain }: z.output<typeof Preface>,
+  { certificate, verify }: HelloContext,
+): HelloResult {
+  const verdict = verify(certificate, chain, null);
+  const message = `it runs ${format > FORMAT ? 'a newer' : 'an older'} version of PrintRaft`;
+  const otherFormat = verdict.ok && { otherFormat: { member: verdict.node, format } };
+  return {
+    ok: false,
+    rejection: { reason: 'other version', code: 'update', claimed: '', message, ...otherFormat },
+  };
 }
 
 function reject(

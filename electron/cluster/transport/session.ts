@@ -20,6 +20,7 @@ import { checkHello } from './hello.ts';
 import type { JoinListener } from './join-listener.ts';
 import type { FramedHandlers } from './join-socket.ts';
 import type { Lane } from './lanes.ts';
+import type { OtherFormats } from './other-formats.ts';
 import type { Direction } from './peer-table.ts';
 import { parseRejection, type Rejection } from './rejection.ts';
 import { type Credentials, JOIN_PROTOCOL, peerCertificate } from './tls-socket.ts';
@@ -37,6 +38,7 @@ export type SessionContext = Readonly<{
   joinListener: JoinListener;
   tracker: ConnectionTracker;
   drops: DropCounter;
+  otherFormats: OtherFormats;
   /** Encodes this node's hello for the peer. */
   helloTo: (peer: NodeId) => Buffer;
   /** Sends a rejection frame and closes the connection. */
@@ -123,7 +125,7 @@ class Session implements ConnectionHandlers {
   }
 
   hello(value: unknown): boolean {
-    const { self, verify, tracker, drops } = this.#context;
+    const { self, verify, tracker, drops, otherFormats } = this.#context;
     tracker.clearPending(this.#connection);
     const rejection = parseRejection(value);
     if (rejection !== null) {
@@ -136,7 +138,8 @@ class Session implements ConnectionHandlers {
       this.#onAuthenticated(result.hello);
       return true;
     }
-    const { reason, code, claimed, message } = result.rejection;
+    const { reason, code, claimed, message, otherFormat } = result.rejection;
+    if (otherFormat) otherFormats.answered(otherFormat.member, otherFormat.format);
     const label = claimed === '' ? this.#source : `${this.#source} (${quoteUntrusted(claimed)})`;
     drops.count(reason, `${this.#source} ${claimed}`, `Refused ${label}: ${message}.`);
     this.#context.reject(this.#connection, code, message);
@@ -196,6 +199,7 @@ class Session implements ConnectionHandlers {
 
   #onAuthenticated(hello: Hello): void {
     this.#throttled?.trust();
+    this.#context.otherFormats.connected(hello.node);
     this.#peer = hello.node;
     this.#source = hello.node;
     if (this.#dialled === null) this.#connection.send(this.#context.helloTo(hello.node));
@@ -204,10 +208,11 @@ class Session implements ConnectionHandlers {
   }
 
   /** Anyone can send a rejection, so it is attributed only to a verified member of this shop. */
-  #onRejected({ code, message, chain }: Rejection): void {
+  #onRejected({ code, message, chain, format }: Rejection): void {
     const verdict = this.#context.verify(this.#certificate, chain, null);
     const line = `${this.#source} refused this workstation (${code}): ${quoteUntrusted(message)}.`;
     this.#context.drops.count('refused by a peer', this.#source, line);
+    if (verdict.ok && code === 'update') this.#context.otherFormats.answered(verdict.node, format);
     this.#context.onRejected(verdict.ok ? verdict.node : null, code);
   }
 }

@@ -4,6 +4,7 @@
  */
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import type { OtherVersion } from '#shared/contract/health.ts';
 import type { NodeId } from '../raft/types.ts';
 import { UNAUTHENTICATED_TIME_BUDGET, ThrottledStream } from '../../platform/rate-limit/throttled-stream.ts';
 import { TokenBuckets } from '../../platform/rate-limit/token-buckets.ts';
@@ -32,6 +33,7 @@ import {
   type TransportTiming,
   type TlsTransportOptions,
 } from './options.ts';
+import { OtherFormats } from './other-formats.ts';
 import { PeerTable } from './peer-table.ts';
 import { rejectionFrame } from './rejection.ts';
 import {
@@ -70,6 +72,8 @@ export type TlsTransport<M> = Transport<M> &
     prefer: (peer: NodeId, address: Address) => void;
     /** Closes and redials the connections on a local address that has gone, which TCP would not report. */
     addressLost: (host: string) => void;
+    /** The members that answer in another data format, and so cannot connect. */
+    otherVersions: () => ReadonlyMap<NodeId, OtherVersion>;
   }>;
 
 /**
@@ -94,6 +98,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
   readonly #bulk: BulkPool;
   readonly #channels = new Map<string, Channel>();
   readonly #tracker = new ConnectionTracker();
+  readonly #otherFormats = new OtherFormats();
   readonly #context: SessionContext;
   readonly #acceptLimiter: TokenBuckets;
   readonly #unauthenticatedBudget: TokenBuckets;
@@ -148,6 +153,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
       joinListener: new JoinListener(options.onJoin ?? null),
       tracker: this.#tracker,
       drops: this.#drops,
+      otherFormats: this.#otherFormats,
       helloTo: (peer) => this.#encodeHello(peer),
       reject: (connection, code, message) => this.#reject(connection, code, message),
       onRejected: (by, code) => this.#events?.refused?.(by, code),
@@ -243,6 +249,10 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     return this.#peers.ids();
   }
 
+  otherVersions(): ReadonlyMap<NodeId, OtherVersion> {
+    return this.#otherFormats.members;
+  }
+
   prefer(peer: NodeId, address: Address): void {
     this.#dialer.prefer(peer, address);
   }
@@ -293,6 +303,7 @@ class TlsTransportImpl<M> implements TlsTransport<M> {
     for (const connection of this.#peers.findRedundant()) connection.close();
     for (const connection of this.#peers.all()) connection.tick();
     this.#bulk.tick();
+    this.#otherFormats.tick();
     this.#context.joinListener.tick();
     this.#dialer.tick();
   }

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { connect as connectTcp } from 'node:net';
 import { connect, type ConnectionOptions, type TLSSocket } from 'node:tls';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { createAuthority, issueLeaf, createSelfSigned } from '../membership/identity/authority.ts';
 import { createKeyPair } from '../membership/identity/keys.ts';
 import { dialJoin, type FramedSocket, JoinDialError, MAX_JOIN_FRAME } from './join-socket.ts';
@@ -167,6 +168,35 @@ describe('a received rejection', () => {
     client.socket.write(encodeFrame(rejectionFrame('removed', 'go away', [])));
     await client.closed;
     expect(node.events).toEqual([{ type: 'refused', peer: null, code: 'removed' }]);
+  });
+});
+
+describe('a member with another format', () => {
+  const otherVersions = () => [...(node.transport as TlsTransport<TestMessage>).otherVersions()];
+  async function send(identity: TlsIdentity, frame: object): Promise<unknown[]> {
+    const client = await RawClient.connect(address, identity);
+    client.socket.write(encodeFrame({ ...frame, chain: identity.chain }));
+    await client.closed;
+    return client.frames;
+  }
+
+  it.each([
+    ['the hello of a released build', { magic: 'printraft', version: 9 }, 'older'],
+    ['the rejection of a released build', { refused: 'update', message: '' }, 'older'],
+    ['a later hello', { magic: 'printraft', version: FORMAT + 1 }, 'newer'],
+    ['a later rejection', { refused: 'update', message: '', format: FORMAT + 1 }, 'newer'],
+  ])('is known by %s, until it connects', async (_, frame, version) => {
+    await send(await net.shop.issueIdentity('b'), frame);
+    expect(otherVersions()).toEqual([['b', version]]);
+    await net.start('b');
+    await node.untilConnected('b');
+    expect(otherVersions()).toEqual([]);
+  });
+
+  it('must have a certificate of the shop', async () => {
+    const frames = await send(await selfSignedIdentity(), { magic: 'printraft', version: 9 });
+    expect(frames).toEqual([rejection('update')]);
+    expect(otherVersions()).toEqual([]);
   });
 });
 

@@ -29,6 +29,11 @@ const longer = { term: 2, index: 11 };
 it.each<[string, Report | null, string]>([
   ['a second voter', report('b'), 'majorityReachable'],
   ['a learner that reaches a second voter', report('d', { connected: ['b'] }), 'majorityReachable'],
+  [
+    'a learner that hears from a member with another version',
+    report('d', { state: 'updating' }),
+    'otherVersion',
+  ],
   ['a learner that has a leader', report('d', { state: 'working' }), 'majorityReachable'],
   ['a peer that has just started', report('d', { state: 'starting' }), 'stillLooking'],
   ['a silent peer', null, 'stillLooking'],

@@ -25,8 +25,8 @@ export const Report = z.object({
   connected: Ids,
   /** The ids of this member and its peers that cannot help to elect a leader, for example because of a damaged log. */
   impaired: Ids,
-  /** `starting` means that the member has only just started or woken up. */
-  state: z.enum(['working', 'starting', 'recovering', 'waiting']),
+  /** `starting`: the member has only just started or woken up. `updating`: one with another version answers it. */
+  state: z.enum(['working', 'updating', 'starting', 'recovering', 'waiting']),
   /** The time since the member was last up to date. Null if it never was. */
   unsyncedMs: z.number().nullable(),
 });
@@ -34,7 +34,10 @@ export type Report = z.output<typeof Report>;
 
 export type Decision =
   | Readonly<{ ok: true; source: Report; own: Report; others: readonly Report[] }>
-  | Readonly<{ ok: false; code: 'majorityReachable' | 'stillLooking' | 'recovering' | 'noRecords' }>;
+  | Readonly<{
+      ok: false;
+      code: 'majorityReachable' | 'otherVersion' | 'stillLooking' | 'recovering' | 'noRecords';
+    }>;
 
 /** @param peers null for a connected peer that did not answer */
 export function decide(own: Report, peers: readonly (Report | null)[]): Decision {
@@ -47,6 +50,8 @@ export function decide(own: Report, peers: readonly (Report | null)[]): Decision
   if (peers.includes(null)) return { ok: false, code: 'stillLooking' };
   if (states.has('working') || isQuorum(source.configuration, (id) => reachable.has(id)))
     return { ok: false, code: 'majorityReachable' };
+  // Members with another version may have a majority of their own, or a more complete log.
+  if (states.has('updating')) return { ok: false, code: 'otherVersion' };
   if (states.has('recovering')) return { ok: false, code: 'recovering' };
   if (states.has('starting')) return { ok: false, code: 'stillLooking' };
   if (source.last.index === 0) return { ok: false, code: 'noRecords' };

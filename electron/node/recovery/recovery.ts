@@ -38,6 +38,8 @@ export type RecoveryPorts = ExchangePorts &
   RecoveryEvents &
   Readonly<{
     peerAddress: Address;
+    /** Whether a member answers in another data format. */
+    hasOtherVersions: () => boolean;
     replica: Pick<Replica, 'status' | 'copyLog' | 'shop'>;
     sync: Readonly<{ syncedAt: number | null }>;
   }>;
@@ -241,6 +243,7 @@ export class Recovery {
     ];
     let state: Report['state'] = performance.now() < this.#lookingUntil ? 'starting' : 'waiting';
     if (isRecovering) state = 'recovering';
+    if (this.#ports.hasOtherVersions()) state = 'updating';
     if (core.leader !== null && hasQuorum(status)) state = 'working';
     return {
       member,

@@ -81,6 +81,7 @@ export function addCore(services: ServiceList, options: WorkstationOptions, rest
       now: () => clock.now(),
       peers: () => membership.peers(),
       connected: () => transport.connected(),
+      hasOtherVersions: () => transport.otherVersions().size > 0,
       channel: transport.channel('recovery'),
       onChange,
     }),
@@ -138,10 +139,12 @@ function createNetwork(
     decode: parseWire,
     log: options.log,
   });
-  const setRoster = (now: Roster) => {
-    if (now.authorities.length !== roster.authorities.length) transport.setIdentity(tlsIdentity(now));
-    roster = now;
-    removals.update(now);
+  const setRoster = (now: Roster, isProvisional: boolean) => {
+    if (now.authorities.at(-1)?.certificate !== roster.authorities.at(-1)?.certificate)
+      transport.setIdentity(tlsIdentity(now));
+    // A removal cannot be undone, and those in a provisional state may never have been committed.
+    roster = isProvisional ? { ...now, tombstones: removals.tombstones } : now;
+    if (!isProvisional) removals.update(now);
   };
   return { transport, roster: () => roster, setRoster, trusted, ownName };
 }
@@ -172,10 +175,10 @@ function createReplica(
       reset: () => services.emit('reset'),
       status: () => services.emit('statusChanged'),
       periodicTick: () => services.emit('periodicTick'),
-      roster: (now) => {
+      roster: (now, isProvisional) => {
         // Skip rosters from before this node joined; they may contain members removed since.
         if (options.joined !== null && !wasAdmitted(now, options.node)) return;
-        setRoster(now);
+        setRoster(now, isProvisional);
         services.emit('rosterChanged');
       },
       up: (...args) => services.emit('peerConnected', ...args),
@@ -193,7 +196,8 @@ function createReplica(
       },
     },
   });
-  const storedCommit = replica.core.commit;
+  // A provisional state has no entries to replay, and its replacement may have a lower index.
+  const storedCommit = replica.core.provisional ? 1 : replica.core.commit;
   const checkReplay = () => {
     if (replica.appliedIndex >= storedCommit) endReplay();
   };

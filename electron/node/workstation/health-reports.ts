@@ -39,6 +39,7 @@ export function addHealth(services: ServiceList, options: WorkstationOptions, co
     return {
       status,
       members: roster.members,
+      otherVersions: core.transport.otherVersions(),
       divergences: [...(roster.divergences ?? []), ...divergences.unreported(ownName())],
       warnings: [
         ...recovery.warnings(),

@@ -4,6 +4,7 @@ import { DONE } from '#shared/contract/membership.ts';
 import type { CommandInput, InternalCommand } from '#shared/domain/commands.ts';
 import { NO_PARAMS, refuse } from '#shared/domain/handler.ts';
 import { ServiceList } from '../service-list.ts';
+import { UpdateLog } from '../update-log.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { checkLiveStart } from '../../printers/dispatch/live-preflight.ts';
 import type { PrinterService } from '../../printers/service.ts';
@@ -51,6 +52,8 @@ export async function startWorkstation(options: WorkstationOptions): Promise<Run
   const { replica, membership, recovery, barrier } = core;
   const health = addHealth(services, options, core);
   const watchHealth = addHealthListeners(services, health);
+  const hasOtherVersions = () => core.transport.otherVersions().size > 0;
+  services.add(new UpdateLog({ hasOtherVersions, health, log: options.log }));
   const { library, replicator, secrets, printers, handlers } = addFeatures(
     services,
     options,

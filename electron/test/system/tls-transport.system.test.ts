@@ -5,6 +5,7 @@ import { setImmediate as turn } from 'node:timers/promises';
 
 import * as fc from 'fast-check';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
 import { TransportAddressError, TransportListenError } from '../../cluster/transport/address.ts';
 import { encodeFrame } from '../../cluster/transport/frames.ts';
@@ -135,6 +136,7 @@ describe('TLS transport listener', () => {
 
   const rejectionWith = (code: unknown) => ({
     refused: code,
+    format: FORMAT,
     message: expect.any(String) as unknown,
     chain: expect.any(Array) as unknown,
   });

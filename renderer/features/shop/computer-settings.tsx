@@ -1,7 +1,7 @@
 import { MonitorUp, TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { formatMembershipMessage } from '#shared/contract/membership-messages.ts';
-import { formatHealthWarning, fullMembers, hasWarning } from '#shared/contract/health-messages.ts';
+import { formatHealthWarning, fullMembers, hasWarning, isOffline } from '#shared/contract/health-messages.ts';
 import { Trans } from 'react-i18next';
 import { DialogButton } from '../../components/dialog-button.tsx';
 import { NetworkHelp } from '../../components/network-help.tsx';
@@ -32,7 +32,7 @@ export function ComputerSettings() {
   const lags = useLagHistory();
   if (!health) return null;
   const { members, warnings, membership } = health;
-  const reachable = members.filter((member) => member.reachable).length;
+  const reachable = members.filter((member) => !isOffline(member)).length;
   const summary =
     members.length > 1 &&
     t('shop.reachable', { reachable: number(reachable), number: number(members.length) });
@@ -81,7 +81,7 @@ export function ComputerSettings() {
             />
           ))}
         </div>
-        {reachable < members.length && <NetworkHelp />}
+        {members.some(isOffline) && <NetworkHelp />}
         {membership !== null && members.length < 3 && (
           <p className="shop-explained">
             {t(members.length === 1 ? 'shop.more.one' : 'shop.more.two')}{' '}

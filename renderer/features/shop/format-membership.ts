@@ -25,7 +25,7 @@ export function formatInvitation(
   return translator.t('shop.invitations.uses', { count: usesLeft, time });
 }
 
-type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskStalled'>;
+type State = Pick<Member, 'leaving' | 'reachable' | 'otherVersion' | 'self' | 'lag' | 'diskStalled'>;
 
 /**
  * Formats a member's reachability and lag.
@@ -33,11 +33,12 @@ type State = Pick<Member, 'leaving' | 'reachable' | 'self' | 'lag' | 'diskStalle
  */
 export function formatMemberStatus(
   { t, number }: Pick<Translator, 't' | 'number'>,
-  { leaving, reachable, self, lag, diskStalled }: State,
+  { leaving, reachable, otherVersion, self, lag, diskStalled }: State,
   noQuorum: boolean,
   isDiskFull = false,
 ): string {
   if (leaving) return t('shop.workstation.leaving');
+  if (otherVersion) return t(`shop.workstation.${otherVersion}`);
   if (diskStalled) return t(isDiskFull ? 'shop.workstation.diskFull' : 'shop.workstation.diskStalled');
   if (noQuorum && reachable) return t(self ? 'shop.workstation.waits' : 'shop.workstation.reachable');
   if (!self && !reachable) return t('shop.workstation.silent');

@@ -18,6 +18,8 @@ export const health: Translation<typeof english> = {
   standaloneMessage: 'Die Werkstatt läuft auf einem Computer.',
   readOnly: 'Nur Lesen',
   waitingFor: 'Nur Lesen: wartet auf {{names}}.',
+  waitingForUpdate: 'Nur Lesen: dieser Computer ist aktualisiert. Als Nächstes {{names}} aktualisieren.',
+  needsUpdate: 'Nur Lesen: dieser Computer braucht das Update, das andere schon haben.',
   someOf: '{{number}} von {{names}}',
   leaderUnreachable: 'Nur Lesen: von hier keine Verbindung zu {{names}}. Bleibt das so: das Netzwerk prüfen.',
   reconnecting: 'Nur Lesen: die Computer verbinden sich neu.',
@@ -46,6 +48,8 @@ export const health: Translation<typeof english> = {
   ofMember: '{{name}}: {{message}}',
   help: {
     switchOn: '{{names}} einschalten oder dort das Netz prüfen.',
+    update: 'PrintRaft auf {{names}} aktualisieren.',
+    restartAnyway: 'Wartet das Update dort auf diesen Computer, „Trotzdem neu starten“ wählen.',
     temporary: 'Es geht gleich von selbst weiter.',
   },
   cures: {
@@ -92,7 +96,8 @@ export const health: Translation<typeof english> = {
     clockImplausibleHelp: 'Datum und Uhrzeit prüfen.',
     leaderClockHelp: 'Datum und Uhrzeit prüfen. Bis sie stimmen, startet nichts automatisch.',
     peerOutdated: 'Ein älteres PrintRaft läuft auf {{names}}.',
-    peerOutdatedHelp: 'Dort aktualisieren, um die neuen Funktionen zu nutzen.',
+    peerOutdatedHelp:
+      'Dort aktualisieren, dann arbeitet der Computer wieder mit. Er muss nicht neu beitreten.',
     outdated: 'Auf diesem Computer läuft ein älteres PrintRaft als auf {{names}}.',
     outdatedHelp: 'PrintRaft hier aktualisieren.',
     diskLow: 'Die Festplatte ist fast voll: noch {{free}}.',

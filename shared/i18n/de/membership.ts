@@ -8,6 +8,8 @@ export const membership = {
     '{{name}} antwortet nicht unter {{address}}. Steht diese Adresse dort unter Einstellungen > Computer, und lässt die Firewall dort PrintRaft herein?',
   hasPreviousData: 'Die Daten der Werkstatt, zu der er gehörte, liegen noch hier: erst neu anfangen.',
   majorityReachable: 'Es laufen genug Computer. Die Werkstatt muss nicht wiederhergestellt werden.',
+  otherVersion:
+    'Ein Computer mit einer anderen Version von PrintRaft läuft. Erst alle Computer aktualisieren.',
   stillLooking: 'Dieser Computer sucht noch nach den anderen. In einigen Sekunden erneut versuchen.',
   recovering: 'Eine Wiederherstellung läuft bereits.',
   noRecords:

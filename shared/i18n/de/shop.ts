@@ -40,6 +40,8 @@ export const shop: Translation<typeof english> = {
     diskFull: 'Festplatte voll',
     diskStalled: 'Festplatte antwortet nicht',
     silent: 'Offline',
+    older: 'Braucht das Update',
+    newer: 'Schon aktualisiert',
     current: 'Auf dem neuesten Stand',
     behind_one: '1 Änderung zurück',
     behind_other: '{{number}} Änderungen zurück',

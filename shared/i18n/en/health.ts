@@ -15,6 +15,8 @@ export const health = {
   standaloneMessage: 'The shop runs on one computer.',
   readOnly: 'Read-only',
   waitingFor: 'Read-only: waiting for {{names}}.',
+  waitingForUpdate: 'Read-only: this computer is updated. Update {{names}} next.',
+  needsUpdate: 'Read-only: this computer needs the update that others already have.',
   someOf: '{{number}} of {{names}}',
   leaderUnreachable: 'Read-only: cannot connect to {{names}}. If this continues, check the network.',
   reconnecting: 'Read-only: the computers are reconnecting.',
@@ -44,6 +46,8 @@ export const health = {
   /** Advice that follows the description of a problem. */
   help: {
     switchOn: 'Turn on {{names}} or check the network.',
+    update: 'Update PrintRaft on {{names}}.',
+    restartAnyway: 'If the update there waits for this computer, choose “Restart anyway”.',
     temporary: 'This should resolve itself shortly.',
   },
   /** What to do about a computer that blocks the network. */
@@ -85,7 +89,7 @@ export const health = {
     clockImplausibleHelp: 'Check the date and time.',
     leaderClockHelp: 'Check the date and time. Auto-start waits until they are right.',
     peerOutdated: 'An older version of PrintRaft is running on {{names}}.',
-    peerOutdatedHelp: 'Update it to enable the new features.',
+    peerOutdatedHelp: 'Update it there to bring it back into the shop. It does not need to join again.',
     outdated: 'This computer has an older version of PrintRaft than {{names}}.',
     outdatedHelp: 'Update PrintRaft on this computer.',
     diskLow: 'The disk is almost full: {{free}} left.',

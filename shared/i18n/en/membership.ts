@@ -9,6 +9,7 @@ export const membership = {
     '{{name}} is not responding at {{address}}. Check the address on its Computers page, and that its firewall allows PrintRaft.',
   hasPreviousData: 'This computer still has data from its previous shop. Start over first.',
   majorityReachable: 'Enough computers are running, so the shop does not need to be recovered.',
+  otherVersion: 'A computer with another version of PrintRaft is running. Update all computers first.',
   stillLooking: 'This computer is still looking for the others. Try again in a few seconds.',
   recovering: 'A recovery is already in progress.',
   noRecords: 'No running computer has the shop’s records. Restore a backup instead.',

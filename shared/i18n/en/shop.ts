@@ -35,6 +35,8 @@ export const shop = {
     waits: 'Online, waiting for the others',
     reachable: 'Online',
     silent: 'Offline',
+    older: 'Needs the update',
+    newer: 'Already updated',
     diskFull: 'Disk full',
     diskStalled: 'Disk not responding',
     current: 'Up to date',

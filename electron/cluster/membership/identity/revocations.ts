@@ -39,6 +39,11 @@ export class RevocationCache {
     return new RevocationCache(store, stored, onError);
   }
 
+  /** The removals that are known to be committed. */
+  get tombstones(): TrustState['tombstones'] {
+    return this.#newest?.tombstones ?? [];
+  }
+
   /** Returns the state to verify peers against while `roster` is current. */
   trustState(roster: TrustState): TrustState {
     const newest = this.#newest;

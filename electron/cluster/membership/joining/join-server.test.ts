@@ -1,5 +1,6 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import { afterEach, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import type { JoinCredential } from './joiner.ts';
 import { JoinServer, type JoinServerPorts, MAX_SESSIONS, MAX_SESSIONS_PER_HOST } from './join-server.ts';
 import type { HostOutcome } from './host.ts';
@@ -281,7 +282,7 @@ describe('JoinServer with misbehaving clients', () => {
 
   it('tells a client of another version which side to update', async () => {
     const { heard: received, send } = connectRaw(createServer());
-    send({ type: 'hello', protocol: 'printraft-join', version: 9, more: true });
+    send({ type: 'hello', protocol: 'printraft-join', version: FORMAT + 1, more: true });
     await settle();
     expect(received).toEqual([{ type: 'refusal', code: 'updateMember' }]);
   });

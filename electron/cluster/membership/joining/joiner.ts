@@ -3,6 +3,7 @@
  * to the shop that issued the invitation, and accepts a grant only after authenticating the member, by
  * fingerprint or by the user's comparison of the digits.
  */
+import { FORMAT } from '#shared/contract/format.ts';
 import type { Address } from '../../transport/types.ts';
 import { verifyAuthorityProof } from './authority-proof.ts';
 import { createCommitment, deriveDigits, verifyOpening } from './digits.ts';
@@ -17,7 +18,6 @@ import {
   PROTOCOL,
   STEP_TIMEOUT_MS,
   type Terms,
-  VERSION,
 } from './protocol.ts';
 import type { Rejection, RejectionReason } from './rejection.ts';
 import { createProof } from './secrets.ts';
@@ -138,7 +138,7 @@ function sendHello({ node, name, addresses, nonce }: JoinerContext): JoinerStep 
   const hello = {
     type: 'hello',
     protocol: PROTOCOL,
-    version: VERSION,
+    version: FORMAT,
     node,
     name,
     addresses,

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { type Frame, assembleGrant, MAX_AUTHORITIES_CHARS, newestThatFit, parseFrame } from './protocol.ts';
 import { toInput } from './testing/handshake.ts';
 import { formatJoinRejection, JOIN_REJECTION_CODES, toJoinRejection } from './rejection.ts';
@@ -8,7 +9,7 @@ const hash = 'A'.repeat(43);
 const hello: Frame = {
   type: 'hello',
   protocol: 'printraft-join',
-  version: 2,
+  version: FORMAT,
   node: 'n-1',
   name: 'Laser-PC',
   addresses: [],
@@ -55,11 +56,13 @@ describe('parseFrame', () => {
   });
 
   it('reports which side to update on a version mismatch', () => {
-    expect(parseFrame({ type: 'hello', protocol: 'printraft-join', version: 3, new: true })).toEqual({
-      ok: false,
-      code: 'updateMember',
-    });
-    expect(parseFrame({ ...hello, version: 1 })).toEqual({ ok: false, code: 'updateJoiner' });
+    expect(parseFrame({ type: 'hello', protocol: 'printraft-join', version: FORMAT + 1, new: true })).toEqual(
+      {
+        ok: false,
+        code: 'updateMember',
+      },
+    );
+    expect(parseFrame({ ...hello, version: 2 })).toEqual({ ok: false, code: 'updateJoiner' });
   });
 
   it('reports arbitrary values as malformed without throwing', async () => {

@@ -10,12 +10,12 @@
  * 5. The joiner sends `acknowledgement`.
  */
 import { z } from 'zod';
+import { FORMAT } from '#shared/contract/format.ts';
 import { Id, requiredLine } from '#shared/domain/text.ts';
 import { DAY_MS } from '#shared/lib/time.ts';
 import { RejectionReason } from './rejection.ts';
 
 export const PROTOCOL = 'printraft-join';
-export const VERSION = 2;
 
 /** Space for CA certificates in the terms frame, which must stay under `MAX_JOIN_FRAME`. */
 export const MAX_AUTHORITIES_CHARS = 12 * 1024;
@@ -55,7 +55,7 @@ const Preface = z.object({ type: z.literal('hello'), protocol: z.literal(PROTOCO
 const Hello = z.strictObject({
   type: z.literal('hello'),
   protocol: z.literal(PROTOCOL),
-  version: z.literal(VERSION),
+  version: z.literal(FORMAT),
   /**
    * `Id` counts code points, but Raft configurations and the transport count UTF-16 units and would reject a
    * longer ID.
@@ -149,8 +149,8 @@ export type ParsedFrame =
 /** Validates a decoded frame. Never throws. */
 export function parseFrame(value: unknown): ParsedFrame {
   const preface = Preface.safeParse(value);
-  if (preface.success && preface.data.version !== VERSION)
-    return { ok: false, code: preface.data.version > VERSION ? 'updateMember' : 'updateJoiner' };
+  if (preface.success && preface.data.version !== FORMAT)
+    return { ok: false, code: preface.data.version > FORMAT ? 'updateMember' : 'updateJoiner' };
   const frame = Frame.safeParse(value);
   return frame.success ? { ok: true, frame: frame.data } : { ok: false, code: 'malformed' };
 }

@@ -3,8 +3,9 @@
  * same bytes, and includes a purpose for domain separation.
  */
 import { createHash } from 'node:crypto';
+import { FORMAT } from '#shared/contract/format.ts';
 import { canonical } from '#shared/domain/canonical.ts';
-import { PROTOCOL, VERSION } from './protocol.ts';
+import { PROTOCOL } from './protocol.ts';
 
 /**
  * Identifies a connection by the TLS key fingerprints at both ends, as this side saw them. A man in the
@@ -27,7 +28,7 @@ export type Purpose =
   | Readonly<{ purpose: 'digits'; joinerOpening: string; memberOpening: string }>;
 
 export function encodeTranscript(binding: Binding, purpose: Purpose): Uint8Array {
-  return Buffer.from(canonical({ protocol: PROTOCOL, version: VERSION, ...purpose, binding }), 'utf8');
+  return Buffer.from(canonical({ protocol: PROTOCOL, version: FORMAT, ...purpose, binding }), 'utf8');
 }
 
 export function hashTranscript(transcript: Uint8Array): Buffer {

@@ -42,7 +42,10 @@ export class LocalState {
   /** Time spent on the current entry, without the pauses between its steps. */
   #entryMs = 0;
   #reportedBehind = false;
-  #reportedRoster: Roster = this.#machine.roster;
+  #reported: Readonly<{ roster: Roster; isProvisional: boolean }> = {
+    roster: this.#machine.roster,
+    isProvisional: false,
+  };
   #batch: { from: Index; changes: Change[]; appends: ArchiveAppend[] } | null = null;
 
   constructor(storage: Storage, timing: StateTiming, newest: SnapshotMeta | null, on: LocalStateEvents) {
@@ -152,15 +155,16 @@ export class LocalState {
   }
 
   #afterSlice(): void {
-    const { index } = this.#machine;
+    const { index, roster } = this.#machine;
+    const { isProvisional } = this;
     if (this.#batch !== null) {
       const { from, changes, appends } = this.#batch;
       this.#batch = null;
       this.#on.changes({ from, to: index, changes, appends });
     }
-    if (this.#reportedRoster !== this.#machine.roster) {
-      this.#reportedRoster = this.#machine.roster;
-      this.#on.roster(this.#reportedRoster);
+    if (this.#reported.roster !== roster || this.#reported.isProvisional !== isProvisional) {
+      this.#reported = { roster, isProvisional };
+      this.#on.roster(roster, isProvisional);
     }
     this.#reportBacklog();
     this.#on.applied(this.applied);
