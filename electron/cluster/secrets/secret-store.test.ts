@@ -11,7 +11,7 @@ import type { Keychain } from '../../platform/keychain.ts';
 import { createTempDir } from '../../test/support/fixtures.ts';
 import { createSolo } from '../../test/support/solo.ts';
 import { ChannelNetwork } from '../transport/testing/channels.ts';
-import { KeyFiles } from './key-files.ts';
+import { KeyFiles, sealSecret } from './key-files.ts';
 import { type SecretPorts, SecretStore } from './secret-store.ts';
 
 /** Stores with their own key files, which share one state machine. */
@@ -59,6 +59,23 @@ function createKeychain(): Keychain {
 }
 
 describe('secrets', () => {
+  it('that a conversion sealed with a key of its own work at once, and move to the shop key', async () => {
+    const { root, start, solo, keyId } = await createShop();
+    await start('a').set('mk4', 'printer key');
+    const key = randomBytes(32);
+    await new KeyFiles(join(root, 'b'), undefined, testLogger()).add(key);
+    const stray = sealSecret(key, 'camera', 'password=1');
+    const secrets = () =>
+      new Map([...solo.shop.secrets, ['camera', solo.shop.secrets.get('camera') ?? stray]]);
+    const b = start('b', { secrets });
+    expect(await b.read('camera')).toBe('password=1');
+
+    b.start();
+
+    await expect.poll(() => solo.shop.secrets.get('camera')?.keyId).toBe(keyId());
+    expect(await b.read('camera')).toBe('password=1');
+  });
+
   it('can be read after a restart, even while the shop is read-only', async () => {
     const { start, solo } = await createShop();
     const longest = '€'.repeat(MAX_SECRET_LENGTH);

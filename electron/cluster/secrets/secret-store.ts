@@ -41,6 +41,7 @@ export class SecretStore {
   #candidate: Uint8Array | undefined;
   #timer: NodeJS.Timeout | undefined;
   #stopped = false;
+  #isResealing = false;
 
   readonly handlers = {
     setSecret: ({ name, value }, author) => this.set(name, value, author),
@@ -181,6 +182,32 @@ export class SecretStore {
     if (id === undefined || this.#stopped) return;
     this.#candidate = undefined;
     void this.obtainKey(id);
+    void this.#resealStrays();
+  }
+
+  /**
+   * Moves secrets that have another key to the shop's. Converting a data folder makes such secrets if the shop key is out
+   * of reach at the time. Never rejects.
+   */
+  async #resealStrays(): Promise<void> {
+    if (this.#isResealing) return;
+    this.#isResealing = true;
+    const { secrets, submit } = this.#ports;
+    const isStray = (name: string) => (secrets().get(name)?.keyId ?? this.#keyId()) !== this.#keyId();
+    try {
+      for (const name of [...secrets().keys()].filter(isStray)) {
+        const value = await this.read(name);
+        if (value === null) continue;
+        // Another workstation may have been faster.
+        await this.commit(name, value, (secret) =>
+          isStray(name) ? submit({ type: 'secret.set', ...secret }) : Promise.resolve({ ok: true, id: name }),
+        );
+      }
+    } catch {
+      // No majority, or no key yet. The next sync tries again.
+    } finally {
+      this.#isResealing = false;
+    }
   }
 
   #keyId(): string | undefined {
