@@ -14,6 +14,7 @@ const SCRIPTS: Record<string, Record<string, Program>> = {
     footprint: () => import('./tools/bench/footprint.ts'),
     launch: () => import('./tools/bench/launch.ts'),
     screens: () => import('./tools/bench/screens.ts'),
+    upgrade: () => import('./tools/bench/upgrade.ts'),
   },
   shots: {
     default: () => import('./tools/screenshots/main.ts'),

@@ -27,7 +27,7 @@ const STEADY_WRITES_PER_SECOND = 20;
 const STEADY_SECONDS = 10;
 /** An idle node takes a snapshot once it has applied this many commands. */
 const IDLE_SNAPSHOT_ENTRIES = 2_500;
-const IDLE_MS = 10_000;
+export const IDLE_MS = 10_000;
 const IMPORT_ROWS = 1_000;
 
 export type Settings = Readonly<{ seconds: number; jobs: number; printers: number }>;
