@@ -2,10 +2,19 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { ERROR_PAGE_URL, renderErrorPage, parseRecoveryAction } from './error-page.ts';
+import { describeUpgrade } from './startup-error.ts';
 
 const ERROR = { message: 'x', help: '' };
 
 describe('error page', () => {
+  it('shows how far the conversion of old data is, and offers only to quit', () => {
+    const page = renderErrorPage(ENGLISH, describeUpgrade(ENGLISH, 'saving'));
+    expect(page).toContain('<h1>PrintRaft is updating your data</h1>');
+    expect(page).toContain('Step 3 of 4: saving the records.');
+    expect(page).toMatch(/<progress [^>]*value="2.5" max="4"/);
+    expect(page.match(/<a /g)).toHaveLength(1);
+  });
+
   it('escapes the error message', async () => {
     await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 60 }), (message) => {

@@ -40,6 +40,7 @@ describe.each(CAUSES)('%s', (_label, cause, fragment) => {
 
 it.each([
   errorDetail('voteLost', { directory: DIRECTORY }),
+  errorDetail('upgradeFailed', { detail: errorDetail('voteLost', { directory: DIRECTORY }) }),
   errorDetail('recordsMissing', { directory: DIRECTORY }),
   errorDetail('identityMissing', { path: DIRECTORY }),
   errorDetail('identityMismatch', { path: DIRECTORY, theirs: 'a', own: 'b' }),

@@ -3,6 +3,7 @@ import { mkdir, stat, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { FORMAT } from '#shared/contract/format.ts';
 import { MembershipService } from '../cluster/service/membership-service.ts';
 import { SessionStore } from '../http/auth/session-store.ts';
 import { NotificationService } from '../notifications/service.ts';
@@ -14,9 +15,12 @@ import { runNode, startNode } from './run-node.ts';
 import { freePorts } from '../test/support/free-ports.ts';
 import { readTree, createTempDir } from '../test/support/fixtures.ts';
 
-it('refuses a data directory in a pre-release format without writing to it', async () => {
+it.each([
+  [11, 'an earlier version of PrintRaft that was never released'],
+  [FORMAT + 1, 'a newer version of PrintRaft'],
+])('refuses a data directory in format %i without writing to it', async (format, message) => {
   const directory = await createTempDir();
-  await writeFile(join(directory, 'shop.json'), '{"format":3}');
+  await writeFile(join(directory, 'shop.json'), JSON.stringify({ format }));
   // Leftovers of a crash, which a normal start cleans up.
   await writeFile(join(directory, 'printraft.pid'), '4711\n');
   await mkdir(join(directory, 'former.tmp'));
@@ -34,7 +38,7 @@ it('refuses a data directory in a pre-release format without writing to it', asy
     onFatal: () => undefined,
   });
 
-  await expect(starting).rejects.toThrow('an earlier version of PrintRaft');
+  await expect(starting).rejects.toThrow(message);
   expect(await state()).toEqual(before);
 });
 

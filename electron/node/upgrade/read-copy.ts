@@ -5,6 +5,7 @@ import { type ErrorDetail, SystemError } from '#shared/contract/system-errors.ts
 import { storagePaths } from '../../cluster/storage/paths.ts';
 import {
   fsyncDirectory,
+  fsyncFile,
   listDirectory,
   makeDirectory,
   pathExists,
@@ -34,6 +35,7 @@ export async function readCopy(from: Release, directory: string, staging: string
     });
   const { damaged } = storagePaths(recordsDir(copy));
   await makeDirectory(recordsDir(staging));
+  for (const name of await listDirectory(damaged)) await fsyncFile(join(damaged, name));
   if (await pathExists(damaged)) await renamePath(damaged, storagePaths(recordsDir(staging)).damaged);
   await removeDirectory(copy);
   await fsyncDirectory(recordsDir(staging));

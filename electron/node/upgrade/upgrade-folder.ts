@@ -5,7 +5,6 @@ import { FORMAT, upgradeProgress, type UpgradeStep } from '#shared/contract/form
 import { type ErrorDetail, errorDetail, SystemError } from '#shared/contract/system-errors.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { StorageError, toStorageError } from '../../cluster/storage/errors.ts';
-import { removeDirectory } from '../../platform/files.ts';
 import { errorCode } from '../../platform/fs-errors.ts';
 import { ShopFileError } from '../data-dir/shop-file.ts';
 import type { Conversion } from './convert-folder.ts';
@@ -43,12 +42,12 @@ export async function upgradeFolder({
     const { convertFolder } = await import('./convert-folder.ts');
     try {
       await convertFolder(from, stagingDir(directory), { directory, keychain, log, onStep });
+      await commitUpgrade(directory);
     } catch (cause) {
-      // The next start removes whatever is left.
-      await removeDirectory(stagingDir(directory)).catch(() => undefined);
+      // Discards what was staged. If that fails too, the next start does it.
+      await resumeUpgrade(directory).catch(() => undefined);
       throw cause;
     }
-    await commitUpgrade(directory);
     await resumeUpgrade(directory);
   });
   log.info('Updated the data.');

@@ -63,7 +63,7 @@ describe('a file that another program has open', () => {
   });
 });
 
-describe('a data directory in a pre-release format', () => {
+describe('a data directory in a format that was never released', () => {
   it('shows an error and leaves the directory untouched', async () => {
     const data = await createTempDir();
     await writeFile(join(data, 'shop.json'), '{"format":2}');
