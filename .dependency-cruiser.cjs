@@ -77,13 +77,7 @@ const MODULES = {
   'files/slicer': [],
   'files/usage': ['api', 'files/slicer'],
   'cluster/secrets': ['api', 'cluster/membership/identity/permissions', 'cluster/transport/channel'],
-  'cluster/replica': [
-    'cluster/raft',
-    'cluster/storage',
-    'cluster/transport',
-    'cluster/membership/roster',
-    'cluster/membership/upgrade',
-  ],
+  'cluster/replica': ['cluster/raft', 'cluster/storage', 'cluster/transport', 'cluster/membership/roster'],
   'cluster/membership': ['cluster/raft/types', 'cluster/transport'],
   'cluster/discovery': [],
   'cluster/transport': ['cluster/raft/types'],
@@ -131,7 +125,7 @@ const DOMAIN_ROWS = [
 ];
 
 /** The files directly in shared/domain/ that are above every feature. The others are the foundation, below them all. */
-const DOMAIN_COMPOSITION = ['apply', 'commands', 'command-access', 'command-versions', 'omit-defaults'];
+const DOMAIN_COMPOSITION = ['apply', 'commands', 'command-access', 'omit-defaults'];
 
 const DOMAIN_FOUNDATION = `^shared/domain/(?!(?:${DOMAIN_COMPOSITION.join('|')})\\.ts$)[^/]+$`;
 const DOMAIN_SCHEMA = '^shared/domain/[^/]+/(?:[^/]+-|)schema\\.ts$';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
 import { ShopFileError } from '../node/data-dir/shop-file.ts';
-import { NewerEntryError, NewerSnapshotError } from '../cluster/replica/errors.ts';
+import { NewerEntryError } from '../cluster/replica/errors.ts';
 import { LockedError, NewerFormatError, toStorageError } from '../cluster/storage/errors.ts';
 import { describeStartupError } from './startup-error.ts';
 
@@ -19,7 +19,6 @@ const CAUSES: readonly (readonly [detail: string, cause: Error, names: string])[
     '4711',
   ],
   ['changes from a newer version', new NewerEntryError(), ''],
-  ['records from a newer version', new NewerSnapshotError(), ''],
   [
     'a file from a newer version',
     new NewerFormatError(errorDetail('newerOwnFile', { path: `${DIRECTORY}/shop.json` })),

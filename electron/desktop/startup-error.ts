@@ -24,7 +24,6 @@ const HELP_KEYS: Readonly<Partial<Record<SystemErrorCode, HelpKey>>> = {
   notWritable: 'notWritableHelp',
   folderLocked: 'folderLockedHelp',
   newerEntry: 'newerHelp',
-  newerRecords: 'newerHelp',
   newerFile: 'newerHelp',
   newerOwnFile: 'newerHelp',
   voteLost: 'startOverHelp',

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { OtherVersion } from '#shared/contract/health.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { computeHealth, warningsToReport } from './health.ts';
 import type { HealthInputs } from './health.ts';
 
@@ -76,16 +75,13 @@ function inputs(
   };
 }
 
-/** Like `inputs`, with each peer's clock offset and rules version. */
-function withPeerReports(
-  size: number,
-  reported: readonly (readonly [aheadMs: number | null, rules: number])[],
-): HealthInputs {
+/** Like `inputs`, with each peer's clock offset. */
+function withPeerReports(size: number, reported: readonly (number | null)[]): HealthInputs {
   const base = inputs(size, reported.length);
   const peers = new Map(
-    reported.map(([clockAheadMs, rules], n) => [
+    reported.map((clockAheadMs, n) => [
       `n-${n + 2}`,
-      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, stalled: false, rules, clockAheadMs },
+      { applied: 9, last: 9, lag: 0, damaged: false, forked: false, stalled: false, clockAheadMs },
     ]),
   );
   return { ...base, status: { ...base.status, peers } };
@@ -96,12 +92,7 @@ describe('warnings from peer reports', () => {
 
   it('warns if the local clock is minutes off from most peers', () => {
     const warnings = (...ahead: (number | null)[]) =>
-      computeHealth(
-        withPeerReports(
-          ahead.length + 1,
-          ahead.map((ms) => [ms, RULES_VERSION]),
-        ),
-      ).warnings;
+      computeHealth(withPeerReports(ahead.length + 1, ahead)).warnings;
     expect(warnings(-12 * MINUTES)).toEqual([{ code: 'clockSkew', name: 'N-2', ms: 12 * MINUTES }]);
     expect(warnings(3 * MINUTES, 4 * MINUTES)).toMatchObject([{ code: 'clockSkew' }]);
     // The outlier reports its own clock.
@@ -118,7 +109,6 @@ describe('warnings from peer reports', () => {
       damaged: false,
       forked: true,
       stalled: false,
-      rules: RULES_VERSION,
       clockAheadMs: 0,
     };
     const { warnings } = computeHealth({
@@ -129,7 +119,7 @@ describe('warnings from peer reports', () => {
   });
 
   it('ignores disconnected peers', () => {
-    const base = withPeerReports(2, [[99 * MINUTES, 2]]);
+    const base = withPeerReports(2, [99 * MINUTES]);
     expect(computeHealth({ ...base, status: { ...base.status, connected: new Set() } }).warnings).toEqual([]);
   });
 });

@@ -12,7 +12,6 @@ import { RevocationCache } from '../cluster/membership/identity/revocations.ts';
 import { writeOwner, readOwner } from './data-dir/owner-file.ts';
 import { readNotices } from './recovery/notice.ts';
 import { assertNotLost, assertOwner, assertOwnRecords } from './data-dir/own-records.ts';
-import { assertSupportedEntries } from '../cluster/replica/state-machine/envelope.ts';
 import type { Keychain } from '../platform/keychain.ts';
 import { openContacts, openControlOutbox, openOutbox } from '../printers/outbox/outbox-file.ts';
 import { KeyFiles } from '../cluster/secrets/key-files.ts';
@@ -40,8 +39,6 @@ export async function startMember(
   let pendingWrite = Promise.resolve();
   try {
     for (const { message } of storage.opened.warnings) log.warn(message);
-    // Replay would also notice a downgrade, but only after the node has started to write.
-    assertSupportedEntries(storage.opened.entries);
     assertNotLost(storage, membership, directory);
     await assertOwnRecords(storage, membership, directory);
     const claim = () => writeOwner(recordsDir(directory), { node: membership.node, clusterId, shop });

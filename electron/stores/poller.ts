@@ -7,7 +7,6 @@ import type { CommandResult } from '#shared/domain/results.ts';
 import { Draft } from '#shared/domain/state/draft.ts';
 import { type Store, StoreOrder } from '#shared/domain/stores/schema.ts';
 import { findOrder, syncOrder } from '#shared/domain/stores/sync.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { createTranslator } from '#shared/i18n/translator.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '#shared/lib/time.ts';
 import { Unavailable } from '../api/workstation-interface.ts';
@@ -70,8 +69,8 @@ export class Poller {
 
   /** Rejects with the connector's error, or with that of a write. */
   async poll(connector: Connector): Promise<void> {
-    const { earlier, chosen } = this.#store;
-    if (earlier === null || chosen?.length) await this.#audit(connector);
+    const { preexistingOrderRefs, orderRefsToImport } = this.#store;
+    if (preexistingOrderRefs === null || orderRefsToImport?.length) await this.#audit(connector);
     await this.#readChanges(connector);
     if (this.#ports.now() - this.#auditedAt >= AUDIT_MS) await this.#audit(connector);
     await this.#writeBack(connector);
@@ -100,15 +99,17 @@ export class Poller {
 
   async #audit(connector: Connector): Promise<void> {
     const { shop, now } = this.#ports;
-    const { earlier, chosen, connectedAt } = this.#store;
+    const { preexistingOrderRefs, orderRefsToImport, connectedAt } = this.#store;
     const waiting = await readWaiting(connector);
-    if (earlier === null) {
+    if (preexistingOrderRefs === null) {
       // A store's times are in whole seconds.
       const paidEarlier = waiting.filter(({ paidAt }) => paidAt + SECOND_MS <= connectedAt);
-      await this.report({ earlier: unknownOrders(shop(), this.#store, paidEarlier).map(({ ref }) => ref) });
+      await this.report({
+        preexistingOrderRefs: unknownOrders(shop(), this.#store, paidEarlier).map(({ ref }) => ref),
+      });
     }
     await this.#syncAll(waiting);
-    if (chosen?.length) await this.report({ taken: [...chosen] });
+    if (orderRefsToImport?.length) await this.report({ importedOrderRefs: [...orderRefsToImport] });
     const listed = new Set(waiting.map(({ ref }) => ref));
     for (const { state, source } of this.#awaitedOrders()) {
       if (!isActive({ state }) || listed.has(source.ref)) continue;
@@ -127,14 +128,14 @@ export class Poller {
       // An order may be delivered before the next poll.
       const isReady =
         state === 'ready' || (state === 'delivered' && Date.now() - (deliveredAt ?? 0) < DAY_MS);
-      if (!isReady || source.told) continue;
+      if (!isReady || source.readyWrittenBack) continue;
       // Two workstations could both look, and then both write.
       await barrier();
       if (!isLeader()) return;
       const text = createTranslator({ language, locale: language }).t('stores.readyNote');
       const fault = await connector.tell(source.ref, text).catch(orderFault);
       if (fault) failure = fault;
-      else await submit({ type: 'store.told', id });
+      else await submit({ type: 'store.markWrittenBack', id });
     }
     if (failure) throw failure;
   }
@@ -166,10 +167,9 @@ export class Poller {
     const meta = {
       at: Date.now(),
       index: 0,
-      version: RULES_VERSION,
       actor: { operator: '', workstation: '' },
     };
-    const draft = new Draft(this.#ports.shop(), meta.version, meta.at);
+    const draft = new Draft(this.#ports.shop(), meta.at);
     if (!syncOrder.handle(draft, body, meta).ok) return false;
     return draft.changes().length === 0 || (await this.#ports.submit({ type: 'order.sync', ...body })).ok;
   }

@@ -42,7 +42,7 @@ type Worker = {
   dueAt: number;
   last: Promise<void>;
   isBusy: boolean;
-  chosen?: Store['chosen'];
+  orderRefsToImport?: Store['orderRefsToImport'];
 };
 
 const DONE = { ok: true, stores: [], orders: [], problem: null } as const;
@@ -74,8 +74,9 @@ export class StoreService {
     const { shop, isLeader, now } = this.#ports;
     if (!this.#hasStarted || this.#stopping.signal.aborted || !isLeader()) return;
     for (const store of shop().stores.values()) {
-      const { isBusy, dueAt, chosen } = this.#workerOf(store);
-      const hasChosen = store.chosen !== chosen && Boolean(store.chosen?.length);
+      const { isBusy, dueAt, orderRefsToImport } = this.#workerOf(store);
+      const hasChosen =
+        store.orderRefsToImport !== orderRefsToImport && Boolean(store.orderRefsToImport?.length);
       if (!isBusy && (now() >= dueAt || hasChosen)) void this.#poll(store);
     }
   }
@@ -117,8 +118,12 @@ export class StoreService {
     author?: Author,
   ): Promise<CommandResult> {
     const { shop, submit, secrets } = this.#ports;
-    const { connection, chosen, ...settings } = change;
-    const command = { type: 'store.save', settings, ...(chosen && { chosen }) } as const;
+    const { connection, orderRefsToImport, ...settings } = change;
+    const command = {
+      type: 'store.save',
+      settings,
+      ...(orderRefsToImport && { orderRefsToImport }),
+    } as const;
     if (id !== undefined && !shop().stores.has(id)) return noSuchStore(id);
     if (connection === undefined) return submit({ ...command, id: id ?? '' }, author);
     const { kind, url } = connection;
@@ -164,7 +169,7 @@ export class StoreService {
     const worker = this.#workerOf(store);
     const run = async () => {
       worker.isBusy = true;
-      worker.chosen = store.chosen;
+      worker.orderRefsToImport = store.orderRefsToImport;
       const waitMs = await this.#tryPoll(store, worker.poller).catch((cause: unknown) => {
         // Losing the majority is expected.
         if (!(cause instanceof Unavailable || cause instanceof UnknownOutcome))

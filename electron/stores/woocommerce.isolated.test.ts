@@ -80,7 +80,11 @@ describe('new orders', () => {
     expect(test).toMatchObject({ orders: [{ number: '101' }, { number: '102' }] });
     await connect(store.connection);
     expect([orders(), today()]).toEqual([[], [expect.stringContaining('2 orders were paid before')]]);
-    await send({ action: 'save', id: [...shop.stores.keys()][0], change: { chosen: [String(second)] } });
+    await send({
+      action: 'save',
+      id: [...shop.stores.keys()][0],
+      change: { orderRefsToImport: [String(second)] },
+    });
     store.refund(first, 0, 0);
     await poll();
     expect([orders(), today()]).toEqual([['woocommerce:102, open, 2 LID'], []]);
@@ -312,7 +316,7 @@ describe('writing back', () => {
     failOver();
     await poll();
     expect(notes).toEqual(['PrintRaft: parts ready']);
-    expect(shop.orders.get('O-0001')?.source?.told).toBe(true);
+    expect(shop.orders.get('O-0001')?.source?.readyWrittenBack).toBe(true);
   });
 
   it('reaches an order that was delivered at once, although another takes no note', async () => {

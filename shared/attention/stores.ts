@@ -10,13 +10,17 @@ const GRACE_MS = 10 * MINUTE_MS;
 const WRONG_KEYS: readonly string[] = ['unauthorized', 'rejected', 'secretMissing'];
 
 function itemsOf(store: Store, now: number): AttentionItem[] {
-  const { id, problem, earlier, chosen, notices } = store;
+  const { id, problem, preexistingOrderRefs, orderRefsToImport, notices } = store;
   const subject: Subject = { type: 'store', id, name: hostOf(store) };
   const items: AttentionItem[] = [];
   if (problem !== null && (WRONG_KEYS.includes(problem.code) || now - problem.since >= GRACE_MS))
     items.push({ ...about('store', 'task', subject), action: 'openSettings', failure: problem });
-  if (chosen === null && earlier?.length)
-    items.push({ ...about('earlierOrders', 'task', subject), action: 'chooseOrders', count: earlier.length });
+  if (orderRefsToImport === null && preexistingOrderRefs?.length)
+    items.push({
+      ...about('earlierOrders', 'task', subject),
+      action: 'chooseOrders',
+      count: preexistingOrderRefs.length,
+    });
   for (const reason of NoticeReason.options) {
     const orders = notices
       .filter((notice) => notice.reason === reason && !notice.dismissed)

@@ -83,7 +83,6 @@ const REASONS: { readonly [K in Reason['kind']]: Extract<Reason, { kind: K }> } 
   noReplacement: { kind: 'noReplacement', who: 'Office', absence: { kind: 'leaving' } },
   readOnly: { kind: 'readOnly', who: 'Office', needed: 2, of: NAMES },
   removalPending: { kind: 'removalPending', who: ['Laser'], needed: 1, of: ['Office'] },
-  upgrade: { kind: 'upgrade', who: ['Laser'] },
 };
 const JOINING = Object.keys(
   CATALOGUE.en.membership.joining,

@@ -33,8 +33,6 @@ export const Reason = z.discriminatedUnion('kind', [
   /** There will be no quorum once this member is gone. */
   z.object({ kind: z.literal('readOnly'), who: Name, needed: z.number(), of: Names }),
   z.object({ kind: z.literal('removalPending'), who: Names, needed: z.number(), of: Names }),
-  /** Members that block a rules upgrade because their version is too old or unknown. */
-  z.object({ kind: z.literal('upgrade'), who: Names }),
 ]);
 export type Reason = Readonly<z.infer<typeof Reason>>;
 
@@ -87,8 +85,6 @@ export function formatReason(translator: Translator, reason: Reason): string {
         on: formatQuorum(translator, reason.needed, reason.of),
         count: reason.who.length,
       });
-    case 'upgrade':
-      return t('membership.reasons.upgrade', { who: andList(reason.who) });
   }
 }
 

@@ -127,7 +127,6 @@ const EXAMPLES: { [C in RefusalCode]: Extract<Refusal, { code: C }> } = {
     code: 'inBatch',
     params: { at: 3, refusal: { code: 'notFound', params: { kind: 'spool', id: 'S-0007' } } },
   },
-  updateRequired: { code: 'updateRequired', params: { workstations: ['Office', 'Lab'] } },
 };
 
 /** Matches Raft jargon, unfilled placeholders and missing translations. */

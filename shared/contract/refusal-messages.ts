@@ -153,10 +153,6 @@ const REFUSAL_FORMATTERS: { [C in RefusalCode]: (translator: Translator, params:
       number: translator.number(at + 1),
       reason: formatRefusal(translator, refusal),
     }),
-  updateRequired: ({ t, andList }, { workstations }) =>
-    workstations.length === 0
-      ? t('refusals.upgradePending')
-      : t('refusals.updateRequired', { workstations: andList(workstations) }),
 };
 
 /** Returns a sentence explaining why a command was refused. */

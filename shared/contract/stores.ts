@@ -34,7 +34,7 @@ export type StoreConnection = z.output<typeof StoreConnection>;
 
 const StoreChange = z.strictObject({
   ...StoreSettings.partial().shape,
-  chosen: z.array(Id).max(5_000).optional().meta({
+  orderRefsToImport: z.array(Id).max(5_000).optional().meta({
     description: 'The `ref` of each order to take over although it was paid before the store was connected.',
   }),
   connection: StoreConnection.optional(),

@@ -11,7 +11,6 @@ import { type OrderSummary, summariseOrder } from '../domain/orders/summary.ts';
 import type { CommandResult, Refusal } from '../domain/results.ts';
 import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { Id } from '../domain/text.ts';
-import { RULES_VERSION } from '../domain/versions.ts';
 import { type Forecast, forecast } from './forecast.ts';
 import { missingPlates } from './missing-plates.ts';
 import type { PlanInput } from './model.ts';
@@ -95,7 +94,6 @@ function run(
   const { answer, changes, appends } = apply(shop, command, {
     at: now,
     index: NEXT_INDEX,
-    version: RULES_VERSION,
     actor,
   });
   shop.commit(changes, appends);

@@ -52,11 +52,11 @@ export type Applied = Readonly<{
   appends: readonly ArchiveAppend[];
 }>;
 
-/** Applies a validated command under the rules of `meta.version`. Does not mutate `state`. */
+/** Applies a validated command. Does not mutate `state`. */
 export function apply(state: State, command: Command | InternalCommand, meta: Meta): Applied {
   if (command.type === 'batch') return drain(applyBatch(state, command, meta));
   if (command.type === 'activity.undo' && Array.isArray(command.id)) return undoEach(state, command.id, meta);
-  const draft = new Draft(state, meta.version, meta.at);
+  const draft = new Draft(state, meta.at);
   const answer = runCommand(draft, command, meta);
   // An undo corrects the records: nothing happened in the shop, and the next job to undo must not be archived.
   if (answer.ok && command.type !== 'activity.undo') drain(followUp(state, draft, meta, 1));
@@ -65,7 +65,7 @@ export function apply(state: State, command: Command | InternalCommand, meta: Me
 
 /** Applies a batch incrementally, yielding after each command. `state` must not change until it finishes. */
 export function* applyBatch(state: State, batch: Batch, meta: Meta): Generator<undefined, Applied> {
-  const draft = new Draft(state, meta.version, meta.at);
+  const draft = new Draft(state, meta.at);
   const answer = yield* runBatch(draft, batch, meta);
   if (answer.ok) yield* followUp(state, draft, meta, batch.commands.length);
   return finalise(draft, answer);

@@ -60,7 +60,7 @@ import { acceptPrint } from './prints/substitutes.ts';
 import {
   dismissNotices,
   ignoreSku,
-  markTold,
+  markWrittenBack,
   removeStore,
   reportStore,
   saveStore,
@@ -330,7 +330,7 @@ const INTERNAL_COMMANDS = {
   'store.save': saveStore,
   'store.remove': removeStore,
   'store.report': reportStore,
-  'store.told': markTold,
+  'store.markWrittenBack': markWrittenBack,
   'order.sync': syncOrder,
   'channel.save': saveChannel,
   'channel.remove': removeChannel,

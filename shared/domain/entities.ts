@@ -87,11 +87,7 @@ export const PUBLIC_TABLES: readonly PublicTable[] = TABLES.filter(isPublicTable
 
 export const isEntityTable = (table: TableName): table is EntityTable => Object.hasOwn(ENTITIES, table);
 
-/** `since` is the rules version that added the table, if it is not the first. */
-const DEFINITIONS: Readonly<Record<TableName, Readonly<{ fields: FieldMap; since?: number }>>> = ALL_TABLES;
-export const fieldsOf = (table: TableName): FieldMap => DEFINITIONS[table].fields;
-export const tableExistsIn = (version: number, table: TableName) =>
-  (DEFINITIONS[table].since ?? 1) <= version;
+export const fieldsOf = (table: TableName): FieldMap => ALL_TABLES[table].fields;
 export const idPrefixOf = (table: NumberedTable): string => ALL_TABLES[table].idPrefix;
 
 type FieldsOf<T extends TableName> = (typeof ALL_TABLES)[T]['fields'];

@@ -3,15 +3,12 @@
  * commands, CSV columns (`columnsFor`) and form parsers (`formSchema`) are all derived from that list.
  */
 import { z } from 'zod';
-import { optionalWithoutDefault, since } from './additions.ts';
 import { Id } from './text.ts';
 
 /** The stored unit of a number that forms and CSV files show differently, such as milligrams shown as grams. */
 export type Unit = 'mg' | 'um' | 'mgPerCm3' | 'cents' | 'seconds' | 'epochMs';
 
 type Options = Readonly<{
-  /** The rules version that added the field, if it is not the first. The field needs a default that never changes. */
-  since?: number;
   unit?: Unit;
   /** For `epochMs`: a date without a time means the end of that day in the shop's time zone. */
   deadline?: true;
@@ -40,13 +37,12 @@ export type FieldMap = Readonly<Record<string, Field>>;
 
 /** A field that users set through the create and edit commands. It is required unless the schema has a default. */
 export function input<S extends z.ZodType>(schema: S, options: Options = {}): InputField<S> {
-  return { ...options, schema: options.since ? since(options.since, schema) : schema, isInput: true };
+  return { ...options, schema, isInput: true };
 }
 
 /** A field that only command handlers write. The schema's default, if any, is its value in a new record. */
 export function managed<S extends z.ZodType>(schema: S, options: Options & ManagedOptions = {}): Field<S> {
-  const marked = options.since ? since(options.since, schema, { managed: true }) : schema;
-  return { ...options, schema: marked, isInput: false };
+  return { ...options, schema, isInput: false };
 }
 
 /** The record that the fields describe. */
@@ -127,7 +123,7 @@ type EditShape<F extends FieldMap> = {
 
 /** The body of an edit command: an id and any of the input fields. Omitted fields keep their value. */
 export function editSchema<F extends FieldMap>(fields: F) {
-  const shape = mapFields(inputFields(fields), ({ schema }) => optionalWithoutDefault(schema));
+  const shape = mapFields(inputFields(fields), (field) => z.optional(valueSchema(field)));
   return z.object({ id: Id, ...(shape as EditShape<F>) });
 }
 

@@ -23,8 +23,6 @@ export type CommandOptions = Readonly<{
   sets?: readonly FieldPath[];
   /** False if the command scans all jobs or reads the archive, so that a thousand would stall the state machine. */
   batchable?: false;
-  /** The rules version that added the command, if it is not the first. */
-  since?: number;
 }>;
 
 /**

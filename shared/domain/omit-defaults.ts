@@ -2,16 +2,10 @@
 import { z } from 'zod';
 import { getField } from './activity/activity.ts';
 import { isSameValue } from './canonical.ts';
-import { omitAdditions } from './additions.ts';
-import type { ShopCommand } from './command-versions.ts';
-import {
-  ALL_COMMANDS,
-  type CommandInput,
-  Commands,
-  type InternalCommand,
-  type SingleInput,
-} from './commands.ts';
+import { type CommandInput, Commands, type InternalCommand, type SingleInput } from './commands.ts';
 import { Product } from './filaments/schema.ts';
+
+type ShopCommand = CommandInput | InternalCommand;
 
 /** A command's fields in canonical order, with their defaults. */
 type Defaults = readonly Readonly<{ name: string; defaultValue: unknown }>[];
@@ -50,9 +44,9 @@ export function omitDefaults(command: ShopCommand): ShopCommand {
 }
 
 function omitSingleDefaults<C extends SingleInput | InternalCommand>(given: C): C {
-  const command: SingleInput | InternalCommand = omitAdditions(ALL_COMMANDS[given.type].schema, given);
+  const command: SingleInput | InternalCommand = given;
   const defaults = COMMAND_DEFAULTS.get(command.type);
-  if (defaults === undefined) return command as C;
+  if (defaults === undefined) return given;
   const result = stripDefaults(command, defaults);
   if (command.type === 'spool.create' && 'product' in command.filament)
     result['filament'] = { product: stripDefaults(command.filament.product, PRODUCT_DEFAULTS) };

@@ -157,9 +157,7 @@ export type Refusal =
   | RefusalOf<'notUndoable', { activity: Id }>
   | RefusalOf<'changedSince', { kind: Kind; id: Id }>
   /** Command `at` (0-based) was refused, so the whole batch had no effect. */
-  | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>
-  /** The command uses a newer rules version than the shop's, and never entered the log. Lists who holds up the upgrade. */
-  | RefusalOf<'updateRequired', { workstations: readonly string[] }>;
+  | Readonly<{ code: 'inBatch'; params: Readonly<{ at: number; refusal: Refusal }> }>;
 
 export type RefusalCode = Refusal['code'];
 
@@ -186,7 +184,7 @@ export type CommandResult = (Readonly<{ ok: true }> & Accepted) | Readonly<{ ok:
 export type Actor = Readonly<{ operator: string; workstation: string; principal?: Principal }>;
 
 /**
- * Log metadata for a command: the leader's wall time (epoch ms), log index, rules version and actor.
+ * Log metadata for a command: the leader's wall time (epoch ms), log index and actor.
  * `position` is its 0-based index in a batch.
  */
-export type Meta = Readonly<{ at: number; index: number; version: number; actor: Actor; position?: number }>;
+export type Meta = Readonly<{ at: number; index: number; actor: Actor; position?: number }>;

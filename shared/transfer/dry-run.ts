@@ -9,7 +9,6 @@ import { ShopOverlay } from '../domain/state/overlay.ts';
 import type { State } from '../domain/model.ts';
 import { Spools } from '../domain/quantities.ts';
 import type { Id } from '../domain/text.ts';
-import { RULES_VERSION } from '../domain/versions.ts';
 import { type FileMessage, fileMessage } from '../contract/file-issues.ts';
 import { describeIssue } from './sheets/plan-edit.ts';
 import type { UnvalidatedCommand } from './sheets/sheet.ts';
@@ -24,10 +23,7 @@ export class DryRun {
   readonly shop: ShopOverlay;
   readonly #commands: SingleCommand[] = [];
 
-  /**
-   * Always uses the newest rules version.
-   * @param state is not modified, and must not change during the dry run
-   */
+  /** @param state is not modified, and must not change during the dry run */
   constructor(state: State) {
     this.shop = new ShopOverlay(state);
   }
@@ -54,7 +50,7 @@ export class DryRun {
     }
     const index = this.#commands.length + 1;
     // Timestamps are assigned in the real run.
-    const meta = { at: 0, index, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
+    const meta = { at: 0, index, actor: { operator: '', workstation: '' } };
     const { answer, changes, appends } = apply(this.shop, parsed.data, meta);
     if (!answer.ok) {
       const { refusal } = answer;

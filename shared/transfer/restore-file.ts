@@ -11,15 +11,20 @@ import { Tables } from '../domain/state/tables.ts';
 import { type PathNote, formatPath } from './json-plan.ts';
 import { MAX_ERRORS } from './limits.ts';
 
+/** An import leaves out what ties a record to a printer or a store, so these fields may have the form of any release. */
+const ignored = z.null().catch(null);
+const IGNORED: Partial<Record<EntityTable, z.ZodRawShape>> = {
+  printers: { connection: ignored },
+  orders: { source: ignored },
+};
+
 /** An export may predate an optional field, which then gets its default. */
 function exportedRecord<T extends EntityTable>(table: T) {
   const shape = mapFields(ENTITIES[table].fields, (field) => {
     const fallback = defaultOf(field);
     return fallback === undefined ? storedSchema(field) : storedSchema(field).default(fallback);
   });
-  // Connections are not imported, so their shape need not be the current one.
-  const ignored = table === 'printers' && { connection: z.null().catch(null) };
-  return z.object({ ...shape, ...ignored }) as z.ZodType as z.ZodType<Entities[T]>;
+  return z.object({ ...shape, ...IGNORED[table] }) as z.ZodType as z.ZodType<Entities[T]>;
 }
 
 const RECORDS = {

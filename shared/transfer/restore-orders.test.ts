@@ -200,3 +200,24 @@ it('uploads every open order, and the latest thousand of the others with a warni
   expect(codesFor(shop)).toContain('oldOrders');
   expect(codesFor(busyShop())).not.toContain('oldOrders');
 });
+
+it('restores an order from a store, as the export of format 12 has it', () => {
+  const shop = new OrderShop().do(product(), order('A', [{ sku: 'LID', quantity: 1 }]));
+  const source = {
+    store: 'S',
+    ref: '7',
+    number: '7',
+    status: 'paid',
+    modifiedAt: 1,
+    paidAt: 1,
+    customer: '',
+  };
+  const text = exported(shop).replace(
+    '"source":null',
+    `"source":${JSON.stringify({ ...source, lines: [], told: true })}`,
+  );
+  expect(text).toContain('"told":true');
+  const into = laterShop(file('box'), LID_FILE);
+  expect(restore(text, into).errors).toEqual([]);
+  expect(into.order('A')).toMatchObject({ customer: 'Ada', wanted: 1 });
+});

@@ -1,4 +1,4 @@
-/** Records a data directory and command logs under the current rules version, for later builds to match. */
+/** Records a data directory and command logs, for later builds to match. */
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -9,7 +9,7 @@ import { MEMBER_PARTS } from '#electron/node/data-dir/archive.ts';
 import { examples } from '#electron/http/v2/examples.ts';
 import { writeSnapshot } from '#electron/cluster/replica/snapshots/snapshots.ts';
 import { replay, writeLogs } from '#electron/test/golden/command-logs.ts';
-import { GOLDEN, goldenDir, withState } from '#electron/test/golden/golden-data.ts';
+import { GOLDEN, GOLDEN_DIR, withState } from '#electron/test/golden/golden-data.ts';
 import { startInProcess } from '#electron/test/support/in-process.ts';
 import { fetchAsOwner } from '#electron/test/support/owner.ts';
 import { until } from '#electron/test/support/until.ts';
@@ -17,7 +17,6 @@ import type { CommandResult } from '#shared/domain/results.ts';
 import { RECENT_JOBS } from '#shared/domain/state/archive-append.ts';
 import { token, user } from '#shared/domain/testing/people.ts';
 import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { captureLogs } from './capture.ts';
 
 async function must(pending: Promise<CommandResult>): Promise<void> {
@@ -86,9 +85,8 @@ async function run(directory: string, work: typeof fill): Promise<void> {
   }
 }
 
-/** Replaces the current version's golden data, and returns its folder. */
-export async function recordData(): Promise<string> {
-  const target = goldenDir(RULES_VERSION);
+/** Replaces the golden data. */
+export async function recordData(): Promise<void> {
   const directory = await mkdtemp(join(tmpdir(), 'printraft-golden-'));
   try {
     const logs = await captureLogs();
@@ -97,18 +95,14 @@ export async function recordData(): Promise<string> {
     await withState(directory, (machine, storage) => writeSnapshot(storage, machine.freeze(), () => true));
     await run(directory, (workstation) => print(workstation, 'tail'));
     const stateDigest = await withState(directory, (machine) => machine.digest);
-    await rm(target, { recursive: true, force: true });
+    await rm(GOLDEN_DIR, { recursive: true, force: true });
     for (const part of MEMBER_PARTS)
-      await cp(join(directory, part), join(target, 'data', part), {
+      await cp(join(directory, part), join(GOLDEN_DIR, 'data', part), {
         recursive: true,
         filter: (path) => basename(path) !== 'reserve',
       });
-    await writeFile(join(target, 'digest.txt'), stateDigest);
-    await writeLogs(
-      RULES_VERSION,
-      logs.map((log) => ({ ...log, result: replay(log).result })),
-    );
-    return target;
+    await writeFile(join(GOLDEN_DIR, 'digest.txt'), stateDigest);
+    await writeLogs(logs.map((log) => ({ ...log, result: replay(log).result })));
   } finally {
     await rm(directory, { recursive: true, force: true });
   }

@@ -9,7 +9,7 @@ const CHUNK_CHARS = 32_768;
  * Runs a generator to completion.
  * @param signal aborts it and rejects with the signal's reason
  */
-export async function runInSlices<T>(steps: Generator<unknown, T>, signal?: AbortSignal): Promise<T> {
+export async function runInSlices<T>(steps: Iterator<unknown, T>, signal?: AbortSignal): Promise<T> {
   let sliceEnd = performance.now() + SLICE_MS;
   for (;;) {
     const step = steps.next();

@@ -166,7 +166,7 @@ const CASES: Cases = {
   'store.save': ['admin', { id, settings: {} }],
   'store.remove': ['admin', { id }],
   'store.report': ['nobody', { id, secretName: id }],
-  'store.told': ['nobody', { id }],
+  'store.markWrittenBack': ['nobody', { id }],
   'store.dismiss': ['operator', { store: id, notices: 'printed' }],
   'store.ignore': ['operator', { sku: id }],
   'order.sync': [

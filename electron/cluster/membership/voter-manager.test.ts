@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { Configuration, CoreView, Progress } from '../raft/types.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { MembershipChange } from './policy/types.ts';
 import { EMPTY_PRESENCE, addSample } from './roster/presence.ts';
 import { EMPTY_ROSTER, type MemberRow, type Roster } from './roster/types.ts';
@@ -22,9 +21,6 @@ class Shop {
   readonly changes: MembershipChange[] = [];
   readonly samples: string[] = [];
   readonly transfers: string[] = [];
-  activeVersion = RULES_VERSION;
-  readonly known = new Map<string, number>();
-  readonly upgrades: number[] = [];
   presence = EMPTY_PRESENCE;
   /** Increases with every policy evaluation. */
   evaluations = 0;
@@ -42,7 +38,10 @@ class Shop {
     this.voterManager = new VoterManager({
       self: 'A',
       view: () => view(configuration),
-      appliedTerm: () => this.#applied?.term ?? TERM,
+      appliedTerm: () => {
+        this.evaluations += 1;
+        return this.#applied?.term ?? TERM;
+      },
       roster: () =>
         this.#applied?.roster ??
         (this.presence === roster.presence ? roster : { ...roster, presence: this.presence }),
@@ -51,11 +50,6 @@ class Shop {
       stalled: (peer) => this.stalled.has(peer),
       reconfigure: (change) => void this.changes.push(change),
       transferLeadership: (to) => void this.transfers.push(to),
-      versions: () => {
-        this.evaluations += 1;
-        return { activeVersion: this.activeVersion, known: this.known, age: 0 };
-      },
-      upgrade: (to) => void this.upgrades.push(to),
       sample: (online) => void this.samples.push([...online].sort().join('')),
       now: () => this.now,
     });
@@ -220,32 +214,6 @@ describe('VoterManager', () => {
     expect(shop.voters).toBe('ABE');
   });
 
-  it('upgrades the rules version once all members support it, and names those that do not', () => {
-    const shop = new Shop('ABC', 'D');
-    shop.activeVersion = RULES_VERSION - 1;
-    for (const id of 'BCD') shop.known.set(id, RULES_VERSION);
-    shop.known.set('C', RULES_VERSION - 1);
-    shop.advance(1_000);
-    expect(shop.upgrades).toEqual([]);
-    expect(shop.voterManager.reasons.map(({ message }) => message)).toContain(
-      'Update PrintRaft on C to enable this version’s new features',
-    );
-    shop.known.set('C', RULES_VERSION);
-    shop.advance(250);
-    expect(shop.upgrades).toEqual([RULES_VERSION]);
-    shop.activeVersion = RULES_VERSION;
-    shop.advance(1_000);
-    expect(shop.upgrades).toEqual([RULES_VERSION]);
-  });
-
-  it('does not promote a learner that lacks the current rules version', () => {
-    const shop = new Shop('ABC', 'DE');
-    shop.known.set('D', RULES_VERSION - 1);
-    shop.disconnect('C');
-    shop.advance(61_000);
-    expect(shop.voters).toBe('ABE');
-  });
-
   it('samples presence after the grace period and then hourly', () => {
     const shop = new Shop('ABC', 'D');
     expect(shop.samples).toEqual(['ABCD']);
@@ -264,15 +232,6 @@ describe('a leader that has not applied its whole log', () => {
     shop.setApplied(TERM - 1, members);
     shop.advance(60_000);
     expect(shop.changes).toEqual([]);
-  });
-
-  it('does not upgrade to a version that a later member lacks', () => {
-    const shop = new Shop('A', 'B');
-    shop.activeVersion = RULES_VERSION - 1;
-    shop.known.set('B', RULES_VERSION - 1);
-    shop.setApplied(TERM - 1, 'A');
-    shop.advance(1_000);
-    expect(shop.upgrades).toEqual([]);
   });
 
   it('proceeds once it has applied an entry of its own term, since under load it may never apply everything', () => {

@@ -18,8 +18,6 @@ import {
 } from './policy/stability.ts';
 import { defaultRules, type PolicyInput, type MembershipChange, type PolicyRules } from './policy/types.ts';
 import { presenceOf } from './roster/presence.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
-import { planUpgrade } from './upgrade.ts';
 import type { Roster } from './roster/types.ts';
 
 /** Interval between policy evaluations while the cluster is idle and nothing is pending. */
@@ -47,10 +45,6 @@ export type VoterManagerPorts = Readonly<{
   hasWrongClock?: (id: NodeId) => boolean;
   reconfigure: (change: MembershipChange) => void;
   transferLeadership: (to: NodeId) => void;
-  /** The cluster's rules version, the newest version that each peer supports, and the log age in ms. */
-  versions: () => Readonly<{ activeVersion: number; known: ReadonlyMap<NodeId, number>; age: number }>;
-  /** Upgrades the cluster's rules version. */
-  upgrade: (to: number) => void;
   /** Submits a presence sample, best effort. */
   sample: (online: readonly NodeId[]) => void;
   /** Monotonic ms. */
@@ -140,7 +134,7 @@ export class VoterManager {
     const before = this.#currentReasons();
     if (core.role !== 'leader') {
       this.#leading = null;
-      this.#waiting = this.#upgrade(core);
+      this.#waiting = [];
       return !sameReasons(before, this.#currentReasons());
     }
     if (this.#leading?.term !== core.term) this.#leading = { term: core.term, since: now(), sampledAt: null };
@@ -148,13 +142,12 @@ export class VoterManager {
     if (core.transferringTo !== null) return false;
     const input = this.#buildPolicyInput(core, this.#leading.since);
     const { change, reasons, transferTarget } = nextChange(input, this.#rules);
-    const allReasons = [...reasons, ...this.#upgrade(core)];
     if (change !== null) {
       reconfigure(change);
-      this.#reasons = [...allReasons.filter(concernsVoters), ...this.#reasons].slice(0, MAX_REASONS);
+      this.#reasons = [...reasons.filter(concernsVoters), ...this.#reasons].slice(0, MAX_REASONS);
       this.#waiting = [];
     } else {
-      this.#waiting = allReasons;
+      this.#waiting = reasons;
       if (transferTarget !== null && this.#mayAttemptTransfer(now())) transferLeadership(transferTarget);
     }
     return !sameReasons(before, this.#currentReasons());
@@ -188,25 +181,6 @@ export class VoterManager {
     const lastIndex = Math.min(this.#lastIndex, core.lastIndex);
     this.#lastIndex = core.lastIndex;
     return { ...core, lastIndex };
-  }
-
-  /**
-   * Upgrades the rules version once all required members support it. Until then, reports those that do not.
-   */
-  #upgrade({ role, term, configuration }: CoreView): readonly Reason[] {
-    const { self, roster, appliedTerm, versions, upgrade } = this.#ports;
-    const { activeVersion, known, age } = versions();
-    if (activeVersion >= RULES_VERSION) return [];
-    const { to, missing } = planUpgrade({
-      self,
-      own: RULES_VERSION,
-      configuration,
-      roster: roster(),
-      known,
-      age,
-    });
-    if (to > activeVersion && role === 'leader' && appliedTerm() === term) upgrade(to);
-    return missing.length === 0 ? [] : [{ kind: 'upgrade', who: missing }];
   }
 
   /**
@@ -266,8 +240,7 @@ export class VoterManager {
   }
 
   #buildPolicyInput(core: CoreView, leadingSince: number): PolicyInput {
-    const { roster, appliedTerm, self, now, damaged, versions } = this.#ports;
-    const { activeVersion, known } = versions();
+    const { roster, appliedTerm, self, now, damaged } = this.#ports;
     const time = now();
     const { members: rows, presence } = roster();
     const members = rows.map(({ id, name, pinned, leaving }) => {
@@ -285,7 +258,6 @@ export class VoterManager {
         flaps: countFlaps(stability, time),
         match: id === self ? core.stable : (core.progress.get(id)?.match ?? 0),
         caughtUpSince: this.#caughtUp.get(id) ?? null,
-        readsVersion: (known.get(id) ?? activeVersion) >= activeVersion,
         damaged: id === self ? core.damaged : damaged(id),
         hasWrongClock: this.#ports.hasWrongClock?.(id) ?? false,
         failureDomain: null,

@@ -16,19 +16,11 @@ export class KeyReusedError extends Error {
   override readonly name = 'KeyReusedError';
 }
 
-/** This build cannot read the next log entry. Skipping it, or applying it under older rules, would make replicas diverge. */
+/** This build cannot read the next log entry. Skipping it would make replicas diverge. */
 export class NewerEntryError extends SystemError {
   override readonly name = 'NewerEntryError';
   constructor(options?: ErrorOptions) {
     super(errorDetail('newerEntry'), options);
-  }
-}
-
-/** The snapshot is from a newer version. */
-export class NewerSnapshotError extends SystemError {
-  override readonly name = 'NewerSnapshotError';
-  constructor() {
-    super(errorDetail('newerRecords'));
   }
 }
 

@@ -1,8 +1,7 @@
 /**
  * Pins the entries, answers and state digests of one short log. Builds that disagree on these cannot share a cluster.
  *
- * `npm run golden -- log` records it again. Once version 1 is frozen, use that only for steps added at the end: a change
- * to an existing step then needs a new rules version (see `RULES_VERSION`).
+ * After a deliberate change, `npm run golden` records it again.
  */
 import { expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
@@ -40,7 +39,7 @@ const COMMANDS: readonly CommandInput[] = [
 
 it('replays the golden log to the recorded answers and digests', async () => {
   const machine = new StateMachine();
-  machine.apply(firstEntry(['a'], 1));
+  machine.apply(firstEntry(['a']));
   const session = 'a:1';
   const bodies: Proposal[] = [
     { type: 'open', node: 'a', session },
@@ -54,7 +53,7 @@ it('replays the golden log to the recorded answers and digests', async () => {
     })),
   ];
   const steps = bodies.map((body, n) => {
-    const data = encodeEnvelope({ at: 60_000 * n, age: 60_000 * n, body }, 1);
+    const data = encodeEnvelope({ at: 60_000 * n, age: 60_000 * n, body });
     const { answer } = machine.apply({ index: n + 2, term: 1, payload: { kind: 'command', data } });
     return `entry  ${data}\nanswer ${canonical(answer?.outcome ?? null)}\ndigest ${machine.digest}\n`;
   });

@@ -5,7 +5,6 @@ import { readBootstrapRecord } from './read-bootstrap.ts';
 import { StateMachine } from './state-machine/state-machine.ts';
 
 const bootstrap: BootstrapRecord = {
-  v: 1,
   clusterId: 'f00df00df00d',
   epoch: 0,
   shop: 'Northside',
@@ -50,7 +49,5 @@ it('returns null for empty storage', async () => {
 });
 
 it('rejects an invalid snapshot header', async () => {
-  await expect(readBootstrapRecord(storageWith([], ['["state",{"v":1}]']))).rejects.toBeInstanceOf(
-    StateError,
-  );
+  await expect(readBootstrapRecord(storageWith([], ['["state",{}]']))).rejects.toBeInstanceOf(StateError);
 });

@@ -4,8 +4,7 @@ import { decodeBootstrapRecord, type BootstrapRecord } from './state-machine/env
 import { parseRecord } from './snapshots/records.ts';
 
 /**
- * Returns null if storage is empty or the relevant part is damaged. Rejects with NewerEntryError,
- * NewerSnapshotError or StateError.
+ * Returns null if storage is empty or the relevant part is damaged. Rejects with StateError.
  */
 export async function readBootstrapRecord(
   storage: Pick<Storage, 'opened' | 'readSnapshot'>,

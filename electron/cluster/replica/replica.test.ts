@@ -1,6 +1,4 @@
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { describe, expect, it } from 'vitest';
-import { encodeEnvelope } from './state-machine/envelope.ts';
 import { KeyReusedError, NewerEntryError, NotApplied, OutcomeUnknown } from './errors.ts';
 import { WINDOW } from './state-machine/sessions.ts';
 import { openShop } from './testing/cluster.ts';
@@ -427,18 +425,8 @@ describe('a node', () => {
     await shop.stop(old!);
     const { storage } = shop.node(old!);
     const last = storage.entries.at(-1)!;
-    const data = encodeEnvelope(
-      { at: 0, age: 0, body: { type: 'open', node: 'a', session: 's' } },
-      RULES_VERSION,
-    );
-    const newer = {
-      ...last,
-      index: last.index + 1,
-      payload: {
-        kind: 'command' as const,
-        data: data.replace(`"v":${RULES_VERSION}`, `"v":${RULES_VERSION + 1}`),
-      },
-    };
+    const data = JSON.stringify({ at: 0, age: 0, body: { type: 'something new' } });
+    const newer = { ...last, index: last.index + 1, payload: { kind: 'command' as const, data } };
     storage.entries = [...storage.entries, newer];
     storage.hardState = { ...storage.hardState, commit: newer.index };
     await shop.start(old!);

@@ -12,9 +12,7 @@
  */
 import type { CommandResult } from '#shared/domain/results.ts';
 import type { LiveState } from '#shared/domain/model.ts';
-import { forVersion, requiredVersion, type ShopCommand } from '#shared/domain/command-versions.ts';
 import { addTo } from '#shared/lib/maps.ts';
-import { planUpgrade } from '../membership/upgrade.ts';
 import type { Address } from '../transport/types.ts';
 import type { CoreView, Entry, Index, NodeId, Term } from '../raft/types.ts';
 import type { Roster } from '../membership/roster/types.ts';
@@ -23,7 +21,6 @@ import {
   type ResultFor,
   encodeEnvelope,
   isReadable,
-  isRosterCommand,
   type LogInput,
   type Proposal,
 } from './state-machine/envelope.ts';
@@ -132,7 +129,7 @@ export class Replica {
     return this.#components.state.machine.shop;
   }
   /** The applied state. Do not retain it: a snapshot replaces it. */
-  get state(): Pick<StateMachine, 'shop' | 'bootstrap' | 'version' | 'freeze'> {
+  get state(): Pick<StateMachine, 'shop' | 'bootstrap' | 'freeze'> {
     return this.#components.state.machine;
   }
   /** The locally applied roster. */
@@ -150,14 +147,6 @@ export class Replica {
   /** What the connected peers' clocks show now, in epoch ms. */
   get peerClocks(): ReadonlyMap<NodeId, number> {
     return this.#components.exchange.peerClocks();
-  }
-  /** The shop's active rules version. */
-  get rules(): number {
-    return this.#components.state.machine.version;
-  }
-  /** The highest rules version that each peer has reported it supports. */
-  get knownRules(): ReadonlyMap<NodeId, number> {
-    return this.#components.exchange.knownRules;
   }
   /** The last status of each connected peer. */
   get peers(): ReadonlyMap<NodeId, PeerStatus> {
@@ -182,37 +171,9 @@ export class Replica {
     return this.#components.state.machine.term;
   }
 
-  /**
-   * A command that needs a newer rules version than the shop's is refused without entering the log.
-   * Rejects with NotApplied, OutcomeUnknown or KeyReusedError.
-   */
+  /** Rejects with NotApplied, OutcomeUnknown or KeyReusedError. */
   submit<C extends LogInput>(command: C, context: WriteContext = {}): Promise<ResultFor<C>> {
-    const { outbox } = this.#components;
-    if (this.#halted) return Promise.reject(shutdownError());
-    if (isRosterCommand(command)) return outbox.submit(command, context);
-    const result =
-      requiredVersion(command) > this.rules
-        ? this.#submitIfUpgraded(command, context)
-        : outbox.submit(forVersion(this.rules, command), context);
-    return result as Promise<ResultFor<C>>;
-  }
-
-  async #submitIfUpgraded(command: ShopCommand, context: WriteContext): Promise<CommandResult> {
-    // The shop may have been upgraded in an entry that this node has yet to apply.
-    await this.barrier();
-    const version = requiredVersion(command);
-    if (version <= this.rules) return this.submit(command, context);
-    const { core, roster, knownRules: known, age } = this;
-    const { id: self } = this.#options;
-    const { missing } = planUpgrade({
-      self,
-      own: version,
-      configuration: core.configuration,
-      roster,
-      known,
-      age,
-    });
-    return { ok: false, refusal: { code: 'updateRequired', params: { workstations: missing } } };
+    return this.#halted ? Promise.reject(shutdownError()) : this.#components.outbox.submit(command, context);
   }
 
   /**
@@ -241,12 +202,6 @@ export class Replica {
   /** Proposes a configuration change. Ignored unless this node leads and no change is in progress. */
   reconfigure({ basedOn, voters, learners }: Reconfiguration): void {
     this.#components.driver.input({ type: 'reconfigure', ref: NO_REF, basedOn, voters, learners, data: '' });
-  }
-
-  /** Upgrades the shop's rules version. Ignored unless this node leads. */
-  upgradeRules(to: number): void {
-    const { role } = this.#components.driver.view();
-    if (role === 'leader' && to > this.rules) this.#components.proposals.add([{ type: 'upgrade', to }]);
   }
 
   /** Transfers leadership to a voter if this node leads (dissertation §3.10). */
@@ -368,7 +323,7 @@ export class Replica {
     const timeZone = machine.shop.settings.size === 0 ? this.#options.timeZone?.() : undefined;
     const payloads = bodies.flatMap((body) => {
       const stamped = { at, age, body: body.type === 'open' ? { ...body, timeZone } : body };
-      const data = encodeEnvelope(stamped, machine.version);
+      const data = encodeEnvelope(stamped);
       if (isReadable(data)) return [{ kind: 'command' as const, data }];
       // An invalid command would stop every node, so it is dropped. Its submitter gets a timeout.
       this.#components.dropped('invalid command');

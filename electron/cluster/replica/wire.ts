@@ -94,8 +94,6 @@ const Wire = z.discriminatedUnion('type', [
     forked: z.boolean(),
     /** The sender's disk is stalled. */
     stalled: z.boolean(),
-    /** The highest rules version the sender supports. */
-    rules: z.int().positive(),
     /** The sender's wall clock. Consensus does not depend on it. */
     wall: z.number(),
     /** Requests the receiver's status in reply. */

@@ -2,7 +2,6 @@
  * Bootstraps a shop: its ID, its CA and an identity for each initial member. Public data goes in the first
  * log entry; secrets go in each member's key store.
  */
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { randomBytes, randomInt } from 'node:crypto';
 import { createAuthority, issueLeaf } from '../membership/identity/authority.ts';
 import { fingerprintOf } from '../membership/identity/fingerprint.ts';
@@ -48,7 +47,6 @@ export async function bootstrapCluster(
   return {
     bootstrap: {
       clusterId,
-      v: RULES_VERSION,
       epoch,
       shop,
       members: generated.map(({ record }) => record),

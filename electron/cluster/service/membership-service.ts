@@ -48,9 +48,6 @@ export type MembershipServiceOptions = PeerLocatorOptions &
       | 'appliedTerm'
       | 'peers'
       | 'healthyPeers'
-      | 'rules'
-      | 'knownRules'
-      | 'upgradeRules'
       | 'reconfigure'
       | 'transferLeadership'
       | 'stepDown'
@@ -107,8 +104,6 @@ export class MembershipService {
       hasWrongClock: options.hasWrongClock,
       reconfigure: (change) => replica.reconfigure(change),
       transferLeadership: (to) => replica.transferLeadership(to),
-      versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
-      upgrade: (to) => replica.upgradeRules(to),
       // Best effort: the leader samples again in an hour, and hours without a majority go unrecorded.
       sample: (online) =>
         void options.submit({ type: 'roster.recordPresence', online }).catch(() => undefined),

@@ -16,7 +16,6 @@ import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { slicingBlocker } from '#shared/domain/preflight/job-blockers.ts';
 import { PlateIndex } from '#shared/domain/quantities.ts';
 import type { Refusal } from '#shared/domain/results.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { ENGLISH } from '#shared/i18n/translator.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { jobFieldsFromName } from '../../api/uploaded-job.ts';
@@ -188,7 +187,7 @@ async function submit({ workstation }: FastifyRequest, { command, key }: Submiss
 /** Says why no printer can take the job's file as it is, and what to do. Returns null if one can, even if not now. */
 function describeUnprintable(shop: State, command: SingleInput): string | null {
   // A plain upload creates no job, so try the command without committing it.
-  const meta = { at: Date.now(), index: 0, version: RULES_VERSION, actor: { operator: '', workstation: '' } };
+  const meta = { at: Date.now(), index: 0, actor: { operator: '', workstation: '' } };
   const { changes } = apply(shop, CommandSchema.parse(command), meta);
   const job = changes.find((change) => change.table === 'jobs')?.entity;
   const printers = [...shop.printers.values()].filter(({ retired }) => !retired);

@@ -30,7 +30,6 @@ const STATUS: Readonly<Partial<Record<RefusalCode, 403 | 404 | 409>>> = {
   changedSince: 409,
   alreadyDone: 409,
   printFinished: 409,
-  updateRequired: 409,
   superseded: 409,
 };
 

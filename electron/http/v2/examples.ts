@@ -12,7 +12,6 @@ import {
 } from '#shared/sample/walkthrough.ts';
 import type { Meta } from '#shared/domain/results.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { problemBody } from '../errors.ts';
 import type { Example } from '../plugins/openapi.ts';
@@ -33,7 +32,7 @@ export function examples(): readonly Example[] {
     const label = { name: `step${String(position + 1).padStart(2, '0')}`, summary: step.summary };
     if ('stock' in step) return { ...label, ...stockExample(tables, index, step) };
     index += 1;
-    const meta = { at: START + position * MINUTE_MS, index, version: RULES_VERSION, actor: ACTOR };
+    const meta = { at: START + position * MINUTE_MS, index, actor: ACTOR };
     if ('upload' in step) return { ...label, ...uploadExample(tables, meta, step) };
     const command = CommandSchema.parse(commandOf(step));
     const { answer, changes, appends } = apply(tables, command, meta);

@@ -7,7 +7,6 @@ import { z } from 'zod';
 import { BackupSummary } from '#shared/contract/backups.ts';
 import { FORMAT } from '#shared/contract/format.ts';
 import { errorDetail } from '#shared/contract/system-errors.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { BackupError } from '../../api/backups-interface.ts';
 import { coalesceChunks } from '../../api/clients/time-slices.ts';
 import { BlobName, type BlobRef } from '../../files/library/blobs.ts';
@@ -27,7 +26,7 @@ const MAX_TEXT_BYTES = 128 * MIB;
 /** Far more than hashes, ids and times can be compressed by. */
 const MAX_RATIO = 50;
 
-const Versions = z.object({ format: z.int(), rulesVersion: z.int() });
+const Versions = z.object({ format: z.int() });
 const Manifest = Versions.extend({
   summary: BackupSummary,
   blobs: z.array(z.object({ name: BlobName, sizeBytes: z.int().nonnegative(), fileName: z.string() })),
@@ -118,11 +117,10 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
   const readManifest = async () => {
     for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
     const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
-    const { format, rulesVersion } = Versions.parse(value);
+    const { format } = Versions.parse(value);
     if (format > FORMAT) throw new BackupError(errorDetail('backupNewer'));
     if (format !== FORMAT && releaseOfBackup(format) === undefined)
       throw new BackupError(errorDetail('backupOlder'));
-    if (rulesVersion > RULES_VERSION) throw new BackupError(errorDetail('backupNewer'));
     return Manifest.parse(value);
   };
   try {

@@ -15,7 +15,7 @@ async function setUp() {
   const files = new Map<string, object>();
   const bootstrap = { shop: 'North/side', clusterId: 'first' };
   const shop = { files, jobs: new Map(), secrets: new Map(), archive: { jobs: [] } };
-  const state = { shop, bootstrap, version: 1, freeze: () => ({ records: [] }) };
+  const state = { shop, bootstrap, freeze: () => ({ records: [] }) };
   const source: BackupSource = {
     state: () => state as unknown as ReturnType<BackupSource['state']>,
     barrier: () => Promise.resolve(),

@@ -13,7 +13,7 @@ import { wrapKey } from './passphrase.ts';
 
 /** What a running member provides for backups. */
 export type BackupSource = Readonly<{
-  state: () => Pick<StateMachine, 'shop' | 'bootstrap' | 'version' | 'freeze'>;
+  state: () => Pick<StateMachine, 'shop' | 'bootstrap' | 'freeze'>;
   barrier: () => Promise<void>;
   library: Pick<FileLibrary, 'openBlob'>;
   shopKey: (id: string) => Promise<Uint8Array | null>;
@@ -34,7 +34,7 @@ export async function captureBackup(
   // Without a majority, the local state is the best there is.
   await source.barrier().catch(() => undefined);
   const state = source.state();
-  const { shop, bootstrap, version: rulesVersion } = state;
+  const { shop, bootstrap } = state;
   if (bootstrap === null) throw new BackupError(errorDetail('backupNoShop'));
   const { records } = state.freeze();
   const files = new Map(shop.files);
@@ -75,7 +75,6 @@ export async function captureBackup(
   } as const;
   const manifest = {
     format: FORMAT,
-    rulesVersion,
     summary,
     shopKey,
     external: storeBlob !== undefined,

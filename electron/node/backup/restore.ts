@@ -14,7 +14,7 @@ import type { Logger } from '../../platform/logging/logger.ts';
 import type { MemberRow } from '../../cluster/membership/roster/types.ts';
 import type { Keychain } from '../../platform/keychain.ts';
 import { saveOriginals } from '../recovery/notice.ts';
-import { NewerSnapshotError, StateError } from '../../cluster/replica/errors.ts';
+import { StateError } from '../../cluster/replica/errors.ts';
 import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { fileSize, listDirectory } from '../../platform/files.ts';
 import { releaseOfBackup } from '../upgrade/releases.ts';
@@ -126,6 +126,5 @@ async function* readFile(path: string): AsyncGenerator<Uint8Array> {
 }
 
 function rethrowStateError(cause: unknown): never {
-  if (cause instanceof NewerSnapshotError) throw new BackupError(errorDetail('backupNewer'), { cause });
   throw cause instanceof StateError ? new BackupError(errorDetail('backupDamaged'), { cause }) : cause;
 }

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { errorMessage } from '#shared/contract/error-message.ts';
-import { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
+import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { retryWhileLocked } from '../../platform/retry-locked-file.ts';
 
 /** The cluster file's format. 1 to 3 were pre-release formats. */
@@ -29,8 +29,8 @@ const Member = z.strictObject({
 
 export const ClusterFile = z.strictObject({
   format: z.literal(FORMAT),
-  /** Initial rules version, as recorded in the first entry. */
-  v: BootstrapRecord.shape.v,
+  /** Only in the files that data format 12 and older wrote. Ignored. */
+  v: z.literal(1).optional(),
   clusterId: z.string().min(8).max(64),
   shop: z.string().min(1).max(80),
   members: z
@@ -48,8 +48,8 @@ export class ClusterFileError extends Error {
   override readonly name = 'ClusterFileError';
 }
 
-export function formatClusterFile({ v, clusterId, shop, members, authority }: BootstrapRecord): string {
-  return `${JSON.stringify({ format: FORMAT, v, clusterId, shop, members, authority }, null, 2)}\n`;
+export function formatClusterFile({ clusterId, shop, members, authority }: BootstrapRecord): string {
+  return `${JSON.stringify({ format: FORMAT, clusterId, shop, members, authority }, null, 2)}\n`;
 }
 
 /** Rejects with ClusterFileError if the file is missing, malformed or in an unsupported format. */

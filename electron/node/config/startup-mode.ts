@@ -65,8 +65,8 @@ function membershipFromClusterFile({
   cluster,
   node,
 }: StartupMode & { kind: 'member' }): MembershipRecord {
-  const { v, clusterId, shop, members, authority } = cluster;
-  const bootstrap = { v, clusterId, epoch: 0, shop, members, authority };
+  const { clusterId, shop, members, authority } = cluster;
+  const bootstrap = { clusterId, epoch: 0, shop, members, authority };
   if (!members.some(({ id }) => id === node)) {
     const ids = members.map(({ id }) => id).join(', ');
     throw new ShopFileError(errorDetail('unknownMember', { path, member: node, ids }));

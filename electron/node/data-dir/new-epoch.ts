@@ -35,7 +35,7 @@ type Fill = (staging: string) => Promise<void>;
 
 /**
  * Makes `directory` a shop of one new workstation with the given state. The caller holds the lock, and no member is
- * running. Rejects with StateError, NewerSnapshotError, StorageError or what `records` or `fill` throw.
+ * running. Rejects with StateError, StorageError or what `records` or `fill` throw.
  * @param records the state machine's snapshot records
  * @param fill adds library files and shop keys, after `records` have been read and verified
  */
@@ -54,7 +54,7 @@ export async function startNewEpoch(
   const { shop, clusterId } = machine.bootstrap;
   const node = newNodeId();
   const created = await bootstrapCluster(shop, [{ ...member, id: node }], clusterId, randomEpoch());
-  const bootstrap = { ...created.bootstrap, v: machine.version };
+  const { bootstrap } = created;
   const { members } = machine.roster;
   machine.startEpoch(bootstrap);
   const membership = { node, bootstrap, joined: null, started: true };

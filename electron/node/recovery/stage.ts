@@ -46,7 +46,6 @@ export async function stageAsVoter(
     issueLeaf(authority, { clusterId, epoch, node: member.id, publicKey });
   const voter = { id, name, key, http, peerAddress: addresses[0] ?? peerAddress };
   const bootstrap = {
-    v: machine.version,
     clusterId,
     epoch,
     shop,

@@ -25,7 +25,7 @@ it("copies a peer's state and unapplied entries over several pages", async () =>
   const entries = bodies.map((body, n): Entry => ({
     index: n + 1,
     term: 1,
-    payload: { kind: 'command', data: encodeEnvelope({ at: 0, age: 0, body }, 1) },
+    payload: { kind: 'command', data: encodeEnvelope({ at: 0, age: 0, body }) },
   }));
   const machine = new StateMachine();
   for (const entry of entries.splice(0, 300)) machine.apply(entry);

@@ -1,4 +1,4 @@
-/** Short logs that cover every command, each with the result that its rules version gave. */
+/** Short logs that cover every command, each with the result that was recorded for it. */
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,9 +8,8 @@ import { CommandSchema, InternalCommand, isInternalCommand } from '#shared/domai
 import { ARCHIVES, TABLES } from '#shared/domain/model.ts';
 import type { Meta } from '#shared/domain/results.ts';
 import { canonical } from '#shared/domain/canonical.ts';
-import { toStored } from '#shared/domain/state/stored-form.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
-import { goldenDir } from './golden-data.ts';
+import { GOLDEN_DIR } from './golden-data.ts';
 
 export type CommandLog = Readonly<{
   /** The test that the commands were taken from. */
@@ -20,20 +19,20 @@ export type CommandLog = Readonly<{
 }>;
 type RecordedLog = CommandLog & Readonly<{ result: string }>;
 
-const pathOf = (version: number) => join(goldenDir(version), 'command-logs.json.br');
+const PATH = join(GOLDEN_DIR, 'command-logs.json.br');
 
-export const readLogs = async (version: number) =>
-  JSON.parse(brotliDecompressSync(await readFile(pathOf(version))).toString()) as RecordedLog[];
+export const readLogs = async () =>
+  JSON.parse(brotliDecompressSync(await readFile(PATH)).toString()) as RecordedLog[];
 
-export const writeLogs = (version: number, logs: readonly RecordedLog[]): Promise<void> =>
-  writeFile(pathOf(version), brotliCompressSync(JSON.stringify(logs)));
+export const writeLogs = (logs: readonly RecordedLog[]): Promise<void> =>
+  writeFile(PATH, brotliCompressSync(JSON.stringify(logs)));
 
 export const schemaOf = (command: Readonly<{ type: string }>) =>
   isInternalCommand(command) ? InternalCommand : CommandSchema;
 
 /**
  * Applies a log.
- * @returns a hash of its answers and of the stored form of its records, and the types of the accepted commands
+ * @returns a hash of its answers and of its records, and the types of the accepted commands
  * @throws ZodError if a command no longer matches its schema
  */
 export function replay({ entries }: CommandLog): Readonly<{ result: string; accepted: string[] }> {
@@ -50,9 +49,9 @@ export function replay({ entries }: CommandLog): Readonly<{ result: string; acce
   }
   for (const table of TABLES)
     for (const [, row] of [...shop[table]].sort(([a], [b]) => (a < b ? -1 : 1)))
-      hash.update(canonical([table, toStored(table, row)]));
+      hash.update(canonical([table, row]));
   for (const name of ARCHIVES)
     for (let n = 0; n < shop.archive[name].length; n++)
-      hash.update(canonical([name, toStored(name, shop.archive[name].at(n) ?? {})]));
+      hash.update(canonical([name, shop.archive[name].at(n)]));
   return { result: hash.digest('base64url').slice(0, 12), accepted };
 }

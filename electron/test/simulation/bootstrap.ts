@@ -1,4 +1,3 @@
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Configuration, Entry, NodeId } from '../../cluster/raft/types.ts';
 import type { BootstrapRecord } from '../../cluster/replica/state-machine/envelope.ts';
 import { SimWorkstation, type SimEnvironment } from './workstation.ts';
@@ -25,7 +24,6 @@ function firstEntry(ids: readonly NodeId[], configuration: Configuration): Entry
     http: null,
   }));
   const bootstrap: BootstrapRecord = {
-    v: RULES_VERSION,
     clusterId: 'cluster-1',
     epoch: 0,
     shop: 'Simulated shop',

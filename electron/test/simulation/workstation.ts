@@ -164,8 +164,6 @@ export class SimWorkstation {
       damaged: (peer) => replica.peers.get(peer)?.damaged ?? false,
       reconfigure: (change) => replica.reconfigure(change),
       transferLeadership: (to) => replica.transferLeadership(to),
-      versions: () => ({ activeVersion: replica.rules, known: replica.knownRules, age: replica.age }),
-      upgrade: (to) => replica.upgradeRules(to),
       sample: (online) => void replica.submit({ type: 'roster.recordPresence', online }).catch(noop),
       now: () => this.#now(),
       rules,

@@ -18,7 +18,6 @@ import {
 } from '../../api/workstation-interface.ts';
 import type { ChangeBatch, Watcher, Workstation } from '../../api/workstation-interface.ts';
 import { apply } from '#shared/domain/apply.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import type { CommandResult } from '#shared/domain/results.ts';
 import {
@@ -139,7 +138,6 @@ export function createSolo(): Solo {
     const { answer, changes, appends } = apply(tables, command, {
       at: Date.now(),
       index: index + 1,
-      version: RULES_VERSION,
       actor: { operator, workstation: self.name, ...(principal && { principal }) },
     });
     tables.commit(changes, appends);

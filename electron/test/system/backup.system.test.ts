@@ -134,7 +134,6 @@ it('refuses bad input and changes nothing', async () => {
     );
   await forge('older', { format: 1 });
   await forge('newer', { format: FORMAT + 1 });
-  await forge('newer-rules', { rulesVersion: 99 });
   await forge('lost-record', { blobs: [] }, lines.slice(0, -1));
   await forge('wrong-file', { blobs: [{ ...manifest.blobs[0]!, name: '0'.repeat(64) }] });
   await forge('escaping', { external: true, blobs: [{ ...manifest.blobs[0]!, name: '../shop.json' }] });
@@ -148,7 +147,7 @@ it('refuses bad input and changes nothing', async () => {
   for (const [code, names] of Object.entries({
     backupDamaged: ['truncated', 'empty', 'altered', 'lost-record', 'wrong-file', 'escaping'],
     backupOlder: ['older'],
-    backupNewer: ['newer', 'newer-rules'],
+    backupNewer: ['newer'],
     backupNotFound: ['absent'],
   }))
     for (const name of names)

@@ -9,7 +9,6 @@ import { WebSocket } from 'ws';
 import { provisionShop } from '../../cli/demo/provision.ts';
 import { withChecksum } from '../../cluster/storage/checksum.ts';
 import { FORMAT } from '#shared/contract/format.ts';
-import { upgradeRulesVersion } from '../golden/golden-data.ts';
 import { addPrinter } from '../support/add-printer.ts';
 import { freePorts } from '../support/free-ports.ts';
 import { readTree, createTempDir, startEntry } from '../support/fixtures.ts';
@@ -254,21 +253,6 @@ describe('data directory', () => {
     const before = await readTree(data);
     expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(
       /written by a newer version of PrintRaft/,
-    );
-    expect(await readTree(data)).toEqual(before);
-  });
-
-  it('is left untouched after a downgrade to older rules', async () => {
-    const data = await createTempDir();
-    const { url, args } = await freeAddresses();
-    const writer = startEntry('headless', ['--data', data, '--create', 'A', ...args]);
-    await writer.waitForOutput(/A · /);
-    await until('a written printer', async () => (await addPrinter(url, 'P1')) === 201);
-    await writer.kill('SIGTERM');
-    await upgradeRulesVersion(data);
-    const before = await readTree(data);
-    expect(await fatalMessage(startEntry('headless', ['--data', data, ...args]))).toMatch(
-      /changes from a newer version of PrintRaft/,
     );
     expect(await readTree(data)).toEqual(before);
   });

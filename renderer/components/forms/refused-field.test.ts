@@ -189,7 +189,6 @@ const CASES: {
   notUndoable: [[job, { code: 'notUndoable', params: { activity: '7' } }, null]],
   changedSince: [[job, { code: 'changedSince', params: { kind: 'spool', id: 'S-1' } }, null]],
   inBatch: [[job, { code: 'inBatch', params: { at: 0, refusal: { code: 'noFile', params: {} } } }, null]],
-  updateRequired: [[job, { code: 'updateRequired', params: { workstations: ['Lab'] } }, null]],
 };
 
 describe.each(Object.entries(CASES))('refusedField: %s', (_code, cases) => {

@@ -5,7 +5,6 @@ import type { CommandInput } from '#shared/domain/commands.ts';
 import type { Activity } from '#shared/domain/model.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import {
   formatActivity,
@@ -26,7 +25,7 @@ function activitiesFor(commands: readonly CommandInput[]): readonly Activity[] {
   const tables = new Tables();
   commands.forEach((command, at) => {
     const actor = { operator: 'Ada', workstation: 'Office' };
-    const meta = { at: at * 60_000, index: at + 1, version: RULES_VERSION, actor };
+    const meta = { at: at * 60_000, index: at + 1, actor };
     const { answer, changes, appends } = apply(tables, CommandSchema.parse(command), meta);
     expect(answer).toMatchObject({ ok: true });
     tables.commit(changes, appends);

@@ -5,7 +5,6 @@ import { apply } from '#shared/domain/apply.ts';
 import { CommandSchema } from '#shared/domain/commands.ts';
 import { inQueueOrder } from '#shared/domain/jobs/queue.ts';
 import { Tables } from '#shared/domain/state/tables.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { createTranslator, ENGLISH } from '#shared/i18n/translator.ts';
 import { aJob } from '../../test/support/records.ts';
 import { formatDragCancel, formatDragOver, formatDragStart, formatDragEnd } from './format-reorder.ts';
@@ -73,7 +72,7 @@ it('predicts the same order as the state machine', async () => {
       tables.commit(queue.map((entity) => ({ table: 'jobs' as const, id: entity.id, entity })));
       const command = CommandSchema.parse({ type: 'job.move', id, before });
       const actor = { operator: '', workstation: '' };
-      const result = apply(tables, command, { at: 1, index: 1, version: RULES_VERSION, actor });
+      const result = apply(tables, command, { at: 1, index: 1, actor });
       expect(result.answer.ok).toBe(true);
       tables.commit(result.changes);
       const after = [...tables.jobs.values()].sort(inQueueOrder);

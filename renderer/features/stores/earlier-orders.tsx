@@ -72,7 +72,7 @@ export function EarlierOrders({ store, onClose }: Readonly<{ store: string; onCl
         schema={z.unknown()}
         send={async () =>
           answer?.ok
-            ? send({ action: 'save', id: store, change: { chosen } })
+            ? send({ action: 'save', id: store, change: { orderRefsToImport: chosen } })
             : { ok: false, message: status }
         }
         onClose={onClose}

@@ -56,7 +56,7 @@ export function StoreDialog({ store, onClose }: Readonly<{ store?: Store; onClos
     // Nobody has declined an order that was paid while the list was on screen.
     const shown = new Set(tested?.orders.map(({ ref }) => ref));
     const unseen = test?.orders.map(({ ref }) => ref).filter((ref) => !shown.has(ref)) ?? [];
-    const choice = tested && { chosen: [...chosen, ...unseen] };
+    const choice = tested && { orderRefsToImport: [...chosen, ...unseen] };
     const answer = await send({ action: 'save', id: store?.id, change: { ...change, language, ...choice } });
     if (answer.ok) onClose();
     return answer;

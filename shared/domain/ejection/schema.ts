@@ -93,7 +93,6 @@ export const printerEjectionFields = {
       .default({ file: null, snippet: null }),
     {
       description: 'How long recent ejections took, by what ejected the part. Null until one has been timed.',
-      since: 1,
       derived: true,
     },
   ),

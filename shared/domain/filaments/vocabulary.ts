@@ -1,7 +1,4 @@
-/**
- * The words that `matching.ts` and `materials.ts` understand. `apply` depends on them, so after a release a change needs a new
- * rules version.
- */
+/** The words that `matching.ts` and `materials.ts` understand. `apply` depends on them, so a change raises `FORMAT`. */
 
 /** Maps each key, and each of its space-separated other spellings, to the key. */
 const spellings = (table: Record<string, string>): ReadonlyMap<string, string> =>

@@ -150,12 +150,10 @@ export const fileFields = {
       'Every plate ends by ejecting its part or changing the build plate, so it never gets a snippet.',
   }),
   acceptedAsWhole: input(z.boolean().default(false), {
-    since: 1,
     description:
       'A person says that the file is complete, so plates with `mayBeCut` print without a warning.',
   }),
   profile: input(z.enum(['review', 'automatic']).nullable().default(null), {
-    since: 1,
     description:
       "Models are sliced with this file's settings. With `review`, a person looks at each model's first slice.",
   }),
@@ -167,7 +165,7 @@ export const fileFields = {
   printerModel: parsed(printerModel),
   nozzleUm: parsed(nozzleUm),
   plates: parsed(plates),
-  mesh: managed(Mesh.nullable().default(null), { derived: true, since: 1 }),
+  mesh: managed(Mesh.nullable().default(null), { derived: true }),
   thumbnails: parsed(Thumbnails.default([])),
 
   holders: managed(z.array(z.string()).default([]), {

@@ -188,13 +188,11 @@ export const jobFields = {
   unreserved: managed(z.boolean().default(false), {
     description: 'A job from /api/v1 reserves nothing once its spool has been in a connected printer.',
     derived: true,
-    since: 1,
   }),
 
   held: managed(z.boolean().default(false), { csv: ['On hold', 'held', 'hold'] }),
   heldBy: managed(z.string().nullable().default(null), {
     description: 'The stopped print that a person did not want repeated, if that is why it is on hold.',
-    since: 1,
   }),
   status: managed(z.enum(JOB_STATUSES).default('Queued'), { csv: ['Status'] }),
   /** Number of finished copies. */

@@ -80,7 +80,9 @@ const OrderSource = z.object({
   paidAt: z.number(),
   customer: z.string(),
   lines: z.array(SeenLine),
-  told: z.boolean().meta({ description: 'Whether the store has been told that the parts are ready.' }),
+  readyWrittenBack: z
+    .boolean()
+    .meta({ description: 'Whether the store has been told that the parts are ready.' }),
 });
 export type OrderSource = z.output<typeof OrderSource>;
 

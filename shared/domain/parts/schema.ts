@@ -109,7 +109,7 @@ export const partFields = {
   plates: managed(z.array(PartPlate), {
     description: 'Every sliced plate in the library belongs to one part.',
   }),
-  model: managed(PartModel.nullable().default(null), { since: 1 }),
+  model: managed(PartModel.nullable().default(null)),
   stock: managed(z.array(StockEntry).default([]), {
     description: 'Good parts that no order has taken, by material and colour.',
   }),

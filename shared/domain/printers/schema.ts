@@ -77,7 +77,6 @@ export const printerFields = {
   stated: managed(z.array(StatedFilament).default([]), {
     description: 'What people have said that slots without a spool hold. See `printer.setFilament`.',
     derived: true,
-    since: 1,
   }),
   print: managed(z.string().nullable().default(null), { description: 'The running print.', derived: true }),
   /** The fault is not part of the connection, so that removing the connection does not release the printer. */

@@ -132,7 +132,6 @@ export const printFields = {
   }),
   stoppedAtEnd: managed(z.boolean().default(false), {
     description: 'It failed or was cancelled after its last layer, so its parts count.',
-    since: 1,
   }),
   resolution: managed(Resolution.nullable().default(null), {
     description:
@@ -174,7 +173,6 @@ export const printFields = {
   withoutSpool: managed(z.array(Count.nullable()).default([]), {
     description: 'The slots for which no spool is asked. Null stands for a slot that is not known.',
     derived: true,
-    since: 1,
   }),
   reviewed: managed(z.boolean().default(false), { description: 'A person has checked its figures.' }),
   photoAt: managed(z.number().nullable().default(null), {

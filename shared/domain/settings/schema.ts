@@ -61,7 +61,6 @@ export const settingsFields = {
     description: 'Electricity price: 28500 is 0.285 per kWh. Null if unknown.',
   }),
   markupPercent: input(z.int().min(0).max(100_000).default(100), {
-    since: 1,
     description: 'What a suggested price adds to the cost. 100 doubles it.',
   }),
   v1Enabled: input(z.boolean().default(true), {

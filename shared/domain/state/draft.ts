@@ -1,5 +1,5 @@
 /** The uncommitted changes of one command or batch. Reads see earlier writes to the draft. */
-import { idPrefixOf, type NumberedTable, tableExistsIn } from '../entities.ts';
+import { idPrefixOf, type NumberedTable } from '../entities.ts';
 import { needsAllocation } from '../jobs/schema.ts';
 import {
   type ArchiveAppend,
@@ -24,8 +24,6 @@ import { reservationsOf } from '../prints/schema.ts';
 import { byId, type Id, type OptionalId } from '../text.ts';
 import type { AccessTables } from '../access/permissions.ts';
 import type { PrinterAction } from '../printers/connection-schema.ts';
-import { RULES_VERSION } from '../versions.ts';
-import { resetNewerFields } from './stored-form.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../settings/schema.ts';
 
 /** A record that a command changed, with its previous value if it existed. */
@@ -48,7 +46,6 @@ export class Draft {
   readonly at: number;
 
   readonly #state: State;
-  readonly #version: number;
   /** The pending changes of each table, in `TABLES` order. Filled lazily, since most commands touch only one table. */
   #pending: readonly TableChanges[] = NONE;
   readonly #appends: ArchiveAppend[] = [];
@@ -63,11 +60,9 @@ export class Draft {
   /** Indexes the records with keys that were written to this draft. */
   #keys: KeyIndex | null = null;
 
-  /** @param version the shop's rules version. Writes to newer fields and tables are ignored, as older nodes make none. */
-  constructor(state: State, version = RULES_VERSION, at = Infinity) {
+  constructor(state: State, at = Infinity) {
     this.at = at;
     this.#state = state;
-    this.#version = version;
   }
 
   /** The tables that decide access, without this draft's changes. */
@@ -82,7 +77,7 @@ export class Draft {
 
   /** A new draft without this one's changes. */
   unchanged(): Draft {
-    return new Draft(this.#state, this.#version);
+    return new Draft(this.#state);
   }
 
   /** Starts tracking the next command of a batch. */
@@ -257,8 +252,8 @@ export class Draft {
   }
 
   put<T extends TableName>(table: T, entity: Entities[T]): void {
-    const record: Entities[TableName] = resetNewerFields(this.#version, table, entity);
-    this.#change({ table, id: record.id, entity: record } as Change);
+    const { id }: Entities[TableName] = entity;
+    this.#change({ table, id, entity } as Change);
   }
 
   remove(table: TableName, id: Id): void {
@@ -267,7 +262,6 @@ export class Draft {
 
   #change(change: Change): void {
     const { table, id, entity } = change;
-    if (!tableExistsIn(this.#version, table)) return;
     const before = this.get(table, id);
     this.#touch(table, id, before);
     if (table === 'filaments')
@@ -304,8 +298,7 @@ export class Draft {
   updateArchived<T extends 'jobs' | 'prints'>(table: T, before: Entities[T], after: Entities[T]): void {
     const { id }: Entities['jobs' | 'prints'] = before;
     this.#touch(table, id, before);
-    const entity = resetNewerFields(this.#version, table, after);
-    this.appendToArchive({ archive: table, entity } as ArchiveAppend);
+    this.appendToArchive({ archive: table, entity: after } as ArchiveAppend);
   }
 
   /** Generates the table's next unused id, such as `J-0042`. */
@@ -313,7 +306,7 @@ export class Draft {
     let next = this.get('counters', table)?.next ?? 1;
     let id = formatId(table, next);
     while (this.isTaken(table, id)) id = formatId(table, ++next);
-    if (tableExistsIn(this.#version, table)) this.put('counters', { id: table, next: next + 1 });
+    this.put('counters', { id: table, next: next + 1 });
     return id;
   }
 

@@ -38,8 +38,12 @@ function removeSecret(draft: Draft, { secretName }: Store): void {
 }
 
 function choose(store: Store, refs: readonly string[]): Store {
-  const chosen = new Set([...(store.chosen ?? []), ...refs]);
-  return { ...store, chosen: [...chosen], earlier: store.earlier?.filter((ref) => !chosen.has(ref)) ?? null };
+  const chosen = new Set([...(store.orderRefsToImport ?? []), ...refs]);
+  return {
+    ...store,
+    orderRefsToImport: [...chosen],
+    preexistingOrderRefs: store.preexistingOrderRefs?.filter((ref) => !chosen.has(ref)) ?? null,
+  };
 }
 
 /** Connects a store, or changes it. New keys or a new address keep its place among the orders. */
@@ -47,10 +51,10 @@ export const saveStore = command(
   { permission: 'settings.manage' },
   ById.extend({
     settings: StoreSettings.partial(),
-    chosen: z.array(Id).optional(),
+    orderRefsToImport: z.array(Id).optional(),
     connection: z.object({ kind: z.enum(STORE_KINDS), url: z.string(), secret: EncryptedSecret }).optional(),
   }),
-  (draft, { id, settings, chosen, connection }, meta) => {
+  (draft, { id, settings, orderRefsToImport, connection }, meta) => {
     let store = draft.get('stores', id);
     if (connection !== undefined) {
       const { kind, url, secret } = connection;
@@ -66,7 +70,7 @@ export const saveStore = command(
       store = newRecord(storeFields, { ...start, kind, url, secretName: secret.id, problem: null });
     }
     if (store === undefined) return noSuchStore(id);
-    if (chosen !== undefined) store = choose(store, chosen);
+    if (orderRefsToImport !== undefined) store = choose(store, orderRefsToImport);
     draft.put('stores', { ...store, settings: { ...store.settings, ...omitUndefined(settings) } });
     logAccessEvent(draft, meta, 'store.save', hostOf(store));
     return accept(id);
@@ -89,20 +93,21 @@ export const reportStore = command(
     secretName: z.string(),
     cursor: Timestamp.optional(),
     problem: DeliveryProblem.nullable().optional(),
-    earlier: z.array(Id).optional(),
-    /** The chosen orders that have been dealt with. */
-    taken: z.array(Id).optional(),
+    preexistingOrderRefs: z.array(Id).optional(),
+    /** Those of the store's `orderRefsToImport` that have been dealt with. */
+    importedOrderRefs: z.array(Id).optional(),
   }),
-  (draft, { id, secretName, cursor = 0, problem, earlier, taken }, { at }) => {
+  (draft, { id, secretName, cursor = 0, problem, preexistingOrderRefs, importedOrderRefs }, { at }) => {
     const store = draft.get('stores', id);
     if (store?.secretName !== secretName) return noSuchStore(id);
-    const chosen = new Set(store.chosen);
-    const done = new Set(taken);
+    const chosen = new Set(store.orderRefsToImport);
+    const done = new Set(importedOrderRefs);
     draft.put('stores', {
       ...store,
       cursor: Math.max(store.cursor, cursor),
-      earlier: store.earlier ?? earlier?.filter((ref) => !chosen.has(ref)) ?? null,
-      chosen: store.chosen?.filter((ref) => !done.has(ref)) ?? null,
+      preexistingOrderRefs:
+        store.preexistingOrderRefs ?? preexistingOrderRefs?.filter((ref) => !chosen.has(ref)) ?? null,
+      orderRefsToImport: store.orderRefsToImport?.filter((ref) => !done.has(ref)) ?? null,
       ...(problem !== undefined && { problem: problem && { ...problem, since: store.problem?.since ?? at } }),
     });
     return accept(id);
@@ -110,9 +115,9 @@ export const reportStore = command(
 );
 
 /** Records that an order's store has been told that its parts are ready. */
-export const markTold = command({ permission: null }, ById, (draft, { id }) => {
+export const markWrittenBack = command({ permission: null }, ById, (draft, { id }) => {
   const source = draft.get('orders', id)?.source;
-  return edit(draft, 'orders', id, { source: source && { ...source, told: true } });
+  return edit(draft, 'orders', id, { source: source && { ...source, readyWrittenBack: true } });
 });
 
 export const dismissNotices = command(

@@ -96,13 +96,13 @@ export const storeFields = {
   cursor: managed(z.number(), {
     description: "Changes up to this time, by the store's clock, have been read.",
   }),
-  earlier: managed(z.array(z.string()).nullable().default(null), {
+  preexistingOrderRefs: managed(z.array(z.string()).nullable().default(null), {
     description:
-      'The orders that were paid before it was connected, and not chosen. Null until it has answered.',
+      'The orders that were paid before the store was connected, and that nobody has chosen to import. Null until it has answered.',
   }),
-  chosen: managed(z.array(z.string()).nullable().default(null), {
+  orderRefsToImport: managed(z.array(z.string()).nullable().default(null), {
     description:
-      'The earlier orders that were chosen and have yet to arrive. Null until a person has chosen.',
+      'The pre-existing orders that were chosen and have yet to arrive. Null until a person has chosen.',
   }),
   problem: managed(DeliveryProblem.extend({ since: z.number() }).nullable().default(null)),
   notices: managed(

@@ -26,7 +26,7 @@ function connected() {
       settings: {},
       connection: { kind: 'woocommerce', url: 'https://shop.example', secret },
     },
-    { type: 'store.report', id: 'S', secretName: secret.id, earlier: [] },
+    { type: 'store.report', id: 'S', secretName: secret.id, preexistingOrderRefs: [] },
   );
   const paidAt = shop.now;
   const sync = (status: StoreOrder['status'], lines: StoreLine[] = [], fields: Partial<StoreOrder> = {}) =>
@@ -97,8 +97,8 @@ it('tells a person about printed parts of a cancelled order, until that is dismi
   const { shop, sync } = connected();
   sync('paid', [line('LID', 4)])
     .printPlates('J-0001')
-    .do({ type: 'store.told', id: 'O-0001' });
-  expect(shop.order('O-0001')).toMatchObject({ state: 'ready', source: { told: true } });
+    .do({ type: 'store.markWrittenBack', id: 'O-0001' });
+  expect(shop.order('O-0001')).toMatchObject({ state: 'ready', source: { readyWrittenBack: true } });
   expect(sync('cancelled').stores.get('S')?.notices).toMatchObject([{ order: 'O-0001', reason: 'printed' }]);
   expect(shop.do({ type: 'store.dismiss', store: 'S', notices: 'printed' }).stores.get('S')?.notices).toEqual(
     [],

@@ -76,7 +76,7 @@ function remember(
   facts: Partial<OrderSource>,
 ): void {
   const { ref, number, status, paidAt, modifiedAt } = given;
-  const known = order.source ?? { paidAt, modifiedAt, customer: '', lines: [], told: false };
+  const known = order.source ?? { paidAt, modifiedAt, customer: '', lines: [], readyWrittenBack: false };
   const source = { ...known, store: store.id, ref, number, status, ...facts };
   if (!isSameValue(source, order.source))
     edit(draft, 'orders', order.id, { source: { ...source, modifiedAt: Math.min(modifiedAt, draft.at) } });
@@ -149,7 +149,7 @@ function follow(draft: Draft, store: Store, given: StoreOrder, meta: Meta): Outc
   const { status, ref, modifiedAt } = given;
   const { order, externalId } = findOrder(draft, store, given);
   if (order === undefined) {
-    if (store.earlier?.includes(ref) !== false) return null;
+    if (store.preexistingOrderRefs?.includes(ref) !== false) return null;
     if (status === 'other') return given.paidAt >= store.connectedAt ? 'otherStatus' : null;
     if (status === 'paid') return create(draft, store, given, externalId, meta);
     return status === 'unreadable' ? status : null;

@@ -1,10 +1,9 @@
 import type { Meta } from '../results.ts';
-import { RULES_VERSION } from '../versions.ts';
 
 /** Log metadata for the command at `index`. Commands are 1 ms apart. */
 export function metaOf(index: number): Meta {
   const actor = Object.freeze({ operator: 'Ada', workstation: 'Office' });
-  return Object.freeze({ at: 999 + index, index, version: RULES_VERSION, actor });
+  return Object.freeze({ at: 999 + index, index, actor });
 }
 
 const STEP_MS = 400;

@@ -36,8 +36,6 @@ export const errors = {
     'Die Daten in {{records}} wichen innerhalb eines Tages wieder von denen der anderen ab: der Speicher dieses Computers ist schuld oder PrintRaft. Was zuerst hier war, liegt in {{diverged}}.',
   newerEntry:
     'Die Werkstatt hat Änderungen eines neueren PrintRaft: bitte PrintRaft auf diesem Computer aktualisieren.',
-  newerRecords:
-    'Die Daten der Werkstatt stammen von einem neueren PrintRaft: bitte PrintRaft auf diesem Computer aktualisieren.',
   newerFile: '{{path}} stammt von einem neueren PrintRaft: bitte diesen Computer aktualisieren.',
   newerOwnFile: '{{path}} stammt von einem neueren PrintRaft: dieses hier aktualisieren.',
   unreadable: '{{path}} lässt sich nicht lesen.',

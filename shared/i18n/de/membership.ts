@@ -117,7 +117,6 @@ export const membership = {
     readOnly: 'Ohne {{who}}: schreibgeschützt, bis {{on}}',
     removalPending_one: '{{who}} wird entfernt, sobald {{on}}',
     removalPending_other: '{{who}} werden entfernt, sobald {{on}}',
-    upgrade: 'PrintRaft auf {{who}} aktualisieren, um die neuen Funktionen zu nutzen',
     absence: {
       silent: 'seit {{time}} offline',
       quitting: 'aus oder im Ruhezustand',

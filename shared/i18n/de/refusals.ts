@@ -143,6 +143,4 @@ export const refusals: Translation<typeof english> = {
   notUndoable: 'Das lässt sich nicht rückgängig machen.',
   changedSince: '{{the}} {{id}} wurde seither wieder geändert.',
   inBatch: 'Nichts wurde geändert, weil Eintrag {{number}} fehlschlug: {{reason}}',
-  updateRequired: 'Dafür PrintRaft auf {{workstations}} aktualisieren und dort starten.',
-  upgradePending: 'Die Werkstatt schließt gerade ein Update ab. Bitte gleich noch einmal versuchen.',
 };

@@ -37,8 +37,6 @@ export const errors = {
     'The data in {{records}} went out of sync twice within a day. This points to faulty memory or a bug in PrintRaft. The earlier data is in {{diverged}}.',
   newerEntry:
     'The shop has changes from a newer version of PrintRaft: please update PrintRaft on this computer.',
-  newerRecords:
-    'The shop’s data was saved by a newer version of PrintRaft: please update PrintRaft on this computer.',
   /* Identity files. */
   newerFile: '{{path}} was written by a newer version of PrintRaft: please update this computer.',
   newerOwnFile: '{{path}} was written by a newer version of PrintRaft: please update this computer.',

@@ -115,7 +115,6 @@ export const membership = {
     readOnly: 'Without {{who}}: read-only until {{on}}',
     removalPending_one: '{{who}} will be removed as soon as {{on}}',
     removalPending_other: '{{who}} will be removed as soon as {{on}}',
-    upgrade: 'Update PrintRaft on {{who}} to enable this version’s new features',
     absence: {
       silent: 'offline for {{time}}',
       quitting: 'shut down or asleep',

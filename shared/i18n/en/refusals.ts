@@ -128,6 +128,4 @@ export const refusals = {
   notUndoable: 'This cannot be undone.',
   changedSince: '{{the}} {{id}} has been changed since then.',
   inBatch: 'Nothing was changed because item {{number}} failed: {{reason}}',
-  updateRequired: 'To use this, update PrintRaft on {{workstations}} and start it there.',
-  upgradePending: 'The shop is finishing an update. Try again in a moment.',
 } as const;

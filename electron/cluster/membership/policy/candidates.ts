@@ -6,7 +6,7 @@ import type { PolicyInput, MemberState, PolicyRules } from './types.ts';
 /** Whether the member can currently be relied on for a quorum. */
 export function isHealthy(member: MemberState, { self }: PolicyInput): boolean {
   const isOnline = member.online || member.id === self;
-  return isOnline && !member.quitting && !member.leaving && member.readsVersion && !member.damaged;
+  return isOnline && !member.quitting && !member.leaving && !member.damaged;
 }
 
 /** Whether the member is within `lag` entries of the leader. */

@@ -172,7 +172,6 @@ describe('promotion criteria', () => {
     notPromoted('skips a learner caught up for less than an election timeout', { caughtUpSince: NOW - 999 }),
     notPromoted('skips a learner that has only just caught up', { caughtUpSince: null }),
     notPromoted('skips a quitting learner', quitting),
-    notPromoted("skips a learner that does not support the cluster's version", { readsVersion: false }),
     notPromoted('skips a learner with a damaged log', { damaged: true }),
     {
       rule: 'drops a leaving learner instead of promoting it',

@@ -21,7 +21,6 @@ const memberArbitrary: fc.Arbitrary<Omit<MemberState, 'id' | 'name'>> = fc.recor
   flaps: fc.constantFrom(0, 0, 0, 1, 2, 9),
   match: fc.constantFrom(LAST_INDEX, LAST_INDEX, LAST_INDEX - 64, LAST_INDEX - 65, 0),
   caughtUpSince: fc.constantFrom(NOW - 5_000, NOW - 5_000, NOW - 999, null),
-  readsVersion: rarely().map((not) => !not),
   damaged: rarely(),
   failureDomain: fc.constantFrom(null, 'attic', 'shop'),
   onMainsPower: fc.constantFrom(null, true, false),
@@ -147,7 +146,6 @@ describe('nextChange properties', () => {
     await forEveryChange(({ input, incoming, outgoing }) => {
       for (const entry of incoming) {
         expect(entry).toMatchObject({ online: true, quitting: false, leaving: false, damaged: false });
-        expect(entry.readsVersion).toBe(true);
         expect(LAST_INDEX - entry.match).toBeLessThanOrEqual(defaultRules.lag);
         expect(input.configuration.learners).toContain(entry.id);
         if (entry.pinned || outgoing.some(({ quitting }) => quitting)) continue;

@@ -25,8 +25,6 @@ export type MemberState = Readonly<{
   match: Index;
   /** When the member caught up with the log, or null if it is lagging. */
   caughtUpSince: number | null;
-  /** The member supports the cluster's rules version. */
-  readsVersion: boolean;
   /** The member lost log data and must not vote until it is repaired. */
   damaged: boolean;
   /** Whether the member's wall clock is implausible, in which case it should not lead. */

@@ -143,7 +143,6 @@ const REMOVED_MEMBER: Omit<MemberState, 'id' | 'name' | 'since'> = {
   flaps: 0,
   match: 0,
   caughtUpSince: null,
-  readsVersion: false,
   damaged: false,
   failureDomain: null,
   onMainsPower: null,

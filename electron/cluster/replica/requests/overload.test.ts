@@ -1,7 +1,6 @@
 /** Overloading a shop or a workstation must not create additional work. */
 import { describe, expect, it } from 'vitest';
 import { MAX_BATCH } from '#shared/domain/commands.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { NotApplied, OutcomeUnknown } from '../errors.ts';
 import { MAX_COMMANDS, MAX_SENT } from './pending-writes.ts';
 import { openShop } from '../testing/cluster.ts';
@@ -123,7 +122,7 @@ it('ignores progress reported by followers and former leaders', async () => {
   const shop = await openShop();
   const leader = await shop.ready();
   const [one = '', other = ''] = shop.followers();
-  const healthy = { damaged: false, forked: false, stalled: false, rules: RULES_VERSION, wall: 0 };
+  const healthy = { damaged: false, forked: false, stalled: false, wall: 0 };
   const far = { type: 'status', applied: 1_000, last: 1_000, ...healthy } as const;
   const lags = () => [one, other].map((id) => shop.node(id).running.status().lag);
   shop.sendAs(other, one, far);

@@ -12,13 +12,11 @@ import {
   TABLES,
   type TableName,
 } from '#shared/domain/model.ts';
-import { fromStored } from '#shared/domain/state/stored-form.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { Roster } from '../../membership/roster/types.ts';
 import { lineage } from '../../transport/messages.ts';
 import type { FrozenArchive } from '../state-machine/archives.ts';
-import { BootstrapRecord, type LogResult, versionOf } from '../state-machine/envelope.ts';
-import { NewerSnapshotError, StateError } from '../errors.ts';
+import { BootstrapRecord, type LogResult } from '../state-machine/envelope.ts';
+import { StateError } from '../errors.ts';
 import type { KeyRecord } from '../state-machine/idempotency-keys.ts';
 import { rowItem } from '../state-machine/row-digest.ts';
 import type { Segment } from '../state-machine/segments.ts';
@@ -62,8 +60,6 @@ const session: z.ZodType<SessionRecord> = z.strictObject({
 });
 const key: z.ZodType<KeyRecord> = z.strictObject({ key: text, command: text, age: z.number(), answer });
 const header = z.strictObject({
-  /** The shop's rules version, which also versions the records. Their schemas reject unknown fields. */
-  v: z.int().positive().max(RULES_VERSION),
   index: nonNegativeInt,
   term: nonNegativeInt,
   configuration: z.strictObject({
@@ -103,14 +99,11 @@ export type StateRecord =
 
 /**
  * Reads one line of a snapshot.
- * @throws NewerSnapshotError, StateError
+ * @throws StateError
  */
 export function parseRecord(line: string): StateRecord {
   const [kind, value] = parseLine(line);
-  if (kind === 'state') {
-    if (versionOf(value) > RULES_VERSION) throw new NewerSnapshotError();
-    return { kind, value: validate(header, kind, value) };
-  }
+  if (kind === 'state') return { kind, value: validate(header, kind, value) };
   if (kind === 'session') return { kind, value: validate(session, kind, value) };
   if (kind === 'key') return { kind, value: validate(key, kind, value) };
   if (kind === 'segment') {
@@ -119,7 +112,7 @@ export function parseRecord(line: string): StateRecord {
   }
   if (kind === 'archived') return { kind, ...validate(archived, kind, value) };
   if (!isTable(kind)) throw new StateError(`unknown snapshot record kind "${kind}"`);
-  const entity = validate(rows[kind], kind, fromStored(kind, value));
+  const entity = validate(rows[kind], kind, value);
   // The schema was picked by the table; the compiler cannot see that across a union.
   return { kind: 'row', change: { table: kind, id: entity.id, entity } as Change };
 }
@@ -150,7 +143,10 @@ export function* recordLines(
 /**
  * `archive` and `first` must come first: `SnapshotVerifier` recognises a segment by the start of its line.
  */
-function segmentLine(archive: ArchiveName, { first, count, ids, keys, sha256, bytes }: Segment): string {
+export function segmentLine(
+  archive: ArchiveName,
+  { first, count, ids, keys, sha256, bytes }: Segment,
+): string {
   return JSON.stringify([
     'segment',
     { archive, first, count, ids, keys, sha256, bytes: bytes.toString('base64') },

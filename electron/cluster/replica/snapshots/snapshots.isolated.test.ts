@@ -1,11 +1,10 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import * as fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
 import { fuzzRuns } from '#shared/testing/depth.ts';
 import { commandLogs } from '#shared/domain/testing/commands.ts';
 import { SnapshotTooLargeError } from '../../storage/errors.ts';
-import { NewerSnapshotError, StateError } from '../errors.ts';
+import { StateError } from '../errors.ts';
 import type { Entry } from '../../raft/types.ts';
 import { StateMachine } from '../state-machine/state-machine.ts';
 import { verifySegment } from '../state-machine/segments.ts';
@@ -79,12 +78,6 @@ describe('a snapshot', () => {
       }),
       { numRuns: fuzzRuns(40) },
     );
-  });
-
-  it('from a newer version is rejected with an actionable message', async () => {
-    const newer = lines().map((line) => line.replace(`"v":${RULES_VERSION}`, `"v":${RULES_VERSION + 1}`));
-    await expect(loadSnapshot(storageWith(newer), always)).rejects.toThrow(NewerSnapshotError);
-    await expect(loadSnapshot(storageWith(newer), always)).rejects.toThrow(/please update PrintRaft on this/);
   });
 
   it('is rejected if any record is invalid', async () => {

@@ -70,7 +70,7 @@ function* slices(records: Iterable<string>): Generator<readonly string[]> {
  * Loads the newest snapshot into a new state machine.
  * @param shouldContinue called after each slice; false aborts and resolves with null
  * @param known receives the snapshot's segments
- * @throws NewerSnapshotError, StateError, StorageError
+ * @throws StateError, StorageError
  */
 export async function loadSnapshot(
   storage: Storage,

@@ -50,7 +50,7 @@ export class SnapshotVerifier {
     this.#known = known;
   }
 
-  /** @throws NewerSnapshotError, StateError */
+  /** @throws StateError */
   add(line: string): void {
     if (this.#header !== null && this.#addKnownSegment(line)) return;
     const record = parseRecord(line);
@@ -114,9 +114,8 @@ export class SnapshotVerifier {
 }
 
 /** Digest text of the singleton values. Must match what `StateMachine` adds. */
-function headerItems({ v, bootstrap, roster }: Header): readonly string[] {
+function headerItems({ bootstrap, roster }: Header): readonly string[] {
   return [
-    canonical(['version', v]),
     ...(bootstrap === null ? [] : [canonical(['bootstrap', bootstrap])]),
     canonical(['roster', roster]),
   ];

@@ -5,9 +5,9 @@
  */
 import { canonical } from '#shared/domain/canonical.ts';
 import type { ArchiveName, Archived, RawBlock } from '#shared/domain/model.ts';
+import { withAddedFields } from '#shared/domain/state/added-fields.ts';
 import { Groups } from '#shared/domain/state/groups.ts';
 import { archiveKeysOf } from '#shared/domain/state/keys.ts';
-import { fromStored, toStored } from '#shared/domain/state/stored-form.ts';
 import type { AppendableArchive } from '#shared/domain/state/tables.ts';
 import { partitionPoint } from '#shared/lib/arrays.ts';
 import { type DigestItem, createDigestItem, type DigestSink } from './digest.ts';
@@ -123,14 +123,14 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
 
   *#linesFor(records: readonly Archived[A][]): Generator<string, void> {
     for (const record of records) {
-      const line = this.#serialise(record);
+      const line = canonical(record);
       this.#serialised.set(record, line);
       yield line;
     }
   }
 
   add(record: Archived[A]): void {
-    this.#addLine(record, this.#serialised.get(record) ?? this.#serialise(record));
+    this.#addLine(record, this.#serialised.get(record) ?? canonical(record));
   }
 
   /** Restores an unsealed record from a snapshot. */
@@ -218,12 +218,8 @@ export class SegmentedArchive<A extends ArchiveName> implements AppendableArchiv
     return lines;
   }
 
-  #serialise(record: Archived[A]): string {
-    return canonical(toStored(this.#name, record));
-  }
-
   #parseRecord(line: string): Archived[A] {
-    return fromStored(this.#name, JSON.parse(line)) as Archived[A];
+    return withAddedFields(this.#name, JSON.parse(line) as object) as Archived[A];
   }
 }
 

@@ -1,6 +1,6 @@
 /**
  * Distinguishes a retry from a different command under the same idempotency key. The hash is replicated
- * state, so it must not change between versions.
+ * state, and outlives an update.
  */
 import { createHash, hash } from 'node:crypto';
 import { canonical } from '#shared/domain/canonical.ts';

@@ -5,7 +5,6 @@ import { MAX_BATCH } from '#shared/domain/commands.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
 import { drain } from '#shared/domain/steps.ts';
 import { commandLogs } from '#shared/domain/testing/commands.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { decodeEnvelope, decodeEnvelopeInSteps, isReadable } from './envelope.ts';
 import { NewerEntryError } from '../errors.ts';
 
@@ -14,7 +13,7 @@ const weigh = { type: 'spool.weigh', id: 'S-1', remainingMg: 1_000 };
 /** Encodes a batch entry, with field overrides for the envelope and the body. */
 function batch(commands: unknown, envelope: object = {}, body: object = {}): string {
   const run = { type: 'run', session: 'a:1', seq: 1, low: 1, command: { type: 'batch', commands }, ...body };
-  return JSON.stringify({ v: RULES_VERSION, at: 1, age: 2, body: run, ...envelope });
+  return JSON.stringify({ at: 1, age: 2, body: run, ...envelope });
 }
 
 /** @returns whether the entry could be decoded */
@@ -73,10 +72,5 @@ describe('decodeEnvelopeInSteps', () => {
     const inner = { type: 'batch', commands: [weigh] };
     for (const commands of [[], many(MAX_BATCH + 1), [inner], [weigh, { type: 'activity.undo', id: '1' }]])
       expect(expectDecodersAgree(batch(commands))).toBe(false);
-  });
-
-  it('throws on a newer rules version', () => {
-    const newer = batch([weigh], { v: RULES_VERSION + 1 });
-    expect(() => drain(decodeEnvelopeInSteps(newer))).toThrow(NewerEntryError);
   });
 });

@@ -13,9 +13,7 @@ import {
   SingleSchema,
 } from '#shared/domain/commands.ts';
 import { omitDefaults } from '#shared/domain/omit-defaults.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { type RosterAnswer, RosterCommand } from '../../membership/roster/types.ts';
-import type { Entry } from '../../raft/types.ts';
 import { NewerEntryError, StateError } from '../errors.ts';
 import { TimeZone } from '#shared/domain/settings/schema.ts';
 import { Principal } from '#shared/domain/access/permissions.ts';
@@ -69,14 +67,10 @@ const run = {
 const Run = z.object({ ...run, command: LogCommand });
 export type Run = z.output<typeof Run>;
 
-/** Upgrades the shop's rules version, once all workstations support it. */
-const Upgrade = z.object({ type: z.literal('upgrade'), to: z.int().positive() });
-
-const Body = z.discriminatedUnion('type', [Open, Run, Upgrade]);
+const Body = z.discriminatedUnion('type', [Open, Run]);
 type Body = z.output<typeof Body>;
 
 const stamps = {
-  v: z.int().positive().max(RULES_VERSION),
   /** The leader's wall clock in epoch ms, for display. */
   at: z.number(),
   /** Accumulated leader-monotonic ms, for expiry. */
@@ -95,17 +89,14 @@ const ParsedBatch = batchSchema(z.custom<SingleCommand>());
 /** An entry body for the leader to append. */
 export type Proposal = Exclude<Body, Run> | (Omit<Run, 'command'> & Readonly<{ command: LogInput }>);
 
-/**
- * Serialises a log entry's payload.
- * @param version the shop's active rules version
- */
-export function encodeEnvelope(
-  { at, age, body }: Readonly<{ at: number; age: number; body: Proposal }>,
-  version: number,
-): string {
-  if (body.type === 'upgrade') return JSON.stringify({ v: body.to, at, age, body });
-  if (body.type === 'open') return JSON.stringify({ v: version, at, age, body });
-  return JSON.stringify({ v: version, at, age, body: { ...body, command: compactCommand(body.command) } });
+/** Serialises a log entry's payload. */
+export function encodeEnvelope({
+  at,
+  age,
+  body,
+}: Readonly<{ at: number; age: number; body: Proposal }>): string {
+  if (body.type === 'open') return JSON.stringify({ at, age, body });
+  return JSON.stringify({ at, age, body: { ...body, command: compactCommand(body.command) } });
 }
 
 /**
@@ -142,24 +133,12 @@ function parseEntry<T>(schema: z.ZodType<T>, value: unknown): T {
 
 /**
  * Parses the bootstrap record of a configuration entry.
- * @throws NewerEntryError, StateError
+ * @throws StateError
  */
 export function decodeBootstrapRecord(data: string): BootstrapRecord {
-  const value = decodeJson(data);
-  if (versionOf(value) > RULES_VERSION) throw new NewerEntryError();
-  const parsed = BootstrapRecord.safeParse(value);
+  const parsed = BootstrapRecord.safeParse(decodeJson(data));
   if (!parsed.success) throw new StateError('the log holds an unreadable list of workstations');
   return parsed.data;
-}
-
-/**
- * Checks a whole log without parsing it, relying on `encodeEnvelope` to write the version first.
- * @throws NewerEntryError
- */
-export function assertSupportedEntries(entries: readonly Entry[]): void {
-  for (const { payload } of entries)
-    if (payload.kind === 'command' && Number(/^\{"v":(\d+)/.exec(payload.data)?.[1]) > RULES_VERSION)
-      throw new NewerEntryError();
 }
 
 function decodeJson(data: string): unknown {
@@ -168,12 +147,6 @@ function decodeJson(data: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-/** The `v` of an entry, a bootstrap record or a snapshot's header, or 0. */
-export function versionOf(value: unknown): number {
-  const has = typeof value === 'object' && value !== null && 'v' in value;
-  return has && typeof value.v === 'number' ? value.v : 0;
 }
 
 /** A member as stored in configuration entries. */
@@ -189,8 +162,6 @@ export type MemberRecord = z.output<typeof MemberRecord>;
 
 /** The shop's description in the first log entry. */
 export const BootstrapRecord = z.object({
-  /** The initial rules version. A workstation that does not support it stops here. */
-  v: z.int().positive().max(RULES_VERSION),
   clusterId: z.string().min(8).max(64),
   epoch: z.int().nonnegative(),
   shop: z.string().min(1).max(80),

@@ -1,6 +1,5 @@
 /** Keeps the digest in step with table rows. */
 import { canonical } from '#shared/domain/canonical.ts';
-import { toStored } from '#shared/domain/state/stored-form.ts';
 import type { Change, Entities, Shop, TableName } from '#shared/domain/model.ts';
 import { type Digest, hashOf, type DigestItem, MAX_PENDING_ITEMS } from './digest.ts';
 
@@ -71,5 +70,5 @@ export class RowDigest {
 
 /** Digest text of a row. */
 export function rowItem<T extends TableName>(table: T, entity: Entities[T]): string {
-  return canonical([table, toStored(table, entity)]);
+  return canonical([table, entity]);
 }

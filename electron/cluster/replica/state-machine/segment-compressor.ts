@@ -52,7 +52,7 @@ export class SegmentCompressor {
   }
 }
 
-function compress(lines: readonly string[]): Compressed {
+export function compress(lines: readonly string[]): Compressed {
   const text = Buffer.from(lines.join('\n'));
   // Copied because zlib returns a view of a much larger buffer, and segments stay in memory.
   const bytes = Buffer.from(deflateRawSync(text, { level: 3 }));

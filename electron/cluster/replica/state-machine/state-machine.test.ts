@@ -4,8 +4,6 @@ import { fuzzRuns } from '#shared/testing/depth.ts';
 import { canonical } from '#shared/domain/canonical.ts';
 import { type Command, CommandSchema, type SingleCommand } from '#shared/domain/commands.ts';
 import { TABLES } from '#shared/domain/model.ts';
-import { toStored } from '#shared/domain/state/stored-form.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { hashOf, HashSum } from './digest.ts';
 import {
@@ -22,7 +20,6 @@ import { toProposal } from '../wire.ts';
 import type { InternalCommand } from '#shared/domain/commands.ts';
 
 const bootstrap: BootstrapRecord = {
-  v: RULES_VERSION,
   clusterId: 'cluster-1',
   epoch: 0,
   shop: 'Test shop',
@@ -45,7 +42,7 @@ function logOf(bodies: readonly Proposal[]): Entry[] {
     { index: 1, term: 1, payload: { kind: 'configuration', configuration, data: JSON.stringify(bootstrap) } },
     { index: 2, term: 2, payload: { kind: 'noop' } },
     ...bodies.map((body, n): Entry => {
-      const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body }, RULES_VERSION);
+      const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body });
       return { index: n + 3, term: 2, payload: { kind: 'command', data } };
     }),
   ];
@@ -78,9 +75,7 @@ function recomputeDigest(machine: StateMachine): string {
   const sum = new HashSum();
   const add = (item: string) => sum.add(hashOf(item));
   const positions = new Map<string, number>();
-  for (const table of TABLES)
-    for (const row of machine.shop[table].values()) add(canonical([table, toStored(table, row)]));
-  add(canonical(['version', machine.version]));
+  for (const table of TABLES) for (const row of machine.shop[table].values()) add(canonical([table, row]));
   if (machine.bootstrap) add(canonical(['bootstrap', machine.bootstrap]));
   add(canonical(['roster', machine.roster]));
   for (const record of machine.freeze().records) {
@@ -200,7 +195,6 @@ const bodies = fc
 
 const runEntry = (command: object) =>
   JSON.stringify({
-    v: RULES_VERSION,
     at: 0,
     age: 0,
     body: { type: 'run', session: 'a:1', seq: 1, low: 1, command },
@@ -322,7 +316,7 @@ describe('StateMachine', () => {
   });
 
   it.each([
-    ['is cut off', '{"v":1,"at":'],
+    ['is cut off', '{"at":'],
     ['is not an object', '7'],
     ['has an unknown command', runEntry({ type: 'printer.levitate', id: 'P' })],
     ['has an unknown value', runEntry({ type: 'job.edit', id: 'J', priority: 'whenever' })],
@@ -336,19 +330,6 @@ describe('StateMachine', () => {
     const { index, digest } = machine;
     const entry = entryOf(index + 1, data);
     expect(() => [...machine.prepare(entry), machine.apply(entry)]).toThrow(NewerEntryError);
-    expect([machine.index, machine.digest]).toEqual([index, digest]);
-  });
-
-  it('throws on a newer command or configuration entry without applying it', () => {
-    const machine = new StateMachine();
-    applyAll(machine, logOf([]));
-    const { index, digest } = machine;
-    const data = JSON.stringify({ v: RULES_VERSION + 1, at: 0, age: 0, body: { type: 'something new' } });
-    for (const payload of [
-      { kind: 'command' as const, data },
-      { kind: 'configuration' as const, configuration, data },
-    ])
-      expect(() => machine.apply({ index: index + 1, term: 2, payload })).toThrow(NewerEntryError);
     expect([machine.index, machine.digest]).toEqual([index, digest]);
   });
 

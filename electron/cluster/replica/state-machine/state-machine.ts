@@ -109,13 +109,11 @@ export class StateMachine {
   #age = 0;
   /** When the last command was logged. It is not in snapshots or the digest, so no command may depend on it. */
   #time: number | null = null;
-  #version = 1;
   #bootstrap: BootstrapRecord | null = null;
   #roster: Roster = EMPTY_ROSTER;
   #prepared: Prepared | null = null;
 
   constructor() {
-    this.#digestSingleton('version', this.#version);
     this.#digestSingleton('roster', EMPTY_ROSTER);
   }
 
@@ -142,10 +140,6 @@ export class StateMachine {
   get time(): number {
     const { activity } = this.#tables.archive;
     return this.#time ?? (activity.length > 0 ? activity.at(activity.length - 1)?.at : undefined) ?? 0;
-  }
-  /** The shop's active rules version. */
-  get version(): number {
-    return this.#version;
   }
   get digest(): string {
     return this.#digest.toString();
@@ -258,10 +252,6 @@ export class StateMachine {
       this.#sessions.open(body.session, body.node, this.#age);
       return { ...emptyResult({ index }), changes: this.#initialiseSettings(body.timeZone) };
     }
-    if (body.type === 'upgrade') {
-      if (body.to > this.#version) this.#setVersion(body.to);
-      return emptyResult({ index });
-    }
     // Opening a session does not set the time: a leader may do that before it has replayed the log and can judge its
     // clock.
     this.#time = at;
@@ -306,7 +296,7 @@ export class StateMachine {
   }
 
   #metaOf(index: Index, at: number, run: Run): Meta {
-    return { at, index, version: this.#version, actor: this.#actorOf(run) };
+    return { at, index, actor: this.#actorOf(run) };
   }
 
   /**
@@ -352,15 +342,9 @@ export class StateMachine {
     this.#tables.commit(changes, appends);
   }
 
-  #setVersion(version: number): void {
-    this.#version = version;
-    this.#digestSingleton('version', version);
-  }
-
   #setBootstrap(bootstrap: BootstrapRecord): void {
     this.#bootstrap = bootstrap;
     this.#digestSingleton('bootstrap', bootstrap);
-    if (bootstrap.v > this.#version) this.#setVersion(bootstrap.v);
     this.#setRoster(initialRoster(bootstrap));
   }
 
@@ -375,7 +359,7 @@ export class StateMachine {
   }
 
   /** Replaces the digest item of a singleton value. */
-  #digestSingleton(name: 'version' | 'bootstrap' | 'roster', value: unknown): void {
+  #digestSingleton(name: 'bootstrap' | 'roster', value: unknown): void {
     const before = this.#singletons.get(name);
     if (before !== undefined) this.#digest.remove(before);
     const item = createDigestItem(() => canonical([name, value]));
@@ -395,7 +379,6 @@ export class StateMachine {
       ...(this.#lineage.length > 0 && { lineage: this.#lineage }),
     };
     const header = {
-      v: this.#version,
       ...meta,
       age: this.#age,
       digest: this.digest,
@@ -417,7 +400,7 @@ export class StateMachine {
 
   /**
    * Loads one record from `freeze`. Call in the original order, starting on an empty state machine.
-   * @throws NewerSnapshotError, StateError
+   * @throws StateError
    */
   restore(line: string): void {
     const record = parseRecord(line);
@@ -430,7 +413,6 @@ export class StateMachine {
         this.#configuration = record.value.configuration;
         this.#lineage = record.value.lineage ?? [];
         this.#age = record.value.age;
-        if (record.value.v > this.#version) this.#setVersion(record.value.v);
         if (record.value.bootstrap !== null) this.#setBootstrap(record.value.bootstrap);
         this.#setRoster(record.value.roster);
         this.#expectedDigest = record.value.digest;

@@ -11,7 +11,6 @@ const PEER_STATUS: WireMessageOf<'status'> = {
   damaged: false,
   forked: false,
   stalled: false,
-  rules: 2,
   wall: 0,
 };
 
@@ -152,13 +151,12 @@ describe('idle workstations after a partition', () => {
 });
 
 describe('a disconnected peer', () => {
-  it('is forgotten except for its supported rules version', () => {
+  it('is forgotten', () => {
     const { exchange, backlogs, toldInBeat: nextRecipients } = setup();
     exchange.onPeerUp('b');
     backlogs.delete('b');
     exchange.onPeerDown('b');
     expect([...exchange.peers.keys()]).toEqual(['c']);
-    expect(exchange.knownRules.get('b')).toBe(2);
     expect(nextRecipients()).toEqual([]);
   });
 });

@@ -1,5 +1,4 @@
 /** Sends this replica's status to its peers and stores theirs. */
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Index, NodeId } from '../../raft/types.ts';
 import { ClockJumpDetector } from './clock-jump-detector.ts';
 import type { Clock } from '../timestamper.ts';
@@ -33,7 +32,6 @@ export class StatusExchange {
   readonly #peers = new Map<NodeId, PeerStatus>();
   /** Each peer's wall clock minus the local monotonic clock, which stays valid when the local wall clock jumps. */
   readonly #clockOffsets = new Map<NodeId, number>();
-  readonly #knownRules = new Map<NodeId, number>();
   /** Peers that get the next status even if it is unchanged. */
   readonly #pendingPeers = new Set<NodeId>();
   /** The commit index at recent intervals, oldest first. */
@@ -65,11 +63,6 @@ export class StatusExchange {
     return this.#without('stalled', this.followers());
   }
 
-  /** The highest rules version each peer supports. Kept after a disconnect. */
-  get knownRules(): ReadonlyMap<NodeId, number> {
-    return this.#knownRules;
-  }
-
   /**
    * Call every `timing.status` ms. Sends a changed status to all peers and an unchanged one only to pending
    * peers. Requests a reply if a peer's clock offset is unknown.
@@ -87,12 +80,11 @@ export class StatusExchange {
 
   receive(
     peer: NodeId,
-    { applied, last, damaged, forked, stalled, rules, wall, wantsReply }: WireMessageOf<'status'>,
+    { applied, last, damaged, forked, stalled, wall, wantsReply }: WireMessageOf<'status'>,
   ): void {
     const clockAheadMs = wall - this.#options.clock.wall();
     const lag = Math.max(0, this.#options.commit() - applied);
-    this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, rules, clockAheadMs });
-    this.#knownRules.set(peer, rules);
+    this.#peers.set(peer, { applied, last, lag, damaged, forked, stalled, clockAheadMs });
     this.#clockOffsets.set(peer, wall - this.#options.clock.monotonic());
     if (wantsReply === true) this.#send([peer], () => this.#message());
   }
@@ -129,7 +121,7 @@ export class StatusExchange {
 
   #message(): WireMessageOf<'status'> {
     const { own, clock } = this.#options;
-    return { type: 'status', ...own(), rules: RULES_VERSION, wall: clock.wall() };
+    return { type: 'status', ...own(), wall: clock.wall() };
   }
 
   /** Updates the lag of silent peers: one that has stopped applying sends no new status. */

@@ -15,8 +15,6 @@ export type PeerStatus = Readonly<{
   forked: boolean;
   /** The peer's disk is stalled or full, so it cannot acknowledge writes. */
   stalled: boolean;
-  /** The highest rules version the peer supports. */
-  rules: number;
   /**
    * How far the peer's wall clock was ahead at its last report. Null if it has not reported since the local
    * clock jumped.

@@ -1,7 +1,6 @@
 /** Builds logs for state machine tests and dumps the resulting state. */
 import { canonical } from '#shared/domain/canonical.ts';
 import type { Command } from '#shared/domain/commands.ts';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Entry } from '../../raft/types.ts';
 import { encodeEnvelope, type Proposal } from '../state-machine/envelope.ts';
 import type { StateMachine } from '../state-machine/state-machine.ts';
@@ -10,7 +9,7 @@ import { firstEntry } from './node.ts';
 /** A log with the bootstrap entry followed by these bodies, an hour apart. */
 export function logOf(bodies: readonly Proposal[]): Entry[] {
   const commands = bodies.map((body, n): Entry => {
-    const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body }, RULES_VERSION);
+    const data = encodeEnvelope({ at: 1_000 * n, age: 3_600_000 * n, body });
     return { index: n + 2, term: 2, payload: { kind: 'command', data } };
   });
   return [firstEntry(['a']), ...commands];

@@ -1,5 +1,4 @@
 /** One node of a test cluster: its storage, which survives restarts, and the events it emitted. */
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { Change } from '#shared/domain/model.ts';
 import { type Command, CommandSchema } from '#shared/domain/commands.ts';
 import type { Entry, NodeId } from '../../raft/types.ts';
@@ -55,10 +54,9 @@ export function addPrinter(model: string): Command {
 }
 
 /** The bootstrap entry that every initial member writes locally. */
-export function firstEntry(ids: readonly NodeId[], version = RULES_VERSION): Entry {
+export function firstEntry(ids: readonly NodeId[]): Entry {
   const bootstrap: BootstrapRecord = {
     clusterId: 'cluster-1',
-    v: version,
     epoch: 0,
     shop: 'Test shop',
     members: ids.map((id) => ({ id, name: id, peerAddress: { host: 'memory', port: 1 }, http: null })),

@@ -1,6 +1,5 @@
 /** Builds a state machine by applying the whole generated history. */
 import { setImmediate as turn } from 'node:timers/promises';
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import type { ClusterFile } from '../../../node/config/cluster-file.ts';
 import {
   encodeEnvelope,
@@ -18,8 +17,8 @@ const START_TIME = 1_700_000_000_000;
 const YIELD_EVERY = 1_000;
 
 /** The bootstrap record for a cluster file. */
-export function toBootstrapRecord({ v, clusterId, shop, members, authority }: ClusterFile): BootstrapRecord {
-  return { v, clusterId, epoch: 0, shop, members, authority };
+export function toBootstrapRecord({ clusterId, shop, members, authority }: ClusterFile): BootstrapRecord {
+  return { clusterId, epoch: 0, shop, members, authority };
 }
 
 /** @throws Error if a generated command is refused */
@@ -31,7 +30,7 @@ export async function buildMachine(bootstrap: BootstrapRecord, finishedJobs: num
 
   const apply = (body: Proposal) => {
     const index = machine.index + 1;
-    const data = encodeEnvelope({ at: START_TIME + index * 1_000, age: index, body }, RULES_VERSION);
+    const data = encodeEnvelope({ at: START_TIME + index * 1_000, age: index, body });
     return machine.apply({ index, term: TERM, payload: { kind: 'command', data } });
   };
   apply({ type: 'open', node: bootstrap.members[0]?.id ?? '', session: SESSION });

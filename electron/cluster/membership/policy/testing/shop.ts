@@ -21,7 +21,6 @@ export function member(id: string, facts: MemberOverrides = {}): MemberState {
     flaps: 0,
     match: LAST_INDEX,
     caughtUpSince: NOW - 3_600_000,
-    readsVersion: true,
     damaged: false,
     failureDomain: null,
     onMainsPower: null,

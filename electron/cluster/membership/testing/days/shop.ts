@@ -2,7 +2,6 @@
  * A simulated shop: the Raft core on simulated disks and network, with the real voter manager, policy and
  * roster on every machine. Time is virtual, in ms.
  */
-import { RULES_VERSION } from '#shared/domain/versions.ts';
 import { isQuorum } from '../../../raft/configuration.ts';
 import { Cluster } from '../../../raft/testing/cluster.ts';
 import type { SimNode } from '../../../raft/testing/node.ts';
@@ -178,8 +177,6 @@ export class Shop {
       stalled: () => false,
       reconfigure: (change) => void this.cluster.reconfigure(node.id, change),
       transferLeadership: (to) => this.cluster.transfer(node.id, to),
-      versions: () => ({ activeVersion: RULES_VERSION, known: new Map(), age: 0 }),
-      upgrade: () => undefined,
       sample: (online) => this.#append(own(), { type: 'roster.recordPresence', online }),
       now: () => this.now,
       rules: this.#rules,
