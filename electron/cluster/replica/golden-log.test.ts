@@ -1,12 +1,9 @@
-/**
- * Pins the entries, answers and state digests of one short log. Builds that disagree on these cannot share a cluster.
- *
- * After a deliberate change, `npm run golden` records it again.
- */
+/** Pins the entries, answers and state digests of one short log. Builds that disagree on these cannot share a cluster. */
 import { expect, it } from 'vitest';
 import { canonical } from '#shared/domain/canonical.ts';
 import type { CommandInput } from '#shared/domain/commands.ts';
 import { job, printer, spool } from '#shared/domain/testing/shop-fixture.ts';
+import { ADVICE } from '../../test/golden/advice.ts';
 import { encodeEnvelope, type Proposal } from './state-machine/envelope.ts';
 import { StateMachine } from './state-machine/state-machine.ts';
 import { firstEntry } from './testing/node.ts';
@@ -57,5 +54,5 @@ it('replays the golden log to the recorded answers and digests', async () => {
     const { answer } = machine.apply({ index: n + 2, term: 1, payload: { kind: 'command', data } });
     return `entry  ${data}\nanswer ${canonical(answer?.outcome ?? null)}\ndigest ${machine.digest}\n`;
   });
-  await expect(steps.join('\n')).toMatchFileSnapshot('testing/golden-log.txt');
+  await expect(steps.join('\n'), ADVICE).toMatchFileSnapshot('testing/golden-log.txt');
 });

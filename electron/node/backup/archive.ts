@@ -26,8 +26,8 @@ const MAX_TEXT_BYTES = 128 * MIB;
 /** Far more than hashes, ids and times can be compressed by. */
 const MAX_RATIO = 50;
 
-const Versions = z.object({ format: z.int() });
-const Manifest = Versions.extend({
+const Header = z.object({ format: z.int() });
+const Manifest = Header.extend({
   summary: BackupSummary,
   blobs: z.array(z.object({ name: BlobName, sizeBytes: z.int().nonnegative(), fileName: z.string() })),
   /** The blobs are next to the archive, shared with other automatic backups. */
@@ -117,7 +117,7 @@ export async function withArchive<T>(path: string, use: (archive: Archive) => Pr
   const readManifest = async () => {
     for await (const entry of zip.eachEntry()) entries.set(entry.fileName, entry);
     const value = await json(read(MANIFEST, limitOf(MANIFEST, MIB)));
-    const { format } = Versions.parse(value);
+    const { format } = Header.parse(value);
     if (format > FORMAT) throw new BackupError(errorDetail('backupNewer'));
     if (format !== FORMAT && releaseOfBackup(format) === undefined)
       throw new BackupError(errorDetail('backupOlder'));

@@ -15,8 +15,9 @@ import { KeyFiles } from '../../cluster/secrets/key-files.ts';
 import { createTempDir } from '../support/fixtures.ts';
 import { startInProcess } from '../support/in-process.ts';
 import { until } from '../support/until.ts';
+import { ADVICE } from './advice.ts';
 import { type CommandLog, readLogs, replay, schemaOf } from './command-logs.ts';
-import { ADVICE, GOLDEN, GOLDEN_DIR, withState } from './golden-data.ts';
+import { GOLDEN, GOLDEN_DIR, withState } from './golden-data.ts';
 
 async function copy(): Promise<string> {
   const directory = await createTempDir();

@@ -6,11 +6,6 @@ import { StateMachine } from '../../cluster/replica/state-machine/state-machine.
 import { openStorage } from '../../cluster/storage/open.ts';
 import type { Storage } from '../../cluster/storage/types.ts';
 
-/** What to do when the rules no longer give the golden data. */
-export const ADVICE =
-  'The rules or the stored form have changed. If that is meant, migrate stored data in electron/node/upgrade/migrate.ts, ' +
-  'and run `npm run golden`';
-
 /** Contains `data/`, `digest.txt` and the command logs. */
 export const GOLDEN_DIR = fileURLToPath(new URL('recorded', import.meta.url));
 
