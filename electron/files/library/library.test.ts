@@ -204,6 +204,17 @@ describe('eviction', () => {
     expect((await Promise.all(nodes.map(({ names }) => names()))).flat()).toEqual([ID, ID]);
   });
 
+  it('does not fetch a file again to scan it', async () => {
+    a.ports.submit = (command) =>
+      command.type === 'file.scan' ? Promise.reject(new Unavailable()) : Promise.resolve(shop.try(command));
+    const b = await shop.start('b');
+    await a.add(BYTES);
+    await (await shop.start('c')).library.hold(shop.files.get(ID)!);
+    b.ports.quotaBytes = 0;
+    await b.replicator.reconcile();
+    expect([shop.holdersOf(ID), await b.names()]).toEqual([['a', 'c'], []]);
+  });
+
   it('does not rely on a damaged copy', async () => {
     const [b] = await storeOnThree();
     await damage(b);

@@ -157,8 +157,11 @@ export class Replicator {
     switch (step.type) {
       case 'collect':
       case 'reportLost':
-      case 'scan':
         await this.#library[step.type](step.id);
+        return true;
+      case 'scan':
+        // This pass may have evicted the copy, which a scan would fetch again.
+        if (await this.#ports.store.has(step.id)) await this.#library.scan(step.id);
         return true;
       case 'forget':
         // The change causes another pass, which continues with the rest.
