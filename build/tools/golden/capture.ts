@@ -35,7 +35,7 @@ export async function captureLogs(): Promise<CommandLog[]> {
       watch: false,
       include: SOURCES,
       // The export test mocks a module, which fails in a shared process.
-      exclude: ['**/*.property.test.ts', 'shared/transfer/orders/export.isolated.test.ts'],
+      exclude: ['**/*.property{,.sim}.test.ts', 'shared/transfer/orders/export.isolated.test.ts'],
       setupFiles: ['build/tools/test/seed-setup.ts', 'build/tools/golden/capture-setup.ts'],
       env: { PRINTRAFT_CAPTURE: output },
       isolate: false,

@@ -1,4 +1,4 @@
-/** Undoing print activities. `apply.property.test.ts` covers immediate undo. */
+/** Undoing print activities. `apply.property.sim.test.ts` covers immediate undo. */
 import { describe, expect, it } from 'vitest';
 import type { CommandInput } from '../commands.ts';
 import { RECENT_JOBS } from '../state/archive-append.ts';
