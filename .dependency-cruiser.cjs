@@ -1,7 +1,7 @@
 // The layer rules, checked by `npm run lint`. See docs/development/architecture.md.
 
 const TEST_CODE = '\\.(test|fixture)\\.tsx?$|/testing/|^(electron|renderer)/test/';
-const ENTRY_POINTS = '^electron/(main|start|headless|cli)\\.ts$';
+const ENTRY_POINTS = '^electron/(main|start|headless|cli|bin)\\.ts$';
 
 /** The folders of electron/, highest row first. A folder imports only from lower rows. */
 const ROWS = [
@@ -197,7 +197,7 @@ const rules = [
   {
     name: 'electron-only-in-desktop',
     from: { pathNot: '^electron/(test/)?desktop/(?!launch/)' },
-    to: { path: '^electron$|node_modules/electron/' },
+    to: { path: '^electron$|node_modules/electron/', pathNot: '\\.json$' },
   },
 
   misplaced('electron-file-outside-a-layer', '^electron/', [

@@ -1,4 +1,4 @@
-/** Entry point of `printraft` under Node. */
+/** `npm run printraft`, and `printraft` in the headless package. */
 import { runInProcess } from './cli/process.ts';
 
 const { argv, env } = process;

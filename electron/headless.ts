@@ -1,3 +1,4 @@
+#!/usr/bin/env -S node --max-semi-space-size=4
 /** `npm run node` and `printraft-node`: one workstation without a window. */
 import { execFile } from 'node:child_process';
 import { formatAddress } from '#shared/contract/address.ts';

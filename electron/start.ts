@@ -1,6 +1,6 @@
 /**
- * `npm start`: opens the desktop app. If no window can be opened, runs the same workstation in this process
- * and serves the web UI.
+ * `npm start` and `printraft start`: opens the desktop app. If no window can be opened, runs the same workstation in
+ * this process and serves the web UI.
  */
 import { formatAddress } from '#shared/contract/address.ts';
 import { fileURLToPath } from 'node:url';
@@ -14,13 +14,13 @@ import { formatFallback } from './desktop/launch/output-text.ts';
 import { catchStopSignals } from './desktop/launch/stop-signals.ts';
 import { die, NO_AUTH_NOTICE, printError } from './node/process.ts';
 import { runProcess } from './node/run-process.ts';
+import { readInvocation } from './platform/invocation.ts';
 import { openInBrowser } from './platform/open-browser.ts';
 
 const print = (line: string) => process.stdout.write(`${line}\n`);
 
 async function main(): Promise<void> {
-  const userArgs = process.argv.slice(2);
-  const options = parseStartOptions(userArgs);
+  const options = parseStartOptions(process.argv.slice(2));
   // A closed terminal must not stop the launcher.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   // Exit with the parent if it has an IPC channel (npm run dev). A real signal could not be caught on Windows.
@@ -34,7 +34,7 @@ async function main(): Promise<void> {
     root: fileURLToPath(new URL('../../', import.meta.url)),
     scheme: fileURLToPath(new URL('scheme.cjs', import.meta.url)),
     isRoot: process.getuid?.() === 0,
-    userArgs,
+    userArgs: readInvocation('start', process.argv.slice(2)).args,
     platform: process.platform,
     env: process.env,
     directory: resolveDataDir(options),

@@ -115,6 +115,7 @@ export const node: InlineConfig = {
         demo: 'electron/cli/demo/main.ts',
         'clock-preload': 'electron/cli/demo/clock-preload.ts',
         printraft: 'electron/cli.ts',
+        bin: 'electron/bin.ts',
       },
       // Chunks stay beside the entries, because they locate other files relative to themselves.
       output: {

@@ -2,10 +2,13 @@
 import { createReadStream } from 'node:fs';
 import { isatty } from 'node:tty';
 import { EXIT } from './errors.ts';
-import { run } from './run.ts';
+import { type CliEnvironment, run } from './run.ts';
 
 /** Runs one command and resolves with its exit code once all output has been written. */
-export async function runInProcess(argv: readonly string[]): Promise<number> {
+export async function runInProcess(
+  argv: readonly string[],
+  programs?: CliEnvironment['programs'],
+): Promise<number> {
   const { env, stdout, stderr } = process;
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
@@ -20,7 +23,7 @@ export async function runInProcess(argv: readonly string[]): Promise<number> {
     outputFailure = EXIT.fault;
   });
 
-  const code = await run({ argv, env, stdin: openStdin(), stdout, stderr, interruption });
+  const code = await run({ argv, env, stdin: openStdin(), stdout, stderr, interruption, programs });
   await flush(stdout);
   await flush(stderr);
   return outputFailure ?? code;

@@ -54,6 +54,8 @@ export type CliEnvironment = Readonly<{
   stderr: NodeJS.WritableStream & { isTTY?: boolean };
   /** Aborted on Ctrl-C. Cancels requests in flight. */
   interruption: AbortController;
+  /** Commands that the caller runs itself if they come first. They are only listed here. */
+  programs?: ReadonlyMap<string, Readonly<{ description: string }>>;
 }>;
 
 type GlobalOptions = TargetFlags & Readonly<{ json?: true; key?: string }>;
@@ -84,7 +86,7 @@ export async function run(environment: CliEnvironment): Promise<number> {
   }
 }
 
-function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironment): Command {
+function buildProgram({ env, stdin, stdout, stderr, interruption, programs }: CliEnvironment): Command {
   const { signal } = interruption;
   const write = (text: string) => void stdout.write(text);
   const program = createProgram('printraft')
@@ -137,6 +139,15 @@ function buildProgram({ env, stdin, stdout, stderr, interruption }: CliEnvironme
     printSuccess: (message, details) =>
       context.print({ success: true, ...details }, `${escapeText(message)}\n`),
   };
+
+  program.commandsGroup('Run PrintRaft:');
+  for (const [name, { description }] of programs ?? [])
+    program
+      .command(name)
+      .description(description)
+      .allowUnknownOption()
+      .allowExcessArguments()
+      .action(() => program.error(`the options must follow '${name}'`));
 
   program.commandsGroup('Records:');
   addPrinterCommands(program, context);

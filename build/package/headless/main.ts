@@ -12,8 +12,8 @@ const HERE = fileURLToPath(new URL('.', import.meta.url));
 const ROOT = join(HERE, '..', '..', '..');
 const NAME = HEADLESS_PACKAGE.name;
 const TAR_MS = 120_000;
-/** The entry points in dist/node that are used only in the project folder. */
-const UNUSED_ENTRIES = ['start.js', 'demo.js', 'clock-preload.js'];
+/** The entry points in dist/node that are used only in the project folder and the npm package. */
+const UNUSED_ENTRIES = ['bin.js', 'start.js', 'demo.js', 'clock-preload.js'];
 
 /** The folder that both packages install in /opt. */
 async function stageProgram(program: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** The demo's content: the sample history, followed by sliced files and jobs made from them. */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
 import type { CommandInput, SingleInput } from '#shared/domain/commands.ts';
 import { OPERATOR, type Target, uploadFile } from './demo-api.ts';
 import { MACHINES } from './demo-printers.ts';
@@ -8,13 +9,16 @@ import { type Event, sampleHistory } from './sample-history.ts';
 import { withPastOrders } from './past-orders.ts';
 import { BOOKEND_OBJ } from './sample-model.ts';
 
-/** Relative to this file, and to the bundle in dist/node. */
+/** Relative to this file, and to the bundle in dist/node. The npm package has both in the same places. */
 const SAMPLE_FOLDERS = ['samples/', '../../electron/cli/demo/samples/'].map(
   (path) => new URL(path, import.meta.url),
 );
 
+export const samplePath = (name: string): string =>
+  fileURLToPath(new URL(name, SAMPLE_FOLDERS.find(existsSync)));
+
 const upload = async (target: Target, name: string, tag: string) =>
-  uploadFile(target, name, tag, await readFile(new URL(name, SAMPLE_FOLDERS.find(existsSync))));
+  uploadFile(target, name, tag, await readFile(samplePath(name)));
 
 /** The sample history's jobs have no files, so those that would wait for a simulated printer are left out. */
 function history(): readonly Event[] {

@@ -1,6 +1,9 @@
-/** The command line of `npm run demo`. */
+/** The command line of `npm run demo` and `printraft demo`. */
+import { join } from 'node:path';
 import { Option } from 'commander';
+import { cacheDirectory } from '../../platform/cache-directory.ts';
 import { createProgram, integerParser, UsageError } from '../../platform/flags.ts';
+import { type Invocation, readInvocation } from '../../platform/invocation.ts';
 import { ACTIONS_HELP } from '../../printers/simulator/actions.ts';
 
 export type DemoOptions = Readonly<{
@@ -23,11 +26,15 @@ const DEFAULT_PORTS = '5100,7100';
 const WORKSTATIONS = 3;
 export const DEFAULT_PRINT_SECONDS = 90;
 
-const HELP_FOOTER = `
+/** An installed demo has one folder for the user, so that `--kill` finds it from any terminal. */
+export const demoFolder = ({ isInstalled }: Invocation): string =>
+  isInstalled ? join(cacheDirectory(), 'demo') : '.demo';
+
+const helpFooter = (folder: string) => `
 Actions for --printer, as in --printer Voron-24 runout:
 ${ACTIONS_HELP}
 
-Data is stored in .demo/1, .demo/2 and .demo/3, and the farm's in .demo/farm.
+Data is stored in ${folder}, in the folders 1, 2, 3 and farm.
 Each running workstation writes its process ID to printraft.pid in its folder.
 
 The web UI uses ports 5100-5102, and the workstations connect on 7100-7102.
@@ -38,6 +45,7 @@ export function parseDemoOptions(
   argv: readonly string[],
   env: Readonly<Record<string, string | undefined>> = {},
 ): DemoOptions {
+  const invocation = readInvocation('demo', argv);
   const {
     empty = false,
     farm = false,
@@ -47,7 +55,7 @@ export function parseDemoOptions(
     kill = null,
     printer = null,
     printSeconds = DEFAULT_PRINT_SECONDS,
-  } = createProgram('npm run demo --')
+  } = createProgram(invocation.command)
     .description('Run a demo shop with three workstations and simulated printers. Press Ctrl-C to stop.')
     .option('--empty', 'do not add sample data or printers to a new shop')
     .addOption(new Option('--farm', 'run a new farm of 40 printers and 500 jobs instead').conflicts('empty'))
@@ -79,8 +87,8 @@ export function parseDemoOptions(
       `how long a simulated print takes (default: ${DEFAULT_PRINT_SECONDS})`,
       integerParser('--print-seconds', 1, 86_400),
     )
-    .addHelpText('after', HELP_FOOTER)
-    .parse(argv, { from: 'user' })
+    .addHelpText('after', helpFooter(demoFolder(invocation)))
+    .parse(invocation.args, { from: 'user' })
     .opts<Partial<DemoOptions>>();
   const ports = parsePorts(env.PRINTRAFT_DEMO_PORTS);
   return { empty, farm, fresh, workstations, only, kill, printer, printSeconds, ports };

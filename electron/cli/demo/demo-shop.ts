@@ -1,4 +1,4 @@
-/** The `.demo` directory: a cluster file, the data directories, the seeding progress and the printers' addresses. */
+/** The demo's folder: a cluster file, the data directories, the seeding progress and the printers' addresses. */
 import { existsSync } from 'node:fs';
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * `npm run demo`: runs up to three workstations as child processes, and the simulated printers. It never restarts a
- * child, and stops everything on Ctrl-C.
+ * `npm run demo` and `printraft demo`: runs up to three workstations as child processes, and the simulated printers.
+ * It never restarts a child, and stops everything on Ctrl-C.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,11 +9,12 @@ import { fileURLToPath } from 'node:url';
 import { formatAddress } from '#shared/contract/address.ts';
 import { errorMessage } from '#shared/contract/error-message.ts';
 import type { ClusterFile } from '../../node/config/cluster-file.ts';
+import { readInvocation } from '../../platform/invocation.ts';
 import { setClockOffset } from './clock.ts';
 import { requestAction, serveActions } from './demo-control.ts';
-import { prepareDemoData } from './demo-data.ts';
+import { prepareDemoData, samplePath } from './demo-data.ts';
 import { seedShop } from './demo-fill.ts';
-import { type DemoOptions, parseDemoOptions } from './demo-options.ts';
+import { demoFolder, type DemoOptions, parseDemoOptions } from './demo-options.ts';
 import {
   connectPrinters,
   MACHINES,
@@ -25,8 +26,9 @@ import { DemoError, DemoShop, NUMBERS } from './demo-shop.ts';
 import { FARM_MACHINES, openFarm, prepareFarmData } from './farm/farm.ts';
 import { isFree } from '../../node/config/listen-addresses.ts';
 
-/** PowerShell's `npm` would drop the options. */
-const DEMO = `${process.platform === 'win32' ? 'npm.cmd' : 'npm'} run demo --`;
+const invocation = readInvocation('demo', process.argv.slice(2));
+const DEMO = invocation.command;
+const FOLDER = demoFolder(invocation);
 
 type Member = ClusterFile['members'][number];
 type Started = Readonly<{ number: number; url: string; child: ChildProcess }>;
@@ -85,16 +87,16 @@ async function main(): Promise<void> {
 
 /** A command for a running demo applies to the farm if that is what runs. */
 async function chooseShop({ farm: wantsFarm, kill, printer, only }: DemoOptions): Promise<DemoShop> {
-  const farm = new DemoShop(resolve('.demo', 'farm'));
+  const farm = new DemoShop(resolve(FOLDER, 'farm'));
   if (wantsFarm) return farm;
-  if (!(await farm.isRunning())) return new DemoShop(resolve('.demo'));
+  if (!(await farm.isRunning())) return new DemoShop(resolve(FOLDER));
   if ((kill ?? printer ?? only) === null) throw new DemoError('The farm is still running. Stop it first.');
   return farm;
 }
 
 const tour = ({ printSeconds }: DemoOptions) => `
 The printers are simulated, and print any file in ${printSeconds} seconds. To try failover in mid-print:
-  1. Drop ${resolve('electron/cli/demo/samples/sensor-case.gcode')} on the page.
+  1. Drop ${samplePath('sensor-case.gcode')} on the page.
   2. Press Start on Voron-24.
   3. In another terminal, crash the workstation that controls it: ${DEMO} --kill Voron-24
   4. Watch the print finish on another workstation.
@@ -173,10 +175,10 @@ async function prepare(shop: DemoShop, options: DemoOptions) {
   if (isFresh) await shop.wipe();
   if (!shop.exists) {
     if (only !== null)
-      throw new DemoError('There is no demo shop in .demo yet. Run without --only to create one.');
+      throw new DemoError(`There is no demo shop in ${FOLDER} yet. Run without --only to create one.`);
     await shop.create(options);
   } else if (options.empty) {
-    print('Using the existing shop in .demo. Use --fresh --empty to replace it with an empty one.');
+    print(`Using the existing shop in ${FOLDER}. Use --fresh --empty to replace it with an empty one.`);
   }
   const cluster = await shop.read();
   const numbers = only === null ? NUMBERS.slice(0, cluster.members.length) : [only];
@@ -198,7 +200,8 @@ async function prepare(shop: DemoShop, options: DemoOptions) {
 
 function memberOf(cluster: ClusterFile, number: number): Member {
   const member = cluster.members[number - 1];
-  if (member === undefined) throw new DemoError(`The cluster file in .demo has no workstation ${number}.`);
+  if (member === undefined)
+    throw new DemoError(`The cluster file in ${FOLDER} has no workstation ${number}.`);
   return member;
 }
 
@@ -248,7 +251,7 @@ async function seed(
     return true;
   } catch (cause) {
     const reason = errorMessage(cause);
-    print(`Could not load all the sample data (${reason}). Run npm run demo again to load the rest.`);
+    print(`Could not load all the sample data (${reason}). Start the demo again to load the rest.`);
     return false;
   } finally {
     await setClockOffset(children, 0);

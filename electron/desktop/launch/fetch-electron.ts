@@ -1,106 +1,78 @@
-/** Runs the electron package's installer with a timeout, and cleans up after it. */
-import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+/** Downloads and unpacks Electron. Its own installer is of no use, because it writes into `node_modules`. */
+import { createWriteStream, existsSync } from 'node:fs';
+import { mkdir, mkdtempDisposable, rename, rm, symlink } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { download } from '@electron/get';
+import checksums from 'electron/checksums.json' with { type: 'json' };
+import { openPromise } from 'yauzl';
 import { errorMessage } from '#shared/contract/error-message.ts';
+import { ELECTRON_VERSION } from './find-electron.ts';
 import { outputText } from './output-text.ts';
 
 export type FetchOptions = Readonly<{
-  /** Path of the package's install script. */
-  installer: string;
-  env: Readonly<Record<string, string | undefined>>;
-  /** The installer and its children are killed after this time. */
-  timeoutMs: number;
+  /** Where to unpack it. The folder appears only once it is complete. */
+  directory: string;
+  /** The path that the executable will have. */
+  program: string;
+  /** How long the server may send nothing. A slow download is never given up. */
+  stallMs: number;
   /** Cancels the download. */
   stop: AbortSignal;
 }>;
 
 /** Resolves with null on success, or with the reason for failure. Never rejects. */
 export async function fetchElectron({
-  installer,
-  env,
-  timeoutMs,
+  directory,
+  program,
+  stallMs,
   stop,
 }: FetchOptions): Promise<string | null> {
-  const folder = await mkdtemp(join(tmpdir(), 'printraft-electron-')).catch(() => null);
-  // A private temporary directory lets us delete a partial download if the installer is killed.
-  const temporary = folder === null ? {} : { TMPDIR: folder, TEMP: folder, TMP: folder };
+  const stalled = new AbortController();
+  const timer = setTimeout(() => stalled.abort(), stallMs);
   try {
-    const { timedOut, code, stderr } = await run(installer, { ...env, ...temporary }, { timeoutMs, stop });
-    if (timedOut) return outputText.late(timeoutMs);
-    return code === 0 ? null : describeDownloadFailure(stderr);
+    await mkdir(dirname(directory), { recursive: true });
+    await using staging = await mkdtempDisposable(`${directory}-partial-`);
+    const archive = await download(ELECTRON_VERSION, {
+      // Electron's own installer reads this variable too. It is for a mirror that has its own builds.
+      checksums: process.env.electron_use_remote_checksums ? undefined : checksums,
+      tempDirectory: staging.path,
+      downloadOptions: {
+        signal: AbortSignal.any([stop, stalled.signal]),
+        getProgressCallback: () => timer.refresh(),
+      },
+    });
+    const unpacked = join(staging.path, 'unpacked');
+    await unzip(archive, unpacked, stop);
+    // Another start may have finished first.
+    if (existsSync(program)) return null;
+    await rm(directory, { recursive: true, force: true });
+    await rename(unpacked, directory);
+    return null;
   } catch (cause) {
-    return outputText.unfetched(errorMessage(cause));
+    const isStalled = cause instanceof Error && cause.name === 'AbortError';
+    return isStalled ? outputText.stalled(stallMs) : outputText.unfetched(errorMessage(cause));
   } finally {
-    if (folder !== null) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
+    clearTimeout(timer);
   }
 }
 
-/** Maximum number of stderr characters kept. */
-const MAX_STDERR_LENGTH = 10_000;
+const FILE_TYPE = 0o170000;
+const SYMBOLIC_LINK = 0o120000;
 
-type InstallerResult = Readonly<{ timedOut: boolean; code: number | null; stderr: string }>;
-
-function run(
-  installer: string,
-  env: Readonly<Record<string, string | undefined>>,
-  { timeoutMs, stop }: Pick<FetchOptions, 'timeoutMs' | 'stop'>,
-): Promise<InstallerResult> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [installer], {
-      env,
-      stdio: ['ignore', 'inherit', 'pipe'],
-      // A separate process group, so that its children can be killed too.
-      detached: process.platform !== 'win32',
-      windowsHide: true,
-    });
-    let stderr = '';
-    let timedOut = false;
-    const kill = () => killTree(child);
-    const timer = setTimeout(() => {
-      timedOut = true;
-      kill();
-    }, timeoutMs);
-    if (stop.aborted) kill();
-    stop.addEventListener('abort', kill);
-    child.stderr.setEncoding('utf8').on('data', (text: string) => {
-      stderr = (stderr + text).slice(-MAX_STDERR_LENGTH);
-    });
-    const finish = () => {
-      clearTimeout(timer);
-      stop.removeEventListener('abort', kill);
-    };
-    child.once('error', (cause) => {
-      finish();
-      reject(cause);
-    });
-    // Kill leftover children, which could hold stderr open.
-    child.once('exit', kill);
-    child.once('close', (code) => {
-      finish();
-      resolve({ timedOut, code, stderr });
-    });
-  });
-}
-
-function killTree({ pid }: ChildProcess): void {
-  if (pid === undefined) return;
-  if (process.platform === 'win32') {
-    spawn('taskkill', ['/pid', String(pid), '/t', '/f'], { stdio: 'ignore' }).on('error', () => undefined);
-    return;
+/** Keeps permissions, and the symbolic links of the macOS app. It trusts the archive, whose checksum has been verified. */
+async function unzip(archive: string, directory: string, signal: AbortSignal): Promise<void> {
+  const zip = await openPromise(archive);
+  for await (const entry of zip.eachEntry()) {
+    const path = join(directory, entry.fileName);
+    const isFolder = entry.fileName.endsWith('/');
+    await mkdir(isFolder ? path : dirname(path), { recursive: true });
+    if (isFolder) continue;
+    const mode = entry.externalFileAttributes >>> 16;
+    const content = await zip.openReadStreamPromise(entry);
+    if ((mode & FILE_TYPE) === SYMBOLIC_LINK) await symlink(await text(content), path);
+    // An archive from Windows has no permissions.
+    else await pipeline(content, createWriteStream(path, { mode: mode & 0o777 || 0o644 }), { signal });
   }
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // The group has already exited.
-  }
-}
-
-/** Extracts the reason from the installer's stack trace. */
-function describeDownloadFailure(stderr: string): string {
-  // Node before 20.19, and 21 to 22.11, cannot `require` the ES module that the installer uses.
-  if (stderr.includes('ERR_REQUIRE_ESM')) return outputText.nodeTooOld(process.versions.node);
-  const reason = /^(?:\w*Error): (.+)$/m.exec(stderr)?.[1];
-  return outputText.unfetched(reason?.trim() ?? 'unknown error');
 }

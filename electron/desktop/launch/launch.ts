@@ -4,7 +4,6 @@
  * directory.
  */
 import { type AppProcess, startApp } from './app-process.ts';
-import { fetchElectron } from './fetch-electron.ts';
 import { findElectron } from './find-electron.ts';
 import { appArguments, type AppArguments, planLaunch } from './plan.ts';
 import { type AppReport, createReport } from './report.ts';
@@ -12,15 +11,15 @@ import { outputText } from './output-text.ts';
 import type { StopSignals } from './stop-signals.ts';
 
 export type Limits = Readonly<{
-  /** Timeout for downloading Electron. */
-  fetchMs: number;
+  /** How long the download of Electron may receive nothing. */
+  stallMs: number;
   /** Time before warning that startup is slow. */
   readyMs: number;
   /** Time from a stop signal to SIGKILL. The app's own shutdown timeout is shorter. */
   stopMs: number;
 }>;
 
-const LIMITS: Limits = { fetchMs: 60_000, readyMs: 30_000, stopMs: 6_000 };
+const LIMITS: Limits = { stallMs: 60_000, readyMs: 30_000, stopMs: 6_000 };
 
 export type LaunchOptions = AppArguments &
   Readonly<{
@@ -43,21 +42,18 @@ export type LaunchResult =
   | Readonly<{ kind: 'headless'; reason: string }>;
 
 export async function launch(options: LaunchOptions): Promise<LaunchResult> {
-  const { root, env, platform, signals, print, limits = LIMITS } = options;
-  const plan = () => planLaunch({ platform, env, electron: findElectron(root, env, platform) });
-  let planned = plan();
-  if (planned.kind === 'fetch') {
-    print(outputText.fetching(limits.fetchMs));
-    const { installer } = planned;
-    const reason = await fetchElectron({ installer, env, timeoutMs: limits.fetchMs, stop: signals.stop });
+  const { env, platform, signals, print, limits = LIMITS } = options;
+  const plan = planLaunch({ platform, env, electron: findElectron(env, platform) });
+  if (plan.kind === 'headless') return plan;
+  if (plan.kind === 'fetch') {
+    print(outputText.fetching);
+    // Loaded on demand, because only the first start needs it.
+    const { fetchElectron } = await import('./fetch-electron.ts');
+    const reason = await fetchElectron({ ...plan, stallMs: limits.stallMs, stop: signals.stop });
     if (signals.stop.aborted) return { kind: 'ended', code: 0 };
     if (reason !== null) return { kind: 'headless', reason };
-    planned = plan();
   }
-  if (planned.kind === 'fetch') {
-    return { kind: 'headless', reason: outputText.unfetched('the executable is still missing') };
-  }
-  return planned.kind === 'open' ? open(planned.program, options, limits) : planned;
+  return open(plan.program, options, limits);
 }
 
 /** Resolves when the app has exited. */

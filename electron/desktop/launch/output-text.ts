@@ -7,16 +7,12 @@ const SANDBOX = 'Electron is not allowed to create its sandbox';
 
 export const outputText = {
   noDisplay: 'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
-  uninstalled: 'Electron is not installed (run npm ci to install it)',
   badOverride: (directory: string, program: string) =>
     `ELECTRON_OVERRIDE_DIST_PATH is set to ${directory}, which does not contain ${program}`,
 
-  fetching: (timeoutMs: number) =>
-    `Downloading Electron (about 120 MB, first start only, timeout ${seconds(timeoutMs)})…`,
-  late: (timeoutMs: number) =>
-    `The Electron download timed out after ${seconds(timeoutMs)} (npx install-electron retries without a timeout)`,
+  fetching: 'Downloading Electron (about 120 MB, first start only)…',
+  stalled: (stallMs: number) => `The Electron download received nothing for ${seconds(stallMs)}`,
   unfetched: (reason: string) => `Could not download Electron (${reason})`,
-  nodeTooOld: (version: string) => `Node.js ${version} cannot run the Electron installer (use 26 or later)`,
 
   unreachableDisplay: 'Cannot connect to the display (it is not running, or access was denied)',
   missingLibrary: (library: string) => `Electron needs ${library}, which is not installed`,

@@ -4,9 +4,8 @@ import { appArguments, planLaunch } from './plan.ts';
 import { formatFallback } from './output-text.ts';
 
 const installed = { kind: 'installed', program: '/e/electron' } as const;
-const fetchable = { kind: 'fetchable', installer: '/e/install.js' } as const;
+const fetchable = { kind: 'fetchable', directory: '/e', program: '/e/electron' } as const;
 const badOverride = { kind: 'badOverride', directory: '/no', program: 'electron' } as const;
-const uninstalled = { kind: 'uninstalled' } as const;
 
 const plan = (
   platform: LaunchEnvironment['platform'],
@@ -19,7 +18,7 @@ const fallbackReason = (...args: Parameters<typeof plan>) => {
 };
 
 const open = { kind: 'open', program: '/e/electron' };
-const fetch = { kind: 'fetch', installer: '/e/install.js' };
+const fetch = { kind: 'fetch', directory: '/e', program: '/e/electron' };
 
 describe('with a display', () => {
   it.each<[LaunchEnvironment['platform'], LaunchEnvironment['env']]>([
@@ -40,12 +39,6 @@ describe('with a display', () => {
       'ELECTRON_OVERRIDE_DIST_PATH is set to /no, which does not contain electron. Starting PrintRaft without a window.',
     );
   });
-
-  it('runs headless if the package is not installed', () => {
-    expect(fallbackReason('darwin', {}, uninstalled)).toBe(
-      'Electron is not installed (run npm ci to install it). Starting PrintRaft without a window.',
-    );
-  });
 });
 
 describe('without a display', () => {
@@ -55,7 +48,7 @@ describe('without a display', () => {
     ['linux', { DISPLAY: '', WAYLAND_DISPLAY: '' }],
     ['freebsd', {}],
   ])('on %s with %j runs headless and does not download', (platform, env) => {
-    for (const electron of [installed, fetchable, badOverride, uninstalled]) {
+    for (const electron of [installed, fetchable, badOverride]) {
       expect(fallbackReason(platform, env, electron)).toBe(
         'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set). Starting PrintRaft without a window.',
       );

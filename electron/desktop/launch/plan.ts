@@ -4,12 +4,10 @@ import { outputText } from './output-text.ts';
 /** Result of looking for the Electron executable. */
 export type FoundElectron =
   | Readonly<{ kind: 'installed'; program: string }>
-  /** The package is installed, and `installer` can download the executable. */
-  | Readonly<{ kind: 'fetchable'; installer: string }>
+  /** It has yet to be downloaded into `directory`. */
+  | Readonly<{ kind: 'fetchable'; directory: string; program: string }>
   /** ELECTRON_OVERRIDE_DIST_PATH does not contain the executable. */
-  | Readonly<{ kind: 'badOverride'; directory: string; program: string }>
-  /** The package is not installed. */
-  | Readonly<{ kind: 'uninstalled' }>;
+  | Readonly<{ kind: 'badOverride'; directory: string; program: string }>;
 
 export type LaunchEnvironment = Readonly<{
   platform: NodeJS.Platform;
@@ -19,7 +17,7 @@ export type LaunchEnvironment = Readonly<{
 
 export type LaunchPlan =
   | Readonly<{ kind: 'open'; program: string }>
-  | Readonly<{ kind: 'fetch'; installer: string }>
+  | Readonly<{ kind: 'fetch'; directory: string; program: string }>
   /** `reason` has no final full stop. */
   | Readonly<{ kind: 'headless'; reason: string }>;
 
@@ -35,16 +33,14 @@ export function planLaunch({ platform, env, electron }: LaunchEnvironment): Laun
     case 'installed':
       return { kind: 'open', program: electron.program };
     case 'fetchable':
-      return { kind: 'fetch', installer: electron.installer };
+      return { ...electron, kind: 'fetch' };
     case 'badOverride':
       return { kind: 'headless', reason: outputText.badOverride(electron.directory, electron.program) };
-    case 'uninstalled':
-      return { kind: 'headless', reason: outputText.uninstalled };
   }
 }
 
 export type AppArguments = Readonly<{
-  /** The project root. `scheme` is the built `scheme.cjs`. */
+  /** The folder of the checkout or the installed package. `scheme` is the built `scheme.cjs`. */
   root: string;
   scheme: string;
   isRoot: boolean;

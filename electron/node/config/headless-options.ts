@@ -2,6 +2,7 @@
 import { type Command, Option } from 'commander';
 import { z } from 'zod';
 import { createProgram, parseAddress, UsageError } from '../../platform/flags.ts';
+import { readInvocation } from '../../platform/invocation.ts';
 import { type LanAddress, parseLanAddress } from './lan-address.ts';
 import type { Address } from '../../cluster/transport/types.ts';
 import { parseInvitation } from '../../cluster/membership/joining/invitation.ts';
@@ -76,7 +77,7 @@ function workstationProgram(name: string): Command {
 
 /** The options of `npm run node`. The desktop app accepts them too. */
 export function nodeProgram(): Command {
-  return workstationProgram(process.env.npm_lifecycle_event ? 'npm run node --' : 'printraft-node')
+  return workstationProgram(process.env.npm_lifecycle_event === 'node' ? 'npm run node --' : 'printraft-node')
     .description('Run a PrintRaft workstation without a window. Press Ctrl-C to stop.')
     .addOption(
       new Option('--cluster <file>', 'create or resume the shop described in a cluster file').conflicts([
@@ -107,14 +108,16 @@ export function parseOptions(argv: readonly string[]): Options {
   return nodeProgram().parse(argv, { from: 'user' }).opts<Options>();
 }
 
-/** Parses the arguments of `npm start`. @throws UsageError */
+/** Parses the arguments of `npm start` or `printraft start`. @throws UsageError */
 export function parseStartOptions(argv: readonly string[]): Options {
-  return workstationProgram('npm start --')
+  const { isInstalled, command, args } = readInvocation('start', argv);
+  const headless = isInstalled ? 'printraft-node' : 'npm run node --';
+  return workstationProgram(command)
     .description(
       'Open PrintRaft. On first start, create a shop or join one on your network. If no window can be opened, use the web UI instead. Press Ctrl-C to stop.',
     )
-    .addHelpText('after', '\nTo run without a window or from a cluster file, see npm run node -- --help.')
-    .parse(argv, { from: 'user' })
+    .addHelpText('after', `\nTo run without a window or from a cluster file, see ${headless} --help.`)
+    .parse(args, { from: 'user' })
     .opts<Options>();
 }
 

@@ -1,13 +1,14 @@
 /** Tests the launcher's timeouts and cleanup, with short limits. */
-import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { createTempDir } from '../support/fixtures.ts';
 import { until } from '../support/until.ts';
 import { fetchElectron } from '../../desktop/launch/fetch-electron.ts';
 import { launch } from '../../desktop/launch/launch.ts';
 import type { Limits } from '../../desktop/launch/launch.ts';
+import { startMirror } from '../../desktop/launch/testing/mirror.ts';
 import { nodeScript } from '../../desktop/launch/testing/project.ts';
 
 const NEVER = new AbortController().signal;
@@ -20,62 +21,36 @@ const isRunning = (pid: number) => {
 };
 const readPid = async (file: string) => Number(await readFile(file, 'utf8').catch(() => '')) || null;
 
-/** An installer that hangs along with a child. Records the child's PID and the temporary directory. */
-const HANGS = `
-  const { spawn } = require('node:child_process');
-  const { writeFileSync } = require('node:fs');
-  const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1e6)'], { stdio: 'inherit' });
-  writeFileSync(require('node:os').tmpdir() + '/half of a download', '');
-  writeFileSync(__dirname + '/folder', require('node:os').tmpdir());
-  writeFileSync(__dirname + '/child', String(child.pid));
-`;
-
-async function installer(script: string): Promise<{ place: string; file: string }> {
-  const place = await createTempDir();
-  const file = join(place, 'install.js');
-  await writeFile(file, script);
-  return { place, file };
+/** Downloads from a mirror that answers with `send`, and gives up after 2 s of silence. */
+async function fetchFrom(send: Parameters<typeof startMirror>[1]) {
+  const cache = await createTempDir();
+  const { env } = await startMirror('an executable', send);
+  for (const [name, value] of Object.entries({ ...env, XDG_CACHE_HOME: await createTempDir() }))
+    vi.stubEnv(name, value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const directory = join(cache, 'runtime');
+  const program = join(directory, 'electron');
+  const reason = await fetchElectron({ directory, program, stallMs: 2_000, stop: NEVER });
+  return { reason, directory, left: await readdir(cache) };
 }
 
-it('kills a hanging download and its children at the timeout, and deletes partial files', async () => {
-  const { place, file } = await installer(HANGS);
-  const startedAt = performance.now();
-  // Long enough for all processes to start.
-  expect(await fetchElectron({ installer: file, env: process.env, timeoutMs: 5_000, stop: NEVER })).toMatch(
-    /^The Electron download timed out after 5 s \(npx install-electron /,
-  );
-  expect(performance.now() - startedAt).toBeLessThan(30_000);
-  const child = await readPid(join(place, 'child'));
-  await until('the child process to exit', () => child !== null && !isRunning(child));
-  expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
-});
-
-it('cancels a download immediately, even if aborted before it starts', async () => {
-  const { place, file } = await installer(HANGS);
-  const controller = new AbortController();
-  const fetching = fetchElectron({
-    installer: file,
-    env: process.env,
-    timeoutMs: 60_000,
-    stop: controller.signal,
+it('gives up a stalled download, and deletes what it has', async () => {
+  expect(await fetchFrom((response) => response.write('PK'))).toMatchObject({
+    reason: 'The Electron download received nothing for 2 s',
+    left: [],
   });
-  const child = await until('the child process', () => readPid(join(place, 'child')));
-  controller.abort();
-  await fetching;
-  await until('the child process to exit', () => !isRunning(child));
-
-  const stop = AbortSignal.abort();
-  await fetchElectron({ installer: file, env: process.env, timeoutMs: 60_000, stop });
 });
 
-it('leaves no processes or temporary files after a download', async () => {
-  const { place, file } = await installer(`${HANGS} process.exit(0);`);
-  expect(await fetchElectron({ installer: file, env: process.env, timeoutMs: 60_000, stop: NEVER })).toBe(
-    null,
-  );
-  const child = await readPid(join(place, 'child'));
-  await until('the child process to exit', () => child !== null && !isRunning(child));
-  expect(existsSync(await readFile(join(place, 'folder'), 'utf8'))).toBe(false);
+it('finishes a slow download, and keeps the symbolic links', async () => {
+  const { reason, directory, left } = await fetchFrom(async (response, archive) => {
+    for (const byte of archive.subarray(0, 12)) {
+      response.write(Buffer.of(byte));
+      await sleep(200);
+    }
+    response.end(archive.subarray(12));
+  });
+  expect({ reason, left }).toEqual({ reason: null, left: ['runtime'] });
+  expect(await readFile(join(directory, 'Versions/Current'), 'utf8')).toBe('an executable');
 });
 
 /** Launches a fake app with short limits. `signal` simulates a terminal signal. */
@@ -95,7 +70,7 @@ async function launchFake(script: string, limits: Partial<Limits>) {
     platform: 'linux',
     env: { ...process.env, DISPLAY: ':20999', ELECTRON_OVERRIDE_DIST_PATH: dist },
     directory: place,
-    limits: { fetchMs: 1_000, readyMs: 60_000, stopMs: 60_000, ...limits },
+    limits: { stallMs: 1_000, readyMs: 60_000, stopMs: 60_000, ...limits },
     signals: {
       stop: controller.signal,
       subscribe: (listener) => void listeners.push(listener),

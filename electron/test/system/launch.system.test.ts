@@ -1,11 +1,12 @@
 /** Tests the headless fallback of `npm start`, with scripts standing in for Electron. */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { createTempDir } from '../support/fixtures.ts';
 import type { RunningProcess } from '../support/running-process.ts';
 import { until } from '../support/until.ts';
+import { startMirror } from '../../desktop/launch/testing/mirror.ts';
 import { createProject, nodeScript } from '../../desktop/launch/testing/project.ts';
 import type { Project } from '../../desktop/launch/testing/project.ts';
 
@@ -37,20 +38,14 @@ async function expectFallback({ http, data }: Project, start: RunningProcess): P
   return start.stderr.replace('. Starting PrintRaft without a window.\n', '');
 }
 
-/** Installs a fake Electron executable. */
-async function installFake(project: Project, text: string, mode = 0o755): Promise<string> {
-  await project.electron('path.txt', 'electron');
-  return project.electron('dist/electron', text, mode);
-}
-
-const WRITE_MARKER = 'require("node:fs").writeFileSync(__dirname + "/fetched", "");';
+const APP = nodeScript('process.send("ready", () => process.exit(0))');
 
 describe('without a display', () => {
   it('runs headless immediately without downloading Electron', async () => {
     const project = await createProject();
-    await project.electron('install.js', WRITE_MARKER);
+    const mirror = await startMirror(APP);
     const startedAt = performance.now();
-    const start = project.start({ DISPLAY: undefined });
+    const start = project.start({ ...mirror.env, DISPLAY: undefined });
     await start.waitForOutput(/without a window/);
     // Shorter than both the window and download timeouts.
     expect(performance.now() - startedAt).toBeLessThan(20_000);
@@ -58,60 +53,58 @@ describe('without a display', () => {
       'No display found (neither DISPLAY nor WAYLAND_DISPLAY is set)',
     );
     expect(start.stdout).not.toContain('Downloading');
-    expect(existsSync(join(project.root, 'node_modules/electron/fetched'))).toBe(false);
+    expect(mirror.downloads()).toBe(0);
   });
 });
 
 describe('without Electron', () => {
-  it.each([
-    ['refused', 'console.error("TypeError: fetch failed\\n    at x"); process.exit(1)', /\(fetch failed\)$/],
-    ['incomplete', '', /\(the executable is still missing\)$/],
-    [
-      'impossible on this Node.js',
-      'console.error("Error [ERR_REQUIRE_ESM]: require() of ES Module"); process.exit(1)',
-      /^Node\.js \S+ cannot run the Electron installer/,
-    ],
-  ])('falls back quickly if the download is %s', async (_, script, pattern) => {
+  it('falls back if the download is refused', async () => {
     const project = await createProject();
-    await project.electron('install.js', script);
-    const start = project.start();
-    await start.waitForOutput(/Downloading Electron .* timeout 60 s/);
-    expect(await expectFallback(project, start)).toMatch(pattern);
+    const mirror = await startMirror(APP, (response) => response.destroy());
+    expect(await expectFallback(project, project.start(mirror.env))).toBe(
+      'Could not download Electron (fetch failed)',
+    );
+    expect(await readdir(project.cache)).toEqual([]);
   });
 
-  it('opens the app after a successful download', async () => {
+  it('does not run a download that is not the pinned release', async () => {
     const project = await createProject();
-    const app = nodeScript('process.send("ready", () => process.exit(0))');
-    await project.electron(
-      'install.js',
-      `const fs = require('node:fs');
-       fs.mkdirSync(__dirname + '/dist');
-       fs.writeFileSync(__dirname + '/dist/electron', ${JSON.stringify(app)}, { mode: 0o755 });
-       fs.writeFileSync(__dirname + '/path.txt', 'electron');`,
-    );
-    const start = project.start();
-    expect(await start.ended).toEqual({ code: 0, signal: null });
-    expect(start.stdout).toContain('The PrintRaft window is open');
+    const mirror = await startMirror(APP);
+    const start = project.start({ ...mirror.env, electron_use_remote_checksums: undefined });
+    expect(await expectFallback(project, start)).toMatch(/^Could not download Electron .*checksum/);
+    expect(await readdir(project.cache)).toEqual([]);
+  });
+
+  it('downloads it once, and opens the app', async () => {
+    const project = await createProject();
+    const mirror = await startMirror(APP);
+    for (const isFirst of [true, false]) {
+      const start = project.start(mirror.env);
+      expect(await start.ended).toEqual({ code: 0, signal: null });
+      expect(start.stdout).toContain('The PrintRaft window is open');
+      expect(start.stdout.includes('Downloading Electron')).toBe(isFirst);
+    }
+    expect(mirror.downloads()).toBe(1);
   });
 
   it('exits without starting a workstation on Ctrl-C during the download', async () => {
     const project = await createProject();
-    await project.electron('install.js', 'console.log(process.pid); setInterval(() => {}, 1e6)');
-    const start = project.start();
-    const [, pid] = await start.waitForOutput(/^(\d+)$/m);
+    const mirror = await startMirror(APP, (response) => response.write('PK'));
+    const start = project.start(mirror.env);
+    await until('the download', () => mirror.downloads() > 0);
     expect(await start.kill('SIGINT')).toEqual({ code: 0, signal: null });
-    await until('the end of the fetch', () => !isRunning(Number(pid)));
+    expect(await readdir(project.cache)).toEqual([]);
     expect(existsSync(project.data)).toBe(false);
   });
 
   it('reports an invalid override path and does not download', async () => {
     const project = await createProject();
-    await project.electron('install.js', WRITE_MARKER);
+    const mirror = await startMirror(APP);
     const nowhere = await createTempDir();
-    expect(await expectFallback(project, project.start({ ELECTRON_OVERRIDE_DIST_PATH: nowhere }))).toBe(
-      `ELECTRON_OVERRIDE_DIST_PATH is set to ${nowhere}, which does not contain electron`,
-    );
-    expect(existsSync(join(project.root, 'node_modules/electron/fetched'))).toBe(false);
+    expect(
+      await expectFallback(project, project.start({ ...mirror.env, ELECTRON_OVERRIDE_DIST_PATH: nowhere })),
+    ).toBe(`ELECTRON_OVERRIDE_DIST_PATH is set to ${nowhere}, which does not contain electron`);
+    expect(mirror.downloads()).toBe(0);
   });
 });
 
@@ -131,14 +124,13 @@ describe('if the app exits before its window opens', () => {
     ],
   ])('falls back to headless if it %s', async (_, script, pattern) => {
     const project = await createProject();
-    await installFake(project, nodeScript(script));
+    await project.installElectron(nodeScript(script));
     expect(await expectFallback(project, project.start())).toMatch(pattern);
   });
 
   it('names a missing library', async () => {
     const project = await createProject();
-    await installFake(
-      project,
+    await project.installElectron(
       '#!/bin/sh\necho "$0: error while loading shared libraries: libgtk-3.so.0: cannot open" >&2; exit 127\n',
     );
     const start = project.start();
@@ -148,13 +140,13 @@ describe('if the app exits before its window opens', () => {
 
   it('names the path if it is not executable', async () => {
     const project = await createProject();
-    const file = await installFake(project, 'text', 0o644);
+    const file = await project.installElectron('text', 0o644);
     expect(await expectFallback(project, project.start())).toBe(`Cannot run ${file} (EACCES)`);
   });
 
   it('exits too if the code is 0, as for a second instance', async () => {
     const project = await createProject();
-    await installFake(project, nodeScript('console.error("PrintRaft is open already."); process.exit(0)'));
+    await project.installElectron(nodeScript('console.error("PrintRaft is open already."); process.exit(0)'));
     const start = project.start();
     expect(await start.ended).toEqual({ code: 0, signal: null });
     expect(start.stderr).toBe('PrintRaft is open already.\n');
@@ -165,14 +157,13 @@ describe('if the app exits before its window opens', () => {
 describe('while the app runs', () => {
   it('passes the flags and unsets ELECTRON_RUN_AS_NODE', async () => {
     const project = await createProject();
-    await installFake(
-      project,
+    await project.installElectron(
       nodeScript(
         'console.log(JSON.stringify([process.argv.slice(2), process.env.ELECTRON_RUN_AS_NODE ?? null]))',
       ),
     );
     // Node would consume the flags itself, so a shell script prints them.
-    await installFake(project, '#!/bin/sh\nprintf "%s\\n" "[$ELECTRON_RUN_AS_NODE]" "$@"\n');
+    await project.installElectron('#!/bin/sh\nprintf "%s\\n" "[$ELECTRON_RUN_AS_NODE]" "$@"\n');
     const start = project.start({ ELECTRON_RUN_AS_NODE: '1' });
     await start.ended;
     const isRoot = process.getuid?.() === 0;
@@ -188,7 +179,7 @@ describe('while the app runs', () => {
 
   it('does not fall back if the app never becomes ready, and stops it on exit', async () => {
     const project = await createProject();
-    await installFake(project, nodeScript('console.log("pid", process.pid); setInterval(() => {}, 1e6)'));
+    await project.installElectron(nodeScript('console.log("pid", process.pid); setInterval(() => {}, 1e6)'));
     const start = project.start();
     const [, pid] = await start.waitForOutput(/^pid (\d+)$/m);
     expect(await start.kill('SIGTERM')).toEqual({ code: 0, signal: null });
@@ -198,7 +189,7 @@ describe('while the app runs', () => {
 
   it('reports and propagates a non-zero exit code', async () => {
     const project = await createProject();
-    await installFake(project, nodeScript('process.send("ready", () => process.exit(3))'));
+    await project.installElectron(nodeScript('process.send("ready", () => process.exit(3))'));
     const start = project.start();
     expect(await start.ended).toEqual({ code: 3, signal: null });
     expect(start.stderr).toBe('The app exited (exit code 3).\n');

@@ -1,4 +1,4 @@
-/** A temporary project with the built entry points and a fake `electron` package. */
+/** A temporary project with the built entry points and a cache folder of its own. */
 import { chmod, cp, mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -6,13 +6,16 @@ import { freePorts } from '../../../test/support/free-ports.ts';
 import { createTempDir } from '../../../test/support/fixtures.ts';
 import { DIST } from '../../../test/support/run-entry.ts';
 import { RunningProcess } from '../../../test/support/running-process.ts';
+import { ELECTRON_VERSION } from '../find-electron.ts';
 
 export type Project = Readonly<{
   root: string;
   data: string;
   http: number;
-  /** Writes a file into the fake `electron` package. */
-  electron: (path: string, text: string, mode?: number) => Promise<string>;
+  /** PrintRaft's folder in the user's cache. */
+  cache: string;
+  /** Puts a fake Electron executable into the cache, and returns its path. */
+  installElectron: (text: string, mode?: number) => Promise<string>;
   /** Runs the `npm start` entry point, with DISPLAY set unless overridden. */
   start: (env?: Readonly<Record<string, string | undefined>>) => RunningProcess;
 }>;
@@ -37,24 +40,27 @@ export async function createProject(): Promise<Project> {
   });
   await cp(join(DIST, 'renderer'), join(root, 'dist/renderer'), { recursive: true });
   await writeFile(join(root, 'package.json'), '{"name":"printraft","type":"module"}');
-  const electron: Project['electron'] = async (path, text, mode = 0o644) => {
-    const file = join(root, 'node_modules/electron', path);
+  const cache = join(root, 'cache/printraft');
+  const installElectron: Project['installElectron'] = async (text, mode = 0o755) => {
+    const file = join(cache, `electron-${ELECTRON_VERSION}-${process.arch}`, 'electron');
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
     await chmod(file, mode);
     return file;
   };
-  await electron('package.json', '{"name":"electron","version":"45.4.1"}');
   return {
     root,
     data,
     http,
-    electron,
+    cache,
+    installElectron,
     start(env = {}) {
       const addressFlags = ['--http', `127.0.0.1:${http}`, '--link', `127.0.0.1:${peerPort}`];
       const args = ['--data', data, '--create', 'A', ...addressFlags];
       const entry = [join(root, 'dist/node/start.js'), ...args];
-      const started = new RunningProcess(process.execPath, entry, { env: { ...FAKE_DISPLAY_ENV, ...env } });
+      const started = new RunningProcess(process.execPath, entry, {
+        env: { ...FAKE_DISPLAY_ENV, XDG_CACHE_HOME: dirname(cache), ...env },
+      });
       onTestFinished(async () => {
         await started.kill();
       });
