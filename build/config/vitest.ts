@@ -62,6 +62,7 @@ const suites: Record<string, TestProjectInlineConfiguration['test']> = {
   boringssl: {
     include: [
       'electron/printers/drivers/bambu/**/*.test.ts',
+      'electron/test/system/drivers/bambu*.system.test.ts',
       'electron/test/system/bambu-transports.system.test.ts',
     ],
     setupFiles: [FIX_SEED, 'build/tools/test/boringssl-setup.ts'],

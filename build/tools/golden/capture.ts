@@ -13,6 +13,7 @@ const SOURCES = [
   'electron/files/{folder,library}/*.test.ts',
   'electron/http/integrations/spoolman/*.test.ts',
   'electron/{cluster/secrets,node/clock,notifications}/*.test.ts',
+  'electron/test/system/{folder-watcher,notification-service,printer-addresses}.system.test.ts',
 ];
 const MAX_CHARS = 100_000;
 

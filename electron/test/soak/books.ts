@@ -93,7 +93,9 @@ export function checkParts(farm: Farm, books: Books, sales: readonly Sale[]): st
       const order = books.orders.find((one) => one.id === id);
       const item = order?.items[position];
       const { printed = 0, spare = 0, held = [], jobs = [] } = item ?? {};
-      const runs = pairs.filter(({ claims }) => jobs.includes(claims[0]?.job ?? '')).map(({ run }) => run);
+      const runs = pairs
+        .filter(({ claims }) => jobs.some((id) => id === claims[0]?.job))
+        .map(({ run }) => run);
       const made = partsIn(runs, article);
       const isRight =
         item?.part === article.part && countOf(held, article) === quantity && printed + spare === made;

@@ -54,6 +54,6 @@ export function PartThumbnail({ part }: Readonly<{ part: string | null | undefin
 export function JobThumbnail({
   job: { fileId, plateIndex },
 }: Readonly<{ job: Pick<Job, 'fileId' | 'plateIndex'> }>) {
-  const file = useReplica(({ tables }) => (fileId === null ? undefined : tables.files.get(fileId)));
+  const file = useReplica(({ tables }) => tables.files.get(fileId));
   return file === undefined ? null : <Thumbnail file={file} plateIndex={plateIndex} />;
 }

@@ -16,7 +16,7 @@ export const MAX_HOLDER_FILES = 200;
 
 /** Removes a plate from those that a watched folder left for a person to queue. */
 export function markQueued(draft: Draft, { fileId, plateIndex }: PlateRef): void {
-  const file = fileId === null ? undefined : draft.get('files', fileId);
+  const file = draft.get('files', fileId);
   if (file?.unqueuedPlates.length)
     edit(draft, 'files', file.id, {
       unqueuedPlates: file.unqueuedPlates.filter((one) => one !== plateIndex),

@@ -153,7 +153,7 @@ function checkAssignment(draft: Draft, job: Job): CommandResult | null {
 }
 
 export function adjustOpenJobs(draft: Draft, printer: Id | null, by: 1 | -1): void {
-  const record = printer === null ? undefined : draft.get('printers', printer);
+  const record = draft.get('printers', printer);
   if (record !== undefined) draft.put('printers', { ...record, openJobs: record.openJobs + by });
 }
 
@@ -186,7 +186,7 @@ export const repeatJob = command(
       { ...job, materials: askedMaterials(job) },
       (spool, mg) => spool.retired || availableOn(draft, spool, queued) < inputs.copies * mg,
     );
-    const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+    const printer = draft.get('printers', job.printer);
     return addJob(
       draft,
       id,
@@ -216,7 +216,7 @@ export function unassignSpools(
 ): MaterialFields {
   return withMaterials(
     job.materials.map((entry) => {
-      const spool = entry.spool === null ? undefined : draft.get('spools', entry.spool);
+      const spool = draft.get('spools', entry.spool);
       const filament = spool && draft.get('filaments', spool.filament);
       if (!spool || !filament || !isUnusable(spool, copyMgOn(job, spool.id))) return entry;
       return {

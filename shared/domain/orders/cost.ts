@@ -26,7 +26,7 @@ export const stockCostOf = (part: Part | undefined, count: number) =>
 
 /** The job, even if it is archived, provided that it prints for an order or for stock. */
 export function findOwnedJob(draft: Draft, id: Id | null): Job | undefined {
-  const job = id === null ? undefined : draft.getLiveOrArchived('jobs', id);
+  const job = draft.getLiveOrArchived('jobs', id);
   return job && isOwned(job) ? job : undefined;
 }
 

@@ -38,7 +38,7 @@ function checkOrders(shop: OrderShop): void {
     for (const item of order.items) {
       const jobs = item.jobs.map((id) => shop.job(id));
       const costs = [...shop.prints.values()].flatMap(({ job, bookedCost }) =>
-        item.jobs.includes(job ?? '') ? (bookedCost ?? []) : [],
+        item.jobs.some((id) => id === job) ? (bookedCost ?? []) : [],
       );
       expect([item.printed + item.spare, countOf(item.held), item.coming, item.printCost.millicents]).toEqual(
         [sumBy(jobs, 'goodParts'), goodPartsOf(item), comingOf(jobs), sumBy(costs, 'millicents')],

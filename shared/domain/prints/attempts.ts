@@ -53,7 +53,7 @@ const Report = z.object({ print: Id, generation: Count });
 
 /** The print whose attempt holds the printer. */
 export function attemptOn(draft: Draft, printer: Printer): AttemptedPrint | undefined {
-  const print = printer.print === null ? undefined : draft.get('prints', printer.print);
+  const print = draft.get('prints', printer.print);
   return hasLiveAttempt(print) ? print : undefined;
 }
 

@@ -159,7 +159,7 @@ export function replan(draft: Draft, job: Job, changed: Job, at: number): Comman
 
 /** Bad parts must always be recordable, so the job gives up any printer or spool that it cannot have. */
 function withoutUnavailable(draft: Draft, job: Job): Job {
-  const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+  const printer = draft.get('printers', job.printer);
   return {
     ...job,
     ...unassignSpools(

@@ -86,7 +86,7 @@ function checkResumable(draft: Draft, print: Print): CommandResult | null {
  * reservations on the spool.
  */
 function requeue(draft: Draft, job: Job, before: JobWithPrints): CommandResult | null {
-  const printer = job.printer === null ? undefined : draft.get('printers', job.printer);
+  const printer = draft.get('printers', job.printer);
   if (printer?.retired === true) return retired('printers', printer.id);
   adjustOpenJobs(draft, job.printer, 1);
   const released = waitingReservations(before.job);

@@ -160,7 +160,7 @@ export class PowerFixture extends LoopFixture {
         owner,
         updatedAt: 0,
         stale: false,
-        plug: this.#readings.get(owner ?? ''),
+        plug: owner ? this.#readings.get(owner) : undefined,
       });
       for (const loop of this.loops.values()) loop.wake();
       this.#dispatcher.invalidate();

@@ -233,7 +233,8 @@ function judgePrint(machine: Machine, run: Run, print: Print, books: Books): Ver
   const hasFile = print.materials.some(({ weightMg }) => weightMg > 0);
   // Nor does it if the weighing was misled, and so seemed to account for the print.
   const isMisled = print.usage.some(
-    ({ spool, source }) => source === 'weighed' && (errors.get(spool ?? '') ?? 0) > SCALE_TOLERANCE_MG,
+    ({ spool, source }) =>
+      source === 'weighed' && spool !== null && (errors.get(spool) ?? 0) > SCALE_TOLERANCE_MG,
   );
   const known = [...errors.keys()].filter(
     (id) => (hasFile && !isMisled) || print.usage.some(({ spool }) => spool === id),

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest';
 import type { Capability, Manifest } from '#shared/drivers/manifest.ts';
 import { DRIVER_KINDS, MANIFESTS } from '#shared/drivers/manifests.ts';
-import { startSimulatedPrinter } from '../simulator/simulated-printers.ts';
-import { DRIVERS } from './drivers.ts';
-import { eventually, openDriver, problemOf, testUpload } from './testing/contract.ts';
+import { startSimulatedPrinter } from '../../../printers/simulator/simulated-printers.ts';
+import { DRIVERS } from '../../../printers/drivers/drivers.ts';
+import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
 
 it.each(DRIVER_KINDS)('%s lacks exactly what its manifest says', async (kind) => {
   const { traits, lacks = [] }: Manifest = MANIFESTS[kind];

@@ -2,21 +2,25 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { assert, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { type PrusaLinkOptions, type PrusaLinkServer, servePrusaLink } from './simulator/prusalink.ts';
-import { type Serve, storeUpload } from '../../simulator/server.ts';
-import { servePrinter } from '../../simulator/simulated-printers.ts';
+import {
+  type PrusaLinkOptions,
+  type PrusaLinkServer,
+  servePrusaLink,
+} from '../../../printers/drivers/prusalink/simulator/prusalink.ts';
+import { type Serve, storeUpload } from '../../../printers/simulator/server.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
 import {
   describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../testing/contract.ts';
-import { connectToPlayback } from '../testing/playback.ts';
-import { hasRecordings, readRecording } from '../testing/recordings.ts';
-import type { ConnectOptions, Driver } from '../driver.ts';
-import { connectPrusaLink } from './prusalink.ts';
-import { DESCRIPTION, PICTURE, SLICED } from './testing/sliced.ts';
+} from '../../../printers/drivers/testing/contract.ts';
+import { connectToPlayback } from '../../../printers/drivers/testing/playback.ts';
+import { hasRecordings, readRecording } from '../../../printers/drivers/testing/recordings.ts';
+import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
+import { connectPrusaLink } from '../../../printers/drivers/prusalink/prusalink.ts';
+import { DESCRIPTION, PICTURE, SLICED } from '../../../printers/drivers/prusalink/testing/sliced.ts';
 
 const serve =
   (variant: Partial<PrusaLinkOptions>): Serve<PrusaLinkServer> =>

@@ -4,19 +4,19 @@ import type { DiscoveredPrinter } from '#shared/contract/printer-discovery.ts';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
 import { ChannelNetwork } from '../../cluster/transport/testing/channels.ts';
 import { testLogger } from '../../platform/logging/testing/test-logger.ts';
-import { createSolo } from '../../test/support/solo.ts';
-import { DRIVERS } from '../drivers/drivers.ts';
-import { serveMoonraker } from '../drivers/moonraker/simulator/moonraker.ts';
-import { ControlOutbox } from '../outbox/control-outbox.ts';
-import { Outbox } from '../outbox/outbox.ts';
-import { PrinterService } from '../service.ts';
+import { createSolo } from '../support/solo.ts';
+import { DRIVERS } from '../../printers/drivers/drivers.ts';
+import { serveMoonraker } from '../../printers/drivers/moonraker/simulator/moonraker.ts';
+import { ControlOutbox } from '../../printers/outbox/control-outbox.ts';
+import { Outbox } from '../../printers/outbox/outbox.ts';
+import { PrinterService } from '../../printers/service.ts';
 import {
   type RunningPrinter,
   servePrinter,
   type SimulationOptions,
   startSimulatedPrinter,
-} from '../simulator/simulated-printers.ts';
-import { MEMORY_LIBRARY } from '../testing/memory-driver.ts';
+} from '../../printers/simulator/simulated-printers.ts';
+import { MEMORY_LIBRARY } from '../../printers/testing/memory-driver.ts';
 
 const portOf = ({ url }: RunningPrinter) => Number(new URL(url).port);
 

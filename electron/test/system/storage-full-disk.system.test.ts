@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { appendEach, emptyDirectory, entries, withStorage } from './storage.fixture.ts';
+import { appendEach, emptyDirectory, entries, withStorage } from '../../cluster/storage/storage.fixture.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 
-const FILLER = fileURLToPath(new URL('./testing/fill-disk.ts', import.meta.url));
+const FILLER = fileURLToPath(new URL('../../cluster/storage/testing/fill-disk.ts', import.meta.url));
 
 it.runIf(isPosix)(
   'reports a full disk, also when the write is repeated, and loses no acknowledged entry',

@@ -6,12 +6,12 @@ import type { EventType } from '#shared/domain/notifications/schema.ts';
 import { file, fileId } from '#shared/domain/testing/files.ts';
 import { job, printer, ShopFixture, spool } from '#shared/domain/testing/shop-fixture.ts';
 import { HOUR_MS } from '#shared/lib/time.ts';
-import { Unavailable } from '../api/workstation-interface.ts';
-import { until } from '../test/support/until.ts';
-import { signatureHeaders } from './http-sender.ts';
-import type { NotificationPorts } from './service.ts';
-import { SIGNING_SECRET, startReceiver } from './testing/receiver.ts';
-import { createTestService } from './testing/service.ts';
+import { Unavailable } from '../../api/workstation-interface.ts';
+import { until } from '../support/until.ts';
+import { signatureHeaders } from '../../notifications/http-sender.ts';
+import type { NotificationPorts } from '../../notifications/service.ts';
+import { SIGNING_SECRET, startReceiver } from '../../notifications/testing/receiver.ts';
+import { createTestService } from '../../notifications/testing/service.ts';
 
 function setUp(ports: Partial<NotificationPorts> = {}) {
   const shop = new ShopFixture();

@@ -1,19 +1,19 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { flashforge } from '#shared/drivers/flashforge.ts';
-import { readHttpCamera } from '../../cameras/http-camera.ts';
-import { discoverSimulator } from '../../discovery/testing/discover.ts';
-import { cameraPicture } from '../../simulator/camera.ts';
-import { SimulatedPrinter } from '../../simulator/printer.ts';
+import { readHttpCamera } from '../../../printers/cameras/http-camera.ts';
+import { discoverSimulator } from '../../../printers/discovery/testing/discover.ts';
+import { cameraPicture } from '../../../printers/simulator/camera.ts';
+import { SimulatedPrinter } from '../../../printers/simulator/printer.ts';
 import {
   describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../testing/contract.ts';
-import { readAnnouncement } from './discovery.ts';
-import { connectFlashForge } from './flashforge.ts';
-import { connected, serveStrictly, simulate } from './testing/session.ts';
+} from '../../../printers/drivers/testing/contract.ts';
+import { readAnnouncement } from '../../../printers/drivers/flashforge/discovery.ts';
+import { connectFlashForge } from '../../../printers/drivers/flashforge/flashforge.ts';
+import { connected, serveStrictly, simulate } from '../../../printers/drivers/flashforge/testing/session.ts';
 
 const START = { name: 'a.gcode', plateIndex: 1, trays: [] };
 

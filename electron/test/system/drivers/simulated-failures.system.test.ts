@@ -3,11 +3,14 @@ import { Readable } from 'node:stream';
 import { zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { DRIVER_KINDS, type DriverKind, MANIFESTS } from '#shared/drivers/manifests.ts';
-import { DRIVERS } from '../drivers/drivers.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../drivers/testing/contract.ts';
-import { performAction } from './actions.ts';
-import { newSpool, SimulatedPrinter } from './printer.ts';
-import { type SimulationOptions, startSimulatedPrinter } from './simulated-printers.ts';
+import { DRIVERS } from '../../../printers/drivers/drivers.ts';
+import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { performAction } from '../../../printers/simulator/actions.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import {
+  type SimulationOptions,
+  startSimulatedPrinter,
+} from '../../../printers/simulator/simulated-printers.ts';
 
 const GCODE = Buffer.from(`M83\n${'G1 X100 Y100 E1\n'.repeat(100)}`);
 const PRINT_MS = 600_000;

@@ -1,16 +1,19 @@
 import { Readable } from 'node:stream';
 import { connectAsync } from 'mqtt';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { discoverSimulator } from '../../discovery/testing/discover.ts';
-import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
-import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { type ConnectOptions, DriverError } from '../driver.ts';
-import { eventually, openDriver, problemOf, testUpload } from '../testing/contract.ts';
-import { startFaultyLink } from '../testing/faulty-link.ts';
-import { sha1 } from '../testing/test-printer.ts';
-import { connectElegooMqtt } from './elegoo-mqtt.ts';
-import { Pacer, type Priority } from './pacer.ts';
-import { type ElegooMqttOptions, serveElegooMqtt } from './simulator/elegoo-mqtt.ts';
+import { discoverSimulator } from '../../../printers/discovery/testing/discover.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import { type ConnectOptions, DriverError } from '../../../printers/drivers/driver.ts';
+import { eventually, openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { startFaultyLink } from '../../../printers/drivers/testing/faulty-link.ts';
+import { sha1 } from '../../../printers/drivers/testing/test-printer.ts';
+import { connectElegooMqtt } from '../../../printers/drivers/elegoo-mqtt/elegoo-mqtt.ts';
+import { Pacer, type Priority } from '../../../printers/drivers/elegoo-mqtt/pacer.ts';
+import {
+  type ElegooMqttOptions,
+  serveElegooMqtt,
+} from '../../../printers/drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';
 
 const NAME = 'part.gcode';
 const START = { name: NAME, plateIndex: 1, trays: [] };

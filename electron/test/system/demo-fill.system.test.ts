@@ -4,10 +4,10 @@ import { isUnavailability } from '#shared/domain/preflight/blockers.ts';
 import { ShopFacts } from '#shared/domain/preflight/facts.ts';
 import { preflight } from '#shared/domain/preflight/preflight.ts';
 import { sampleShop } from '#shared/sample/shop.ts';
-import { prepareDemoData } from './demo-data.ts';
-import { seedShop } from './demo-fill.ts';
-import { MACHINES } from './demo-printers.ts';
-import { dumpRecords, type TestServer, serveSolo } from '../../test/support/http.ts';
+import { prepareDemoData } from '../../cli/demo/demo-data.ts';
+import { seedShop } from '../../cli/demo/demo-fill.ts';
+import { MACHINES } from '../../cli/demo/demo-printers.ts';
+import { dumpRecords, type TestServer, serveSolo } from '../support/http.ts';
 import { UnknownOutcome } from '../../api/workstation-interface.ts';
 
 let served: TestServer;

@@ -3,8 +3,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { DEFAULT_KIND } from '#shared/drivers/manifests.ts';
 import { DRIVERS } from '../../printers/drivers/drivers.ts';
-import { run } from '../run.ts';
-import { runCli } from '../testing/run-cli.ts';
+import { run } from '../../cli/run.ts';
+import { runCli } from '../../cli/testing/run-cli.ts';
 
 async function simulate(kind: string, ...flags: string[]) {
   const stdin = new PassThrough();

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fileId, model } from '#shared/domain/testing/files.ts';
 import { isPosix } from '#shared/testing/platform.ts';
-import { createTempDir } from '../../test/support/fixtures.ts';
-import { until } from '../../test/support/until.ts';
-import { binaryStlOf, box } from '../models/testing/models.ts';
-import { fixturePath } from '../slicer/testing/files.ts';
-import { warningsIn } from './arguments.ts';
-import type { Limits } from './program.ts';
-import { slicerScript, SlicingShop } from './testing/slicing-shop.ts';
+import { createTempDir } from '../support/fixtures.ts';
+import { until } from '../support/until.ts';
+import { binaryStlOf, box } from '../../files/models/testing/models.ts';
+import { fixturePath } from '../../files/slicer/testing/files.ts';
+import { warningsIn } from '../../files/slicing/arguments.ts';
+import type { Limits } from '../../files/slicing/program.ts';
+import { slicerScript, SlicingShop } from '../../files/slicing/testing/slicing-shop.ts';
 
 const PROVEN = fixturePath('prusaslicer-klipper.gcode');
 /** Gives the proven file back, with another hash. */

@@ -1,21 +1,21 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { serveBambu } from './simulator/bambu.ts';
-import { Firmware } from './simulator/firmware.ts';
-import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
-import { servePrinter, type SimulationOptions } from '../../simulator/simulated-printers.ts';
+import { serveBambu } from '../../../printers/drivers/bambu/simulator/bambu.ts';
+import { Firmware } from '../../../printers/drivers/bambu/simulator/firmware.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { servePrinter, type SimulationOptions } from '../../../printers/simulator/simulated-printers.ts';
 import {
   describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../testing/contract.ts';
-import { hasRecordings, readRecording } from '../testing/recordings.ts';
-import { connectBambu } from './bambu.ts';
-import { Message } from './messages.ts';
-import { StatusTracker } from './status.ts';
-import { amsMapping, traysOf } from './trays.ts';
+} from '../../../printers/drivers/testing/contract.ts';
+import { hasRecordings, readRecording } from '../../../printers/drivers/testing/recordings.ts';
+import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
+import { Message } from '../../../printers/drivers/bambu/messages.ts';
+import { StatusTracker } from '../../../printers/drivers/bambu/status.ts';
+import { amsMapping, traysOf } from '../../../printers/drivers/bambu/trays.ts';
 
 describeDriverContract('Bambu Lab', {
   connect: connectBambu,

@@ -1,14 +1,14 @@
 import { buffer } from 'node:stream/consumers';
 import { zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
-import { storeUpload } from '../../simulator/server.ts';
-import { servePrinter } from '../../simulator/simulated-printers.ts';
-import type { ConnectOptions, Driver } from '../driver.ts';
-import { openDriver, problemOf, testUpload } from '../testing/contract.ts';
-import { connectBambu } from './bambu.ts';
-import { placesOf } from './locate.ts';
-import { serveBambu } from './simulator/bambu.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { storeUpload } from '../../../printers/simulator/server.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { connectBambu } from '../../../printers/drivers/bambu/bambu.ts';
+import { placesOf } from '../../../printers/drivers/bambu/locate.ts';
+import { serveBambu } from '../../../printers/drivers/bambu/simulator/bambu.ts';
 
 const layers = (tool: number) =>
   `T${tool}\n${'; CHANGE_LAYER\n; start printing object, unique label id: 42\nG1 X1 E100\n'.repeat(5)}`;

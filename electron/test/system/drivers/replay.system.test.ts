@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, vi } from 'vitest';
 import { DRIVER_KINDS, type DriverKind } from '#shared/drivers/manifests.ts';
-import { newSpool, SimulatedPrinter } from '../simulator/printer.ts';
-import { connectRecorder } from './testing/record.ts';
-import { formatStates, parseRecording, replay } from './testing/replay.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { connectRecorder } from '../../../printers/recording/testing/record.ts';
+import { formatStates, parseRecording, replay } from '../../../printers/recording/testing/replay.ts';
 
-const FOLDER = fileURLToPath(new URL('recordings/', import.meta.url));
+const FOLDER = fileURLToPath(new URL('../../../printers/recording/recordings/', import.meta.url));
 const TIMEOUT_MS = 60_000;
 
 it.each(readdirSync(FOLDER).filter((name) => name.endsWith('.jsonl')))(

@@ -3,19 +3,19 @@ import { recognise } from '#shared/domain/printers/identity.ts';
 import { NO_MARKS } from '#shared/domain/machines/schema.ts';
 import { normaliseAddress } from '#shared/drivers/address.ts';
 import { creality } from '#shared/drivers/creality.ts';
-import { discoverSimulator } from '../../discovery/testing/discover.ts';
-import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
-import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';
-import type { Driver } from '../driver.ts';
+import { discoverSimulator } from '../../../printers/discovery/testing/discover.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { type SimulationOptions, servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import type { Driver } from '../../../printers/drivers/driver.ts';
 import {
   describeDriverContract,
   eventually,
   openDriver,
   problemOf,
   testUpload,
-} from '../testing/contract.ts';
-import { connectCreality } from './creality.ts';
-import { serveCreality } from './simulator/creality.ts';
+} from '../../../printers/drivers/testing/contract.ts';
+import { connectCreality } from '../../../printers/drivers/creality/creality.ts';
+import { serveCreality } from '../../../printers/drivers/creality/simulator/creality.ts';
 
 /** Fails the test if the driver has sent anything that no source shows. */
 const serve: typeof serveCreality = async (printer, options) => {

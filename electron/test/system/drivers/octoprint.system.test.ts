@@ -1,10 +1,18 @@
 import { Readable } from 'node:stream';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { type OctoPrintOptions, serveOctoPrint } from './simulator/octoprint.ts';
-import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
-import { cameraOf, connectOctoPrint } from './octoprint.ts';
+import {
+  type OctoPrintOptions,
+  serveOctoPrint,
+} from '../../../printers/drivers/octoprint/simulator/octoprint.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import {
+  describeDriverContract,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/contract.ts';
+import { cameraOf, connectOctoPrint } from '../../../printers/drivers/octoprint/octoprint.ts';
 
 const subject = {
   connect: connectOctoPrint,

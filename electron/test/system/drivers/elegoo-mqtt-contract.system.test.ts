@@ -1,8 +1,8 @@
 import { expect, onTestFinished } from 'vitest';
 import { elegooMqtt } from '#shared/drivers/elegoo-mqtt.ts';
-import { describeDriverContract } from '../testing/contract.ts';
-import { connectElegooMqtt } from './elegoo-mqtt.ts';
-import { serveElegooMqtt } from './simulator/elegoo-mqtt.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
+import { connectElegooMqtt } from '../../../printers/drivers/elegoo-mqtt/elegoo-mqtt.ts';
+import { serveElegooMqtt } from '../../../printers/drivers/elegoo-mqtt/simulator/elegoo-mqtt.ts';
 
 describeDriverContract('Centauri Carbon 2', {
   connect: connectElegooMqtt,

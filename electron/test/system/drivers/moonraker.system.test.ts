@@ -1,10 +1,15 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { MANIFESTS } from '#shared/drivers/manifests.ts';
-import { serveMoonraker } from './simulator/moonraker.ts';
-import { newSpool } from '../../simulator/printer.ts';
-import { type SimulationOptions, servePrinter } from '../../simulator/simulated-printers.ts';
-import { describeDriverContract, openDriver, problemOf, testUpload } from '../testing/contract.ts';
-import { cameraOf, connectMoonraker } from './moonraker.ts';
+import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
+import { newSpool } from '../../../printers/simulator/printer.ts';
+import { type SimulationOptions, servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import {
+  describeDriverContract,
+  openDriver,
+  problemOf,
+  testUpload,
+} from '../../../printers/drivers/testing/contract.ts';
+import { cameraOf, connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 
 describeDriverContract('Moonraker', {
   connect: connectMoonraker,

@@ -1,6 +1,6 @@
 import { elegooSdcp } from '#shared/drivers/elegoo-sdcp.ts';
-import { describeDriverContract } from '../testing/contract.ts';
-import { connectAtOnce, serveStrictly } from './testing/simulate.ts';
+import { describeDriverContract } from '../../../printers/drivers/testing/contract.ts';
+import { connectAtOnce, serveStrictly } from '../../../printers/drivers/elegoo-sdcp/testing/simulate.ts';
 
 describeDriverContract('Elegoo Centauri Carbon', {
   connect: connectAtOnce,

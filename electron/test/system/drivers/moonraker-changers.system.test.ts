@@ -1,10 +1,10 @@
 /** Runs the driver against each simulated changer, and checks which spool each tool would really use. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { newSpool, SimulatedPrinter } from '../../../simulator/printer.ts';
-import { servePrinter } from '../../../simulator/simulated-printers.ts';
-import { openDriver, problemOf } from '../../testing/contract.ts';
-import { connectMoonraker } from '../moonraker.ts';
-import { serveMoonraker } from '../simulator/moonraker.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import { openDriver, problemOf } from '../../../printers/drivers/testing/contract.ts';
+import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
+import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
 
 /** Slot 2 is empty. There is no polling, so every report after the first must be pushed. */
 async function connected(changer?: string, prepare?: (printer: SimulatedPrinter) => void) {

@@ -7,11 +7,11 @@ import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openPackageWithText, withInsertions } from './add-text.ts';
-import { placeEjection } from './end-code.ts';
-import { openBgcodeText } from './plate-gcode.ts';
-import { fixturePath, listFixtures, samplePath, zip } from './testing/files.ts';
-import { read } from './testing/read.ts';
+import { openPackageWithText, withInsertions } from '../../files/slicer/add-text.ts';
+import { placeEjection } from '../../files/slicer/end-code.ts';
+import { openBgcodeText } from '../../files/slicer/plate-gcode.ts';
+import { fixturePath, listFixtures, samplePath, zip } from '../../files/slicer/testing/files.ts';
+import { read } from '../../files/slicer/testing/read.ts';
 
 const ADDITION = { addedText: 'EJECT ; schön' };
 const ADDED = /\n; Ejection, added by PrintRaft\n[^]*\n; End of ejection\n;*\n/;

@@ -3,14 +3,14 @@ import { once } from 'node:events';
 import { type ClientRequest, createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { createWorkstationProxy } from '../node/workstation-proxy.ts';
-import { call, serveSolo } from '../test/support/http.ts';
-import { createSolo } from '../test/support/solo.ts';
-import { exclusiveTurn } from '../api/clients/turn-queue.ts';
-import { Unavailable } from '../api/workstation-interface.ts';
-import { createListQueue, MAX_LISTS, MAX_QUEUED } from './list-queue.ts';
-import { HttpError } from './errors.ts';
-import { eventually } from './v2/testing/eventually.ts';
+import { createWorkstationProxy } from '../../node/workstation-proxy.ts';
+import { call, serveSolo } from '../support/http.ts';
+import { createSolo } from '../support/solo.ts';
+import { exclusiveTurn } from '../../api/clients/turn-queue.ts';
+import { Unavailable } from '../../api/workstation-interface.ts';
+import { createListQueue, MAX_LISTS, MAX_QUEUED } from '../../http/list-queue.ts';
+import { HttpError } from '../../http/errors.ts';
+import { eventually } from '../../http/v2/testing/eventually.ts';
 
 /** Larger than the socket buffers. */
 const LARGE = Buffer.alloc(30e6);

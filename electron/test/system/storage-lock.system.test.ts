@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { LockedError, StorageError } from './errors.ts';
-import { lockDirectory } from './lock.ts';
-import { lockPipe } from './pipe-lock.ts';
-import { bootId, startTime } from './process-identity.ts';
-import { emptyDirectory } from './storage.fixture.ts';
+import { LockedError, StorageError } from '../../cluster/storage/errors.ts';
+import { lockDirectory } from '../../cluster/storage/lock.ts';
+import { lockPipe } from '../../cluster/storage/pipe-lock.ts';
+import { bootId, startTime } from '../../cluster/storage/process-identity.ts';
+import { emptyDirectory } from '../../cluster/storage/storage.fixture.ts';
 import { isPosix } from '#shared/testing/platform.ts';
 
-const HOLDER = fileURLToPath(new URL('./testing/lock-holder.ts', import.meta.url));
+const HOLDER = fileURLToPath(new URL('../../cluster/storage/testing/lock-holder.ts', import.meta.url));
 
 /** Spawns processes that race for the lock and report the result. */
 function spawnContenders(directory: string, count: number) {

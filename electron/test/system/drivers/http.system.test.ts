@@ -6,8 +6,8 @@ import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import type { Upload } from './driver.ts';
-import { HttpClient } from './http.ts';
+import type { Upload } from '../../../printers/drivers/driver.ts';
+import { HttpClient } from '../../../printers/drivers/http.ts';
 
 function clientOf(url: string, timeoutMs?: number) {
   const lifetime = new AbortController();

@@ -5,12 +5,12 @@ import { Readable } from 'node:stream';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { decode } from 'jpeg-js';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { DriverError } from '../drivers/driver.ts';
-import { resolveCamera } from './address.ts';
-import { type CameraRoute, Cameras } from './cameras.ts';
-import { MAX_FRAME_BYTES, splitMjpeg } from './frames.ts';
-import { CameraMessage } from './messages.ts';
-import { interleaved, rtpPacket, serveRtsp, SLICE } from './testing/rtsp-server.ts';
+import { DriverError } from '../../printers/drivers/driver.ts';
+import { resolveCamera } from '../../printers/cameras/address.ts';
+import { type CameraRoute, Cameras } from '../../printers/cameras/cameras.ts';
+import { MAX_FRAME_BYTES, splitMjpeg } from '../../printers/cameras/frames.ts';
+import { CameraMessage } from '../../printers/cameras/messages.ts';
+import { interleaved, rtpPacket, serveRtsp, SLICE } from '../../printers/cameras/testing/rtsp-server.ts';
 
 const WAIT = { timeout: 4_000 };
 const jpeg = (size: number) =>

@@ -9,12 +9,12 @@ import { job } from '#shared/domain/testing/shop-fixture.ts';
 import { MINUTE_MS } from '#shared/lib/time.ts';
 import { LibraryError } from '../../api/library-interface.ts';
 import { Unavailable, UnknownOutcome } from '../../api/workstation-interface.ts';
-import { createSolo } from '../../test/support/solo.ts';
-import { gcode, sha256 } from '../library/testing/gcode.ts';
-import { binaryStlOf, box } from '../models/testing/models.ts';
-import { fixturePath, samplePath, zip } from '../slicer/testing/files.ts';
-import { listFolder, readEntry } from './directory.ts';
-import { createWatchedShop } from './testing/watched-shop.ts';
+import { createSolo } from '../support/solo.ts';
+import { gcode, sha256 } from '../../files/library/testing/gcode.ts';
+import { binaryStlOf, box } from '../../files/models/testing/models.ts';
+import { fixturePath, samplePath, zip } from '../../files/slicer/testing/files.ts';
+import { listFolder, readEntry } from '../../files/folder/directory.ts';
+import { createWatchedShop } from '../../files/folder/testing/watched-shop.ts';
 
 const SIGN = readFileSync(samplePath('first-aid-sign.gcode'));
 const SIGN_AGAIN = Buffer.concat([Buffer.from('; second try\n'), SIGN]);

@@ -5,12 +5,12 @@ import { Readable } from 'node:stream';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocketServer } from 'ws';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { createHttpServer } from '../../simulator/server.ts';
-import type { ConnectOptions, Driver } from '../driver.ts';
-import { openDriver, problemOf, testUpload } from '../testing/contract.ts';
-import { type RecordedLine, readRecording } from '../testing/recordings.ts';
-import type { RawStatus } from './messages.ts';
-import { connectMoonraker } from './moonraker.ts';
+import { createHttpServer } from '../../../printers/simulator/server.ts';
+import type { ConnectOptions, Driver } from '../../../printers/drivers/driver.ts';
+import { openDriver, problemOf, testUpload } from '../../../printers/drivers/testing/contract.ts';
+import { type RecordedLine, readRecording } from '../../../printers/drivers/testing/recordings.ts';
+import type { RawStatus } from '../../../printers/drivers/moonraker/messages.ts';
+import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
 
 const LINES = readRecording('moonraker');
 const IDLE = readRecording('moonraker', '02');

@@ -2,14 +2,17 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { zipSync } from 'fflate';
 import type { DriverKind } from '#shared/drivers/manifests.ts';
-import { resetSpeed } from '../print-loop/speed.ts';
-import { newSpool, SimulatedPrinter } from '../simulator/printer.ts';
-import { storeUpload } from '../simulator/server.ts';
-import { type SimulationOptions, startSimulatedPrinter } from '../simulator/simulated-printers.ts';
-import { DRIVERS } from './drivers.ts';
-import { findFittings } from './moonraker/fittings.ts';
-import { excludeCommand } from './moonraker/objects.ts';
-import { eventually, openDriver } from './testing/contract.ts';
+import { resetSpeed } from '../../../printers/print-loop/speed.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { storeUpload } from '../../../printers/simulator/server.ts';
+import {
+  type SimulationOptions,
+  startSimulatedPrinter,
+} from '../../../printers/simulator/simulated-printers.ts';
+import { DRIVERS } from '../../../printers/drivers/drivers.ts';
+import { findFittings } from '../../../printers/drivers/moonraker/fittings.ts';
+import { excludeCommand } from '../../../printers/drivers/moonraker/objects.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
 
 /** Only the Pi has a camera, and controls. */
 const PI = { camera: () => new Uint8Array() };

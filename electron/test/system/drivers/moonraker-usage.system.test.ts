@@ -1,14 +1,14 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { PrinterReport } from '#shared/contract/printer-status.ts';
-import { newSpool, SimulatedPrinter } from '../../simulator/printer.ts';
-import { storeUpload } from '../../simulator/server.ts';
-import { servePrinter } from '../../simulator/simulated-printers.ts';
-import { ReadingBuffer } from '../readings.ts';
-import { eventually, openDriver } from '../testing/contract.ts';
-import { filamentsOf } from './files.ts';
-import { FileMetadata } from './messages.ts';
-import { connectMoonraker } from './moonraker.ts';
-import { serveMoonraker } from './simulator/moonraker.ts';
+import { newSpool, SimulatedPrinter } from '../../../printers/simulator/printer.ts';
+import { storeUpload } from '../../../printers/simulator/server.ts';
+import { servePrinter } from '../../../printers/simulator/simulated-printers.ts';
+import { ReadingBuffer } from '../../../printers/drivers/readings.ts';
+import { eventually, openDriver } from '../../../printers/drivers/testing/contract.ts';
+import { filamentsOf } from '../../../printers/drivers/moonraker/files.ts';
+import { FileMetadata } from '../../../printers/drivers/moonraker/messages.ts';
+import { connectMoonraker } from '../../../printers/drivers/moonraker/moonraker.ts';
+import { serveMoonraker } from '../../../printers/drivers/moonraker/simulator/moonraker.ts';
 
 const PNG = Buffer.from('89504e470d0a1a0a', 'hex');
 const picture = (size: number, content: Buffer) =>
