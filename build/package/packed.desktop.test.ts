@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { listPackage } from '@electron/asar';
 import { FuseV1Options, getCurrentFuseWire } from '@electron/fuses';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { RELEASES } from '#electron/node/upgrade/releases.ts';
 import { WooStore } from '#electron/stores/testing/woo-store.ts';
 import { addPrinterWithRetry } from '#electron/test/support/add-printer.ts';
 import { runApp } from '#electron/test/support/app-process.ts';
@@ -61,6 +62,7 @@ describe('packaged app', () => {
       ...chunks.map((name) => `/dist/node/${name}`),
       '/dist/node/packaged.mjs',
       '/dist/node/preload.cjs',
+      ...RELEASES.map(({ format }) => `/dist/node/readers/${format}.cjs.br`),
       '/dist/node/scheme.cjs',
       '/dist/renderer/index.html',
       '/dist/renderer/icon.svg',
