@@ -1,5 +1,8 @@
 #!/usr/bin/env -S node --max-semi-space-size=4
-/** `npm run node` and `printraft-node`: one workstation without a window. */
+/**
+ * `npm run node` and `printraft-node`: one workstation without a window. Without the flag above, V8 would keep 32 MB or
+ * more for short-lived objects.
+ */
 import { execFile } from 'node:child_process';
 import { formatAddress } from '#shared/contract/address.ts';
 import { resolveDataDir, resolveStartupMode } from './node/config/resolve-options.ts';
