@@ -9,9 +9,12 @@ import { fileURLToPath } from 'node:url';
 /** EX_UNAVAILABLE. Scripts can tell it from the exit codes of `printraft`. */
 const UNAVAILABLE = 69;
 const NETWORK_ERROR = /^npm error (network|code (ENOTFOUND|EAI_AGAIN|ECONN\w+|E\w+UNREACH|E\w*TIME\w*OUT))/m;
-/** With npm's defaults, a computer without a network would wait for over a minute before it is told. */
+/**
+ * An installation from a git URL passes its `--global` on. With npm's own pauses between retries, a computer without a
+ * network would wait for over a minute before it is told.
+ */
 const INSTALL =
-  'npm install --no-save --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error --fetch-retry-maxtimeout=1000 --fetch-retry-mintimeout=500';
+  'npm install --global=false --no-save --include=dev --ignore-scripts --no-audit --no-fund --loglevel=error --fetch-retry-maxtimeout=1000 --fetch-retry-mintimeout=500';
 
 const root = new URL('..', import.meta.url);
 /** npm's own list of what it has installed. */
